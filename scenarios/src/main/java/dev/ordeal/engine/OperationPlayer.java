@@ -48,7 +48,7 @@ final class OperationPlayer {
   List<Operation> operations(StepAction.Request action) throws UnresolvedTarget {
     return switch (action) {
       case StepAction.Switchover a -> List.of(switchover(a));
-      case StepAction.Failover a -> List.of(new Operation.Failover(one(a.to())));
+      case StepAction.Failover a -> List.of(new Operation.Failover(one(resolver, a.to())));
       case StepAction.Reconfigure a -> List.of(new Operation.Reconfigure(a.configuration()));
       case StepAction.RestartServer a -> onEach(a.target(), Operation.RestartServer::new);
       case StepAction.Reinitialize a -> onEach(a.target(), Operation.Reinitialize::new);
@@ -166,17 +166,17 @@ final class OperationPlayer {
                 () -> new UnresolvedTarget("no node holds the leader key, so none can hand over"));
     Optional<NodeName> candidate = Optional.empty();
     if (action.to().isPresent()) {
-      candidate = Optional.of(one(action.to().get()));
+      candidate = Optional.of(one(resolver.afterElection(), action.to().get()));
     }
     return new Operation.Switchover(leader, candidate);
   }
 
   private List<Operation> onEach(Target target, Function<NodeName, Operation> operation)
       throws UnresolvedTarget {
-    return resolver.nodes(target).stream().map(operation).toList();
+    return resolver.afterElection().nodes(target).stream().map(operation).toList();
   }
 
-  private NodeName one(Target target) throws UnresolvedTarget {
+  private static NodeName one(TargetResolver resolver, Target target) throws UnresolvedTarget {
     List<NodeName> nodes = resolver.nodes(target);
     if (nodes.size() != 1) {
       throw new UnresolvedTarget("expected one node, not " + nodes.size());

@@ -9,6 +9,7 @@ import dev.ordeal.language.StepAction.Part;
 import dev.ordeal.language.Target;
 import dev.ordeal.language.Target.RoleWord;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.names.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -24,6 +25,7 @@ import java.util.random.RandomGenerator;
  */
 final class TargetResolver {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
+  private static final Duration STANDBY_LIMIT = PROBE_LIMIT.dividedBy(3);
   private static final Duration WAIT_LIMIT = Duration.ofSeconds(10);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private final EnvironmentPlan plan;
@@ -32,6 +34,7 @@ final class TargetResolver {
   private final LeaderHistory leaders;
   private final RandomGenerator random;
   private final FaultInjector injector;
+  private final boolean replicasNeedLeader;
 
   /**
    * @param run its history of leaders is updated with every leader seen here
@@ -44,6 +47,25 @@ final class TargetResolver {
     this.leaders = run.leaders();
     this.random = run.world().random("targets");
     this.injector = injector;
+    this.replicasNeedLeader = false;
+  }
+
+  private TargetResolver(TargetResolver other) {
+    this.plan = other.plan;
+    this.probes = other.probes;
+    this.interruption = other.interruption;
+    this.leaders = other.leaders;
+    this.random = other.random;
+    this.injector = other.injector;
+    this.replicasNeedLeader = true;
+  }
+
+  /**
+   * A resolver that finds replicas only while they stream from a leader, and so waits for the end
+   * of an election. For operations that the agents refuse without a leader.
+   */
+  TargetResolver afterElection() {
+    return new TargetResolver(this);
   }
 
   /** Remembers the current leader as the first one; called at the end of the warm-up. */
@@ -201,15 +223,27 @@ final class TargetResolver {
     };
   }
 
-  /** The nodes that stream from the leader; empty without a leader. */
   private List<NodeName> replicas() {
-    ClusterView view = cluster();
-    return view.leader().isEmpty() ? List.of() : view.streaming();
+    return replicas(cluster());
+  }
+
+  /**
+   * The nodes that stream from the leader. While no leader answers, as during an election, the
+   * nodes whose servers answer as standbys, except the holder of the leader key.
+   */
+  private List<NodeName> replicas(ClusterView view) {
+    if (view.answered() || replicasNeedLeader) {
+      return view.streaming();
+    }
+    return plan.nodes().stream()
+        .filter(node -> !view.leader().equals(Optional.of(node)))
+        .filter(node -> probes.server(node, STANDBY_LIMIT).role().equals(Optional.of(Role.REPLICA)))
+        .toList();
   }
 
   private List<NodeName> asynchronous() {
     ClusterView view = cluster();
-    return view.streaming().stream()
+    return replicas(view).stream()
         .filter(node -> !view.synchronousStandbys().contains(node))
         .toList();
   }

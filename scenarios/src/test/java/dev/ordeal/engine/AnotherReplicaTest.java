@@ -2,7 +2,10 @@ package dev.ordeal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +48,48 @@ final class AnotherReplicaTest {
         .containsExactly("no member matches `another-replica` now");
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void both_replicas_can_be_hit_before_a_new_leader_is_elected(long seed) {
+    Evidence evidence =
+        evidence(
+            seed,
+            """
+              - power-off: leader
+              - kill: { server: another-replica }
+              - pause: { agent: another-replica }
+            """);
+
+    List<FaultSpan> faults = Run.of(evidence).faults();
+    assertThat(faults).allMatch(fault -> fault.failure().isEmpty());
+    assertThat(faults)
+        .map(fault -> fault.targets().getFirst().split("/", -1)[0])
+        .containsExactlyInAnyOrder("node1", "node2", "node3");
+    assertThat(Run.of(evidence).leaders().at(faults.getLast().askedNs()))
+        .contains(faults.getFirst().targets().getFirst());
+  }
+
+  @Test
+  void an_operation_that_needs_a_leader_waits_for_the_election() {
+    Run run =
+        Run.of(
+            evidence(
+                1,
+                """
+                  - power-off: leader
+                  - reinitialize: another-replica
+                """));
+
+    assertThat(run.faults().getLast().failure()).isEmpty();
+    assertThat(run.faults().getLast().askedNs())
+        .isGreaterThan(run.leaders().handovers().getFirst().to().fromNs());
+  }
+
   private static List<Event.FaultMarked> play(long seed, String steps) {
+    return evidence(seed, steps).of(Event.FaultMarked.class).toList();
+  }
+
+  private static Evidence evidence(long seed, String steps) {
     var scenario =
         SimulatedRun.written(
             "scenario: two replicas\n"
@@ -55,6 +99,6 @@ final class AnotherReplicaTest {
                 + steps
                 + "promises:\n"
                 + "  leaders-at-once: { at-most: 1 }\n");
-    return SimulatedRun.play(scenario, seed).of(Event.FaultMarked.class).toList();
+    return SimulatedRun.play(scenario, seed);
   }
 }

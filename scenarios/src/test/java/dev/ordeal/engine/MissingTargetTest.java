@@ -56,12 +56,12 @@ final class MissingTargetTest {
         .containsExactly(FaultMark.ASKED, FaultMark.HEALED);
   }
 
-  /** Without the store the leader is unknown, so no node counts as a replica. */
+  /** A store without running members has no leader. */
   private static final String STORE_DEAD =
       """
         - kill: every-dcs-member
         - after: 1s
-          kill: any-replica
+          kill: dcs-leader
         - expect: { writes: flowing }
           within: 5s
       """;
@@ -72,12 +72,12 @@ final class MissingTargetTest {
     Verdict verdict = new StepsCompleted().judge(Run.of(play(missingTarget, STORE_DEAD)));
     assertThat(verdict.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(verdict.words())
-        .contains("expect", "not within 5 s", "no member matches `any-replica` now");
+        .contains("expect", "not within 5 s", "no member matches `dcs-leader` now");
   }
 
   @Test
   void an_expectation_missed_before_it_fails() {
-    String missedFirst = STORE_DEAD.replace("kill: any-replica\n", "wait: 8s\n");
+    String missedFirst = STORE_DEAD.replace("kill: dcs-leader\n", "wait: 8s\n");
     assertThat(stepsOutcome(play("", missedFirst))).isEqualTo(Outcome.FAIL);
   }
 
