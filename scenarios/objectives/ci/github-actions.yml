@@ -18,15 +18,17 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "25"
       # The number of the workflow run is the seed: the same for all shards, another one next time.
       - run: |
           ./ordeal certify "$OBJECTIVE" --shard ${{ matrix.shard }}/20 --seed ${{ github.run_id }} --folder shard
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: shard-${{ matrix.shard }}
@@ -36,12 +38,14 @@ jobs:
     needs: shard
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "25"
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           pattern: shard-*
           path: shards
@@ -51,7 +55,7 @@ jobs:
           umask 077
           printf '%s\n' "$CERTIFICATE_KEY" > "$RUNNER_TEMP/key.pem"
           ./ordeal merge shards/* --into certificate --key "$RUNNER_TEMP/key.pem"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: certificate

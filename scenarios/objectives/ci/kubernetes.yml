@@ -16,16 +16,21 @@ spec:
   template:
     spec:
       restartPolicy: Never
+      automountServiceAccountToken: false
       # The trial under way is played to its end.
       terminationGracePeriodSeconds: 90
       initContainers:
         - name: engine
           image: docker:28-dind
           restartPolicy: Always
-          args: ["--host=unix:///run/engine/docker.sock"]
-          env:
-            - name: DOCKER_TLS_CERTDIR
-              value: ""
+          # Keep `dockerd` first. If an option comes first, the image adds a TCP listener, which
+          # would open this privileged engine to the cluster's network.
+          args: ["dockerd", "--host=unix:///run/engine/docker.sock"]
+          # PostgreSQL, etcd and the proxies run in this container; their volumes are in memory.
+          resources:
+            requests:
+              cpu: "2"
+              memory: 4Gi
           securityContext:
             privileged: true
           startupProbe:
@@ -54,8 +59,8 @@ spec:
               exec ./ordeal certify scenarios/objectives/power-loss.yaml --shard "$((JOB_COMPLETION_INDEX + 1))/20" --seed "$SEED" --folder "/certification/shard-$JOB_COMPLETION_INDEX"
           resources:
             requests:
-              cpu: "2"
-              memory: 4Gi
+              cpu: "1"
+              memory: 2Gi
           volumeMounts:
             - name: engine
               mountPath: /run/engine

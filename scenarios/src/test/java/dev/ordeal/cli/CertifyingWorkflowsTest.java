@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workflows play every shard once, and their calls of Ordeal are ones that it takes. */
 class CertifyingWorkflowsTest {
@@ -27,6 +29,7 @@ class CertifyingWorkflowsTest {
   private static final Pattern CALL = Pattern.compile("\\./ordeal (certify|merge) (.+)");
   private static final Pattern SHARD = Pattern.compile("--shard (\\d+/\\d+)");
   private static final String OBJECTIVE = "scenarios/objectives/power-loss.yaml";
+  private static final String ENGINE = "spec/template/spec/initContainers/0";
 
   private static LocatedNode read(String name) throws IOException {
     Path file = WORKFLOWS.resolve(name);
@@ -110,6 +113,43 @@ class CertifyingWorkflowsTest {
     assertThat(shards)
         .containsExactlyElementsOf(
             IntStream.rangeClosed(1, count).mapToObj(i -> new Shard(i, count)).toList());
+  }
+
+  /** The image's entrypoint adds a TCP listener unless the first argument is a program. */
+  @Test
+  void the_privileged_engine_listens_only_on_the_socket_of_its_pod() throws IOException {
+    LocatedNode job = read("kubernetes.yml");
+
+    assertThat(texts(at(job, ENGINE + "/args")))
+        .containsExactly("dockerd", "--host=unix:///run/engine/docker.sock");
+    assertThat(texts(job)).noneMatch(text -> text.contains("tcp://"));
+    assertThat(at(job, ENGINE).at("ports")).isEmpty();
+    assertThat(job.at("spec.template.spec.hostNetwork")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ENGINE, "spec/template/spec/containers/0"})
+  void every_container_of_the_job_requests_resources(String container) throws IOException {
+    LocatedNode definition = at(read("kubernetes.yml"), container);
+
+    assertThat(definition.at("resources.requests.cpu")).isPresent();
+    assertThat(definition.at("resources.requests.memory")).isPresent();
+  }
+
+  @Test
+  void no_action_needs_node_20() throws IOException {
+    Map<String, Integer> firstOnNode24 =
+        Map.of("checkout", 5, "setup-java", 5, "upload-artifact", 6, "download-artifact", 7);
+
+    assertThat(texts(read("github-actions.yml")))
+        .filteredOn(text -> text.startsWith("actions/"))
+        .isNotEmpty()
+        .allSatisfy(action -> {
+          String[] parts = action.split("/|@v", -1);
+          assertThat(Integer.parseInt(parts[2]))
+              .as(action)
+              .isGreaterThanOrEqualTo(firstOnNode24.get(parts[1]));
+        });
   }
 
   @Test
