@@ -164,18 +164,27 @@ final class ActionExecutor {
         agentState.checkpointAfterPromote = false;
         jobs.begin(
             Job.Kind.PROMOTE,
-            "promote",
+            ProgressWatch.PROMOTE,
             promoting ->
                 work.promote(
                     me, claim.timeline(), guarded, () -> promoting.isCurrent() && holdsLease()));
         yield true;
       }
+      case Action.AbortPromotion() ->
+          done(() -> jobs.begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion));
+      case Action.InterruptJob() -> done(postgres::interrupt);
       case Action.HandOver(List<String> candidates) -> {
         agentState.stepsDown();
         jobs.begin(
             Job.Kind.HAND_OVER,
             "switchover",
-            handingOver -> work.handOver(seen, candidates, stopLimit(seen), handingOver));
+            handingOver ->
+                work.handOver(
+                    seen,
+                    candidates,
+                    stopLimit(seen),
+                    handingOver,
+                    () -> handingOver.isCurrent() && mayLeadAgain(seen)));
         yield true;
       }
       case Action.Demote(var mode, boolean release) ->

@@ -2,9 +2,12 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.Job;
 import dev.ordeal.world.Mailbox;
+import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,6 +22,7 @@ final class JobRunner {
   private volatile Optional<RunningJob> current = Optional.empty();
   private volatile Ended ended = new Ended(0, Optional.empty());
   private volatile boolean closed;
+  private final List<Task> tasks = new ArrayList<>();
   private long begun;
 
   JobRunner(World world, TaskGroup group, Mailbox<WakeReason> wakes, AgentMessages log) {
@@ -34,11 +38,18 @@ final class JobRunner {
 
   /** A running job, as seen by its own work. */
   final class RunningJob {
+    private final List<Task> replaced;
     private volatile Job job;
     private volatile boolean pauseSkipped;
 
-    private RunningJob(Job job) {
+    private RunningJob(Job job, List<Task> replaced) {
       this.job = job;
+      this.replaced = List.copyOf(replaced);
+    }
+
+    /** Whether the work of all earlier jobs has ended; waits for each up to {@code limit}. */
+    boolean awaitReplaced(Duration limit) {
+      return replaced.stream().allMatch(task -> task.join(limit));
     }
 
     /** Whether the job has not been replaced and the agent is not stopping. */
@@ -64,7 +75,7 @@ final class JobRunner {
 
     /** Without a pause a job that fails at once would be retried dozens of times a second. */
     private void pause() {
-      if (!pauseSkipped) {
+      if (!pauseSkipped && isLast()) {
         world.sleep(BEFORE_ANOTHER);
       }
     }
@@ -111,29 +122,32 @@ final class JobRunner {
       return;
     }
     current().ifPresent(overtaken -> wakes.put(new WakeReason.JobOvertaken(overtaken)));
-    var begins = new RunningJob(new Job(kind, what, world.monotonic()));
+    tasks.removeIf(Task::isDone);
+    var begins = new RunningJob(new Job(kind, what, world.monotonic()), tasks);
     current = Optional.of(begins);
     begun++;
-    group.spawn(
-        what,
-        () -> {
-          Optional<Job.Failure> failure = Optional.empty();
-          try {
-            work.accept(begins);
-          } catch (PortFailure e) {
-            boolean refused = e instanceof PortFailure.Refused;
-            failure = Optional.of(new Job.Failure(String.valueOf(e.getMessage()), refused));
-            begins.pause();
-          } catch (RuntimeException e) {
-            log.mistake(what, e);
-            failure = Optional.of(new Job.Failure(e.toString(), false));
-            begins.pause();
-          }
-          if (begins.isLast()) {
-            ended = new Ended(ended.jobs() + 1, Optional.of(begins.job));
-            current = Optional.empty();
-            wakes.put(new WakeReason.JobEnded(begins.job, failure));
-          }
-        });
+    Task task =
+        group.spawn(
+            what,
+            () -> {
+              Optional<Job.Failure> failure = Optional.empty();
+              try {
+                work.accept(begins);
+              } catch (PortFailure e) {
+                boolean refused = e instanceof PortFailure.Refused;
+                failure = Optional.of(new Job.Failure(String.valueOf(e.getMessage()), refused));
+                begins.pause();
+              } catch (RuntimeException e) {
+                log.mistake(what, e);
+                failure = Optional.of(new Job.Failure(e.toString(), false));
+                begins.pause();
+              }
+              if (begins.isLast()) {
+                ended = new Ended(ended.jobs() + 1, Optional.of(begins.job));
+                current = Optional.empty();
+                wakes.put(new WakeReason.JobEnded(begins.job, failure));
+              }
+            });
+    tasks.add(task);
   }
 }

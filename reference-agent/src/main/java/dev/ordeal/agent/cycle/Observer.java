@@ -14,6 +14,7 @@ import dev.ordeal.agent.policy.RemainingLease;
 import dev.ordeal.agent.policy.Server;
 import dev.ordeal.agent.policy.SilentSince;
 import dev.ordeal.agent.policy.SlotNames;
+import dev.ordeal.agent.policy.Stall;
 import dev.ordeal.agent.policy.StoreView;
 import dev.ordeal.agent.policy.TakeoverDelay;
 import dev.ordeal.agent.policy.WalFit;
@@ -60,6 +61,8 @@ final class Observer {
   private final BoundedQuery<Inspection> serverQuery;
   private final WalFitQuery walFit;
   private final LeaderLeaseQuery leaderLease;
+  private final ProgressWatch progress;
+  private Optional<Stall> stall = Optional.empty();
   private Moment serverAsked;
   private SilentSince silentSince = SilentSince.NOT;
   private long demotionsBefore;
@@ -79,6 +82,7 @@ final class Observer {
     this.serverAsked = parts.world().monotonic();
     this.serverQuery = new BoundedQuery<>(group, "look at the server", this::look);
     this.walFit = new WalFitQuery(parts.postgres(), group, parts.world().monotonic());
+    this.progress = new ProgressWatch(parts.identity().name(), parts.postgres()::progress);
     this.leaderLease = new LeaderLeaseQuery(parts, group);
   }
 
@@ -147,6 +151,10 @@ final class Observer {
     Server server =
         settings.paused() ? inspection.server().underMaintenance() : inspection.server();
     Optional<Job> busy = before.or(() -> endedSince(inspection));
+    boolean mayWork = busy.isPresent() || agentState.storeReachable;
+    stall =
+        progress.look(
+            parts.world().monotonic(), settings, mayWork ? store : StoreView.EMPTY, server, busy);
     Observation seen =
         observation(settings, server, lease, busy, new TreeMap<>(), false, WalFit.CONTINUES);
     SortedMap<String, String> addresses = PeersToAsk.addresses(seen);
@@ -272,7 +280,7 @@ final class Observer {
             // While the store is unreachable, failsafe mode asks the members in every cycle.
             agentState.storeReachable ? keeper.view() : keeper.byStore(),
             leaderLease),
-        new ServerReport(server, silentSince, fit),
+        new ServerReport(server, silentSince, fit, stall),
         new PeerReport(
             answers, agentState.failsafeLeader(parts.world().monotonic()), failsafeAgreed),
         busy.or(jobs::current),

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.DynamicSettings;
 import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.HistoryLine;
 import dev.ordeal.agent.policy.Member;
+import dev.ordeal.agent.policy.Progress;
 import dev.ordeal.agent.policy.Server;
 import dev.ordeal.agent.policy.StopMode;
 import dev.ordeal.agent.policy.StoreView;
@@ -144,9 +145,24 @@ public interface Postgres {
    */
   void promote(int timeline);
 
+  /** Whether the server is down and had not left recovery, so that it has taken no write. */
+  boolean endedInRecovery();
+
+  /** A sample of the work that the long methods wait for; empty if unknown. Returns at once. */
+  default Optional<Progress> progress() {
+    return Optional.empty();
+  }
+
+  /**
+   * Ends what a long method waits for, without waiting for the effect: a user's script is killed,
+   * otherwise a fast stop becomes an immediate one, otherwise a checkpoint fails.
+   */
+  void interrupt();
+
   /**
    * Stops; long: it ends when no process of the server is left. A fast stop that takes longer than
    * {@code limit} becomes an immediate one, and that one a kill. The user's script runs first.
+   * Logical replication clients that delay a fast stop for seconds are disconnected.
    */
   void stop(StopMode mode, Duration limit);
 

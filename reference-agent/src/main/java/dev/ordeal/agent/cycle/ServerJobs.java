@@ -2,26 +2,18 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.ClusterStatus;
 import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.LeaderKey;
 import dev.ordeal.agent.policy.Member;
 import dev.ordeal.agent.policy.Observation;
 import dev.ordeal.agent.policy.ReplicationSources;
 import dev.ordeal.agent.policy.SlotNames;
 import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.TimelineClaim;
 import dev.ordeal.agent.policy.Upstream;
 import dev.ordeal.agent.policy.WalFit;
 import dev.ordeal.names.Lsn;
-import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
-import dev.ordeal.world.World;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,19 +21,11 @@ import org.jspecify.annotations.Nullable;
 /** The work of jobs, which takes longer than a cycle may. */
 final class ServerJobs {
   static final Duration START_LIMIT = Duration.ofDays(1);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(3);
-  private static final Duration ASK_AGAIN = Duration.ofMillis(10);
-  private static final Duration CATCH_UP = Duration.ofSeconds(2);
-
-  /** Limit for the server's end after its shutdown checkpoint. */
-  private static final Duration LAST_PROCESSES = Duration.ofSeconds(2);
-
-  private static final Duration ASK = Duration.ofMillis(500);
+  private static final Duration REPLACED_JOBS = Duration.ofSeconds(10);
   static final String NO_WATCHDOG = "the watchdog could not be activated";
   private static final Duration STOP_REPLICA = Duration.ofSeconds(10);
 
   private final AgentParts parts;
-  private final World world;
   private final TaskGroup group;
   private final AgentState agentState;
   private final RoleListener listener;
@@ -63,7 +47,6 @@ final class ServerJobs {
   ServerJobs(AgentParts parts, TaskGroup group, AgentState agentState, RoleListener listener) {
     this.listener = listener;
     this.parts = parts;
-    this.world = parts.world();
     this.group = group;
     this.agentState = agentState;
   }
@@ -137,10 +120,9 @@ final class ServerJobs {
       throw new PortFailure.Refused(NO_WATCHDOG);
     }
     postgres.beforePromotion();
-    if (!stillLeads.getAsBoolean()) {
-      throw new PortFailure.Refused("not promoted: leadership was lost before");
-    }
+    requireLeadership(stillLeads);
     removeFragments();
+    requireLeadership(stillLeads);
     postgres.promote(timeline);
     listener.primary().run();
     parts.log().info("promoted; the server takes writes");
@@ -155,6 +137,30 @@ final class ServerJobs {
             parts.log().warning("after the promotion: " + e.getMessage());
           }
         });
+  }
+
+  private static void requireLeadership(BooleanSupplier stillLeads) {
+    if (!stillLeads.getAsBoolean()) {
+      throw new PortFailure.Refused("not promoted: leadership was lost before");
+    }
+  }
+
+  /**
+   * Ends a promotion by ending the server: PostgreSQL cannot cancel one that has begun. The job
+   * fails, so that the policy releases the key, only if the server has taken no write and no
+   * earlier job is left that could still promote it. Otherwise this node keeps the key.
+   *
+   * @param work this job, which has replaced that of the promotion
+   */
+  void abortPromotion(JobRunner.RunningJob work) {
+    parts.postgres().stop(StopMode.IMMEDIATE, Duration.ZERO);
+    boolean alone = work.awaitReplaced(REPLACED_JOBS);
+    listener.demoted().run();
+    if (alone && parts.postgres().endedInRecovery()) {
+      work.skipPause();
+      throw new PortFailure.Unavailable("the server was stopped before its promotion finished");
+    }
+    parts.log().warning("keeping the leader key: the promotion may have finished");
   }
 
   /**
@@ -181,109 +187,19 @@ final class ServerJobs {
             });
   }
 
-  /**
-   * Gives up leadership without losing a write: the key is handed over as soon as a candidate has
-   * all WAL, even if the server's last processes are still ending. The server takes writes until
-   * the first checkpoint is done, which may take long with large buffers.
-   *
-   * @param work this job
-   */
+  /** See {@link Handover#run}. */
   void handOver(
-      Observation seen, List<String> candidates, Duration stopLimit, JobRunner.RunningJob work) {
-    Postgres postgres = parts.postgres();
-    try {
-      postgres.checkpoint();
-    } catch (PortFailure e) {
-      if (postgres.process().isEmpty()) {
-        work.skipPause();
-      }
-      throw e;
-    }
-    // Read while clients can still write: reading it after the stop would prolong the outage.
-    StoreView store = parts.dcs().read();
-    if (!work.isCurrent() || !store.isLeader(seen.me())) {
-      throw new PortFailure.Refused("not handed over: something else came between");
-    }
-    work.changeKind(Job.Kind.DEMOTE);
-    listener.standingDown().run();
-    Task stopping = group.spawn("stop", () -> postgres.stop(StopMode.FAST, stopLimit));
-    Optional<Lsn> end = Optional.empty();
-    while (end.isEmpty() && !stopping.join(LOOK_AGAIN)) {
-      end = postgres.shutdownCheckpoint();
-    }
-    if (end.isEmpty()) {
-      end = postgres.shutdownCheckpoint();
-    }
-    listener.demoted().run();
-    Optional<ClusterStatus> last = end.map(at -> lastStatus(seen.me(), at));
-    Optional<Member> level = end.flatMap(at -> awaitCandidate(seen, store, candidates, at));
-    boolean handed =
-        last.flatMap(status -> level.filter(to -> handed(seen, store, to, status))).isPresent();
-    if (!handed) {
-      last.ifPresent(status -> parts.dcs().writeStatus(status, seen.me()));
-      releaseKey(seen.me());
-    }
-    // If no candidate has all WAL yet, the server may still be sending it.
-    if (handed && !stopping.join(LAST_PROCESSES)) {
-      postgres.endLastProcesses();
-    }
-    stopping.join(stopLimit.plusSeconds(20));
-    postgres.callback("on_role_change", "demoted");
+      Observation seen,
+      List<String> candidates,
+      Duration stopLimit,
+      JobRunner.RunningJob work,
+      BooleanSupplier mayLead) {
+    new Handover(parts, group, agentState, listener, this)
+        .run(seen, candidates, stopLimit, work, mayLead);
   }
 
-  private ClusterStatus lastStatus(String me, Lsn end) {
+  ClusterStatus lastStatus(String me, Lsn end) {
     return agentState.store.status().endingAt(end, SlotNames.of(me));
-  }
-
-  /**
-   * Assigns the key to a node that has just reported all WAL, which saves an election. Only for a
-   * reference agent; not in maintenance mode, where a replica releases the key.
-   */
-  private boolean handed(Observation seen, StoreView store, Member to, ClusterStatus last) {
-    Optional<LeaderKey> held = store.leader();
-    if (held.isEmpty() || !to.isReferenceAgent() || to.lease() == 0 || seen.settings().paused()) {
-      return false;
-    }
-    try {
-      boolean handed =
-          parts.dcs().handLeaderKey(held.get(), to, last, TimelineClaim.next(seen, store));
-      if (handed) {
-        parts.log().info("Leader key handed over to " + to.name());
-      }
-      return handed;
-    } catch (PortFailure.Refused e) {
-      parts.log().warning(e.getMessage() == null ? "the key was not handed over" : e.getMessage());
-      return false;
-    } catch (PortFailure.Unavailable e) {
-      agentState.keyMayPass = true;
-      throw e;
-    }
-  }
-
-  /**
-   * Waits briefly until one of the candidates has the last WAL record; empty if none has it in
-   * time.
-   */
-  private Optional<Member> awaitCandidate(
-      Observation seen, StoreView store, List<String> candidates, Lsn end) {
-    Map<String, String> addresses = new LinkedHashMap<>();
-    for (String name : candidates) {
-      store.member(name).ifPresent(member -> addresses.put(name, member.apiUrl()));
-    }
-    Moment patience = world.monotonic().plus(CATCH_UP);
-    while (world.monotonic().isBefore(patience)) {
-      Optional<Member> level =
-          parts.peers().ask(addresses, ASK, Optional.empty()).values().stream()
-              .filter(peer -> peer.hasAll(end, seen.server().wal().timeline()))
-              .findFirst()
-              .flatMap(peer -> store.member(peer.name()));
-      if (level.isPresent()) {
-        return level;
-      }
-      world.sleep(ASK_AGAIN);
-    }
-    parts.log().warning("no candidate has the shutdown checkpoint yet; handing over anyway");
-    return Optional.empty();
   }
 
   /** Stops a server that may no longer take writes; the deciding rule sets {@code release}. */

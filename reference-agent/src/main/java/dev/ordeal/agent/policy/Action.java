@@ -61,6 +61,9 @@ public sealed interface Action {
   /** Changes the upstream of a running replica. */
   record Follow(Optional<Upstream> upstream) implements Action {}
 
+  /** Ends the script, checkpoint or fast shutdown that the running job waits for. */
+  record InterruptJob() implements Action {}
+
   /** Starts the next cycle at once. */
   record WakeUp() implements Action {}
 
@@ -89,6 +92,9 @@ public sealed interface Action {
   record Rejoin(Optional<Upstream> upstream) implements Action {}
 
   record Promote() implements Action {}
+
+  /** Stops a server whose promotion does not finish, and leaves it down for the next cycle. */
+  record AbortPromotion() implements Action {}
 
   /**
    * Gives up leadership: checkpoint, fast stop, key released once {@code candidates} have all WAL,

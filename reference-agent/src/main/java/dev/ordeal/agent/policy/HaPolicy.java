@@ -9,6 +9,7 @@ public final class HaPolicy implements Policy {
       List.of(
           new LeadershipLost(),
           new ReplicaStarting(),
+          new JobStalled(),
           new JobInProgress(),
           new StoreUnreachable(),
           new Reinitialization(),

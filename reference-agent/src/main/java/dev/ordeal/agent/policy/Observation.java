@@ -51,8 +51,14 @@ public record Observation(
    * What this node's server said.
    *
    * @param walFit how its WAL fits its leader's if it is a replica
+   * @param stall of this node's work as the leader; empty if it has none
    */
-  public record ServerReport(Server server, SilentSince silentSince, WalFit walFit) {}
+  public record ServerReport(
+      Server server, SilentSince silentSince, WalFit walFit, Optional<Stall> stall) {
+    public ServerReport(Server server, SilentSince silentSince, WalFit walFit) {
+      this(server, silentSince, walFit, Optional.empty());
+    }
+  }
 
   /**
    * What the other members said.

@@ -15,7 +15,8 @@ public final class PeersToAsk {
    */
   public static SortedMap<String, String> addresses(Observation seen) {
     boolean busy = seen.job().filter(job -> !JobInProgress.isOvertaken(seen, job)).isPresent();
-    if (busy || !seen.storeReachable() || !needed(seen)) {
+    boolean needed = JobStalled.needsPeers(seen) || (!busy && needed(seen));
+    if (!needed || !seen.storeReachable()) {
       return new TreeMap<>();
     }
     SortedMap<String, String> addresses = new TreeMap<>(seen.memory().lastLeader().members());

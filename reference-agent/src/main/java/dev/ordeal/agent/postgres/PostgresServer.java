@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.HistoryLine;
 import dev.ordeal.agent.policy.Member;
 import dev.ordeal.agent.policy.PermanentSlots;
+import dev.ordeal.agent.policy.Progress;
 import dev.ordeal.agent.policy.Server;
 import dev.ordeal.agent.policy.ServerState;
 import dev.ordeal.agent.policy.StopMode;
@@ -43,6 +44,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   private final ReplicaCreation replicaCreation;
   private final ReplicaStreaming streaming;
   private final ServerPromotion promotion;
+  private final ServerCheckpoint checkpoint;
   private final LogicalSlotKeeping logicalSlots;
 
   public PostgresServer(World world, ServerSettings settings) {
@@ -60,6 +62,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     this.replicaCreation = new ReplicaCreation(parts);
     this.streaming = new ReplicaStreaming(parts, reload, inspection);
     this.promotion = new ServerPromotion(parts, inspection);
+    this.checkpoint = new ServerCheckpoint(parts);
     parts.postmaster().adopt();
     if (parts.postmaster().isAlive()) {
       parts.state().starting(ServerState.STARTING);
@@ -223,6 +226,30 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
+  public boolean endedInRecovery() {
+    return !parts.postmaster().isAlive()
+        && parts.controlFile().read().filter(ControlData::wasReplica).isPresent();
+  }
+
+  @Override
+  public Optional<Progress> progress() {
+    if (scripts.isRunning()) {
+      return Optional.of(Progress.SCRIPT);
+    }
+    boolean stopping = parts.state().get() == ServerState.STOPPING;
+    long activity =
+        process().flatMap(ProcessHandle::of).map(it -> ServerActivity.of(it, stopping)).orElse(0L);
+    return Optional.of(new Progress(false, activity));
+  }
+
+  @Override
+  public void interrupt() {
+    if (!scripts.kill() && !serverStop.interrupt()) {
+      checkpoint.cancel();
+    }
+  }
+
+  @Override
   public void stop(StopMode mode, Duration limit) {
     serverStop.stop(mode, limit);
   }
@@ -251,13 +278,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void checkpoint() {
-    parts.reserve().releaseIfFull();
-    try (LocalSession session =
-        LocalSession.withoutTimeout(parts.settings(), parts.address(), "Patroni heartbeat")) {
-      session.execute("CHECKPOINT");
-    } catch (SQLException e) {
-      throw new PortFailure.Unavailable("cannot write a checkpoint: " + e.getMessage(), e);
-    }
+    checkpoint.write();
   }
 
   @Override

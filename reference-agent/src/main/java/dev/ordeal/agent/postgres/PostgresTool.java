@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Runs PostgreSQL's tools and user commands without the agent's environment variables (contract,
@@ -52,6 +53,20 @@ final class PostgresTool {
    */
   static Result run(
       List<String> words, Map<String, String> variables, Duration limit, String input) {
+    return run(words, variables, limit, input, _ -> {});
+  }
+
+  /**
+   * As {@link #run(List, Map, Duration, String)}.
+   *
+   * @param onStart receives the process, so that another task can {@link #kill} it
+   */
+  static Result run(
+      List<String> words,
+      Map<String, String> variables,
+      Duration limit,
+      String input,
+      Consumer<Process> onStart) {
     ProcessBuilder builder = builder(words).redirectErrorStream(true);
     builder.environment().putAll(variables);
     Path output = null;
@@ -60,17 +75,14 @@ final class PostgresTool {
       output = Files.createTempFile("ordeal-agent", ".out");
       builder.redirectOutput(output.toFile());
       Process process = builder.start();
+      onStart.accept(process);
       try (OutputStream standardInput = process.getOutputStream()) {
         standardInput.write(input.getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
         // The process ended without reading its input; its exit code says why.
       }
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-        // Collect the descendants first: a shell that outlives its current command would run the
-        // next one.
-        List<ProcessHandle> descendants = process.descendants().toList();
-        process.destroyForcibly();
-        descendants.forEach(ProcessHandle::destroyForcibly);
+        kill(process);
         throw new PortFailure.Unavailable(
             words.getFirst() + " took longer than " + limit.toSeconds() + " s");
       }
@@ -84,6 +96,15 @@ final class PostgresTool {
     } finally {
       delete(output);
     }
+  }
+
+  /** Kills a command with its descendants. */
+  static void kill(Process process) {
+    // Collect the descendants first: a shell that outlives its current command would run the next
+    // one.
+    List<ProcessHandle> descendants = process.descendants().toList();
+    process.destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** As {@link #run}, but throws {@link PortFailure.Refused} when the command fails. */

@@ -21,6 +21,7 @@ final class UserScripts {
 
   private final Optional<String> prePromote;
   private final Optional<String> beforeStop;
+  private volatile Optional<Process> last = Optional.empty();
 
   UserScripts(Optional<String> prePromote, Optional<String> beforeStop) {
     this.prePromote = prePromote.filter(command -> !command.isBlank());
@@ -33,8 +34,7 @@ final class UserScripts {
    */
   void prePromote() {
     if (prePromote.isPresent()) {
-      PostgresTool.Result result =
-          PostgresTool.run(ShellWords.of(prePromote.get()), Map.of(), LONG);
+      PostgresTool.Result result = run(ShellWords.of(prePromote.get()), LONG);
       if (!result.ok()) {
         throw new PortFailure.Refused("pre_promote failed with exit code " + result.code());
       }
@@ -52,7 +52,7 @@ final class UserScripts {
         if (mode == StopMode.IMMEDIATE) {
           PostgresTool.builder(words).inheritIO().start();
         } else {
-          PostgresTool.Result result = PostgresTool.run(words, Map.of(), limit.dividedBy(2));
+          PostgresTool.Result result = run(words, limit.dividedBy(2));
           if (!result.ok()) {
             LOG.warn("before_stop ended with exit code {}", result.code());
           }
@@ -61,5 +61,21 @@ final class UserScripts {
         LOG.warn("before_stop: {}", e.getMessage());
       }
     }
+  }
+
+  /** Whether a script that the agent waits for is running. */
+  boolean isRunning() {
+    return last.filter(Process::isAlive).isPresent();
+  }
+
+  /** Kills that script; returns whether there was one. */
+  boolean kill() {
+    Optional<Process> running = last.filter(Process::isAlive);
+    running.ifPresent(PostgresTool::kill);
+    return running.isPresent();
+  }
+
+  private PostgresTool.Result run(List<String> words, Duration limit) {
+    return PostgresTool.run(words, Map.of(), limit, "", process -> last = Optional.of(process));
   }
 }

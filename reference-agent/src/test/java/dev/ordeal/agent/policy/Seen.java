@@ -53,6 +53,7 @@ final class Seen {
   private boolean diskFull;
   private boolean peersFull;
   private Optional<Job> job = Optional.empty();
+  private Optional<Stall> stall = Optional.empty();
   private Observation.Wanted wanted = Observation.Wanted.NOTHING;
   private AgentMemory memory = AgentMemory.NONE;
   private ServerState state = ServerState.RUNNING;
@@ -355,6 +356,11 @@ final class Seen {
     return this;
   }
 
+  Seen stalled(Stall how) {
+    stall = Optional.of(how);
+    return this;
+  }
+
   Seen wants(boolean restart, boolean reinitialize, boolean bootstrap) {
     wanted =
         new Observation.Wanted(
@@ -511,7 +517,7 @@ final class Seen {
         new Observation.ThisNode("node1", tags, watchdogFailed),
         settings,
         new Observation.StoreReport(reachable, store, lease, leaseLeft),
-        new Observation.ServerReport(server, silentSince, fit),
+        new Observation.ServerReport(server, silentSince, fit, stall),
         new Observation.PeerReport(peers, failsafeLeader, failsafeAgreed),
         job,
         wanted,

@@ -26,6 +26,7 @@ final class ServerControl {
   private final SimulatedServerConfiguration configuration;
   private final DrawnDelays delays;
   private final boolean neverStopsPrimary;
+  private long interrupts;
 
   /**
    * @param neverStopsPrimary a planted mistake: a primary runs on after the agent's decision to
@@ -131,10 +132,20 @@ final class ServerControl {
     inspection.setState(ServerState.STOPPED);
   }
 
+  /** Ends the wait for a stop or a checkpoint. */
+  void interrupt() {
+    interrupts++;
+  }
+
+  long interrupts() {
+    return interrupts;
+  }
+
   private boolean awaitEnd(Duration limit) {
+    long before = interrupts;
     Moment end = world.monotonic().plus(limit);
     while (server.isAlive()) {
-      if (world.monotonic().isAfter(end)) {
+      if (world.monotonic().isAfter(end) || interrupts != before) {
         return false;
       }
       world.sleep(POLL_INTERVAL);

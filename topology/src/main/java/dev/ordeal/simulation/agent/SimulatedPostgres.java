@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.DynamicSettings;
 import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.HistoryLine;
 import dev.ordeal.agent.policy.Member;
+import dev.ordeal.agent.policy.Progress;
 import dev.ordeal.agent.policy.Server;
 import dev.ordeal.agent.policy.ServerState;
 import dev.ordeal.agent.policy.StopMode;
@@ -237,6 +238,23 @@ public final class SimulatedPostgres implements Postgres {
   }
 
   @Override
+  public boolean endedInRecovery() {
+    return !server.isAlive()
+        && inspection.controlFile().filter(ControlData::wasReplica).isPresent();
+  }
+
+  /** Simulated work takes a finite time, so it stands still only while a process is frozen. */
+  @Override
+  public Optional<Progress> progress() {
+    return Optional.of(new Progress(false, server.acceptsLogins() ? world.nanos() : 0));
+  }
+
+  @Override
+  public void interrupt() {
+    control.interrupt();
+  }
+
+  @Override
   public void stop(StopMode mode, Duration limit) {
     awaitAgentDelay();
     control.stop(mode, limit);
@@ -257,9 +275,10 @@ public final class SimulatedPostgres implements Postgres {
   public void checkpoint() {
     awaitAgentDelay();
     server.disk().useReserveIfFull();
+    long interrupts = control.interrupts();
     Mailbox<Boolean> written = world.mailbox();
     boolean requested = session.run(() -> server.checkpoint(() -> written.put(true)));
-    while (requested && server.acceptsConnections()) {
+    while (requested && server.acceptsConnections() && control.interrupts() == interrupts) {
       if (written.take(CHECKPOINT_POLL_INTERVAL).isPresent()) {
         return;
       }

@@ -1,0 +1,214 @@
+package dev.ordeal.agent.cycle;
+
+import dev.ordeal.agent.policy.ClusterStatus;
+import dev.ordeal.agent.policy.Job;
+import dev.ordeal.agent.policy.LeaderKey;
+import dev.ordeal.agent.policy.ManualFailover;
+import dev.ordeal.agent.policy.Member;
+import dev.ordeal.agent.policy.Observation;
+import dev.ordeal.agent.policy.PeerAnswer;
+import dev.ordeal.agent.policy.StopMode;
+import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.Task;
+import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.World;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** The leader's job in a switchover or a manual failover. */
+final class Handover {
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(3);
+  private static final Duration ASK_AGAIN = Duration.ofMillis(10);
+  private static final Duration ASK = Duration.ofMillis(500);
+
+  /** Time in which no candidate receives more WAL, before the key is free for an election. */
+  private static final Duration BEFORE_ELECTION = Duration.ofSeconds(2);
+
+  /** The same before the switchover is canceled. */
+  private static final Duration BEFORE_CANCELING = Duration.ofSeconds(5);
+
+  /** Limit for the server's end after its shutdown checkpoint. */
+  private static final Duration LAST_PROCESSES = Duration.ofSeconds(2);
+
+  /** Time that a stop needs after its limit, to end the server by force. */
+  private static final Duration FORCED_STOP = Duration.ofSeconds(20);
+
+  private final AgentParts parts;
+  private final World world;
+  private final TaskGroup group;
+  private final AgentState agentState;
+  private final ServerJobs.RoleListener listener;
+  private final ServerJobs steps;
+
+  Handover(
+      AgentParts parts,
+      TaskGroup group,
+      AgentState agentState,
+      ServerJobs.RoleListener listener,
+      ServerJobs steps) {
+    this.parts = parts;
+    this.world = parts.world();
+    this.group = group;
+    this.agentState = agentState;
+    this.listener = listener;
+    this.steps = steps;
+  }
+
+  /**
+   * Gives up leadership without losing a write: the key is handed over as soon as a candidate has
+   * all WAL, even if the server's last processes are still ending. The server takes writes until
+   * the first checkpoint is done, which may take long with large buffers.
+   *
+   * @param work this job
+   * @param mayLead whether the server may start as a primary again
+   */
+  void run(
+      Observation seen,
+      List<String> candidates,
+      Duration stopLimit,
+      JobRunner.RunningJob work,
+      BooleanSupplier mayLead) {
+    Postgres postgres = parts.postgres();
+    try {
+      postgres.checkpoint();
+    } catch (PortFailure e) {
+      if (postgres.process().isEmpty()) {
+        work.skipPause();
+      }
+      throw e;
+    }
+    // Read while clients can still write: reading it after the stop would prolong the outage.
+    StoreView store = parts.dcs().read();
+    if (!work.isCurrent() || !store.isLeader(seen.me())) {
+      throw new PortFailure.Refused("not handed over: something else came between");
+    }
+    work.changeKind(Job.Kind.DEMOTE);
+    listener.standingDown().run();
+    Task stopping = group.spawn("stop", () -> postgres.stop(StopMode.FAST, stopLimit));
+    Optional<Lsn> end = awaitShutdownCheckpoint(stopping);
+    listener.demoted().run();
+    Optional<ManualFailover> needsAllWal = needsAllWal(seen, end);
+    Duration patience = needsAllWal.isPresent() ? BEFORE_CANCELING : BEFORE_ELECTION;
+    Optional<ClusterStatus> last = end.map(at -> steps.lastStatus(seen.me(), at));
+    Optional<Member> level =
+        end.flatMap(at -> awaitCandidate(seen, store, candidates, at, patience));
+    if (level.isEmpty() && needsAllWal.isPresent()) {
+      cancel(needsAllWal.get(), stopping, work, mayLead);
+      return;
+    }
+    if (level.isEmpty()) {
+      parts.log().warning("no candidate has the shutdown checkpoint yet; handing over anyway");
+    }
+    boolean handed =
+        last.flatMap(status -> level.filter(to -> handed(seen, store, to, status))).isPresent();
+    if (!handed) {
+      last.ifPresent(status -> parts.dcs().writeStatus(status, seen.me()));
+      steps.releaseKey(seen.me());
+    }
+    // If no candidate has all WAL yet, the server may still be sending it.
+    if (handed && !stopping.join(LAST_PROCESSES)) {
+      postgres.endLastProcesses();
+    }
+    stopping.join(stopLimit.plus(FORCED_STOP));
+    postgres.callback("on_role_change", "demoted");
+  }
+
+  /** Empty if the server ended without one. */
+  private Optional<Lsn> awaitShutdownCheckpoint(Task stopping) {
+    Optional<Lsn> end = Optional.empty();
+    while (end.isEmpty() && !stopping.join(LOOK_AGAIN)) {
+      end = parts.postgres().shutdownCheckpoint();
+    }
+    return end.or(parts.postgres()::shutdownCheckpoint);
+  }
+
+  /**
+   * The request, if it is to be canceled unless a candidate has the shutdown checkpoint. A manual
+   * failover may lose writes, a synchronous standby has all acknowledged ones, and a server that
+   * could not write the checkpoint to its full disk cannot go on as the primary.
+   */
+  private static Optional<ManualFailover> needsAllWal(Observation seen, Optional<Lsn> end) {
+    return seen.store()
+        .failover()
+        .filter(ManualFailover::isSwitchover)
+        .filter(_ -> !seen.settings().isSynchronous())
+        .filter(_ -> end.isPresent() || !seen.server().data().diskFull());
+  }
+
+  /** Keeps the key and starts the server again, since only it is known to have every write. */
+  private void cancel(
+      ManualFailover request, Task stopping, JobRunner.RunningJob work, BooleanSupplier mayLead) {
+    parts.log().warning("switchover canceled: no candidate is known to have all WAL");
+    if (!stopping.isDone()) {
+      parts.postgres().interrupt();
+    }
+    stopping.join(FORCED_STOP);
+    parts.dcs().clearFailover(request.revision());
+    work.changeKind(Job.Kind.START);
+    steps.startAsPrimary(mayLead);
+  }
+
+  /**
+   * Assigns the key to a node that has just reported all WAL, which saves an election. Only for a
+   * reference agent; not in maintenance mode, where a replica releases the key.
+   */
+  private boolean handed(Observation seen, StoreView store, Member to, ClusterStatus last) {
+    Optional<LeaderKey> held = store.leader();
+    if (held.isEmpty() || !to.isReferenceAgent() || to.lease() == 0 || seen.settings().paused()) {
+      return false;
+    }
+    try {
+      boolean handed =
+          parts.dcs().handLeaderKey(held.get(), to, last, TimelineClaim.next(seen, store));
+      if (handed) {
+        parts.log().info("Leader key handed over to " + to.name());
+      }
+      return handed;
+    } catch (PortFailure.Refused e) {
+      parts.log().warning(e.getMessage() == null ? "the key was not handed over" : e.getMessage());
+      return false;
+    } catch (PortFailure.Unavailable e) {
+      agentState.keyMayPass = true;
+      throw e;
+    }
+  }
+
+  /**
+   * Waits until one of the candidates has the last WAL record.
+   *
+   * @param patience how long to wait while none of them receives more WAL
+   */
+  private Optional<Member> awaitCandidate(
+      Observation seen, StoreView store, List<String> candidates, Lsn end, Duration patience) {
+    Map<String, String> addresses = new LinkedHashMap<>();
+    for (String name : candidates) {
+      store.member(name).ifPresent(member -> addresses.put(name, member.apiUrl()));
+    }
+    Map<String, Lsn> reached = new HashMap<>();
+    Moment deadline = world.monotonic().plus(patience);
+    while (world.monotonic().isBefore(deadline)) {
+      for (PeerAnswer peer : parts.peers().ask(addresses, ASK, Optional.empty()).values()) {
+        if (peer.hasAll(end, seen.server().wal().timeline())) {
+          return store.member(peer.name());
+        }
+        Lsn before = reached.getOrDefault(peer.name(), new Lsn(0));
+        Optional<Lsn> further =
+            peer.position().filter(at -> at.compareTo(before) > 0 && at.compareTo(end) <= 0);
+        if (further.isPresent()) {
+          reached.put(peer.name(), further.get());
+          deadline = world.monotonic().plus(patience);
+        }
+      }
+      world.sleep(ASK_AGAIN);
+    }
+    return Optional.empty();
+  }
+}
