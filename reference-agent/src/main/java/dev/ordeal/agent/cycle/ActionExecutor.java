@@ -5,7 +5,9 @@ import dev.ordeal.agent.policy.ClusterStatus;
 import dev.ordeal.agent.policy.Decision;
 import dev.ordeal.agent.policy.HistoryLine;
 import dev.ordeal.agent.policy.Job;
+import dev.ordeal.agent.policy.LeaderKey;
 import dev.ordeal.agent.policy.Observation;
+import dev.ordeal.agent.policy.RestoredLeaderKey;
 import dev.ordeal.agent.policy.Server;
 import dev.ordeal.agent.policy.TimelineClaim;
 import dev.ordeal.world.Mailbox;
@@ -97,7 +99,7 @@ final class ActionExecutor {
       }
       case Action.ClearFailover(long revision) -> dcs.clearFailover(revision);
       case Action.WriteSync(var state) -> dcs.writeSync(state, me).isPresent();
-      case Action.DeleteSync(long revision) -> dcs.deleteSync(revision);
+      case Action.DeleteSync(long revision) -> dcs.deleteSync(revision, me);
       case Action.WriteHistory() -> history(seen);
       case Action.WriteFailsafe(Map<String, String> addresses) -> dcs.writeFailsafe(addresses, me);
       case Action.WriteStatus() -> status(seen);
@@ -227,6 +229,11 @@ final class ActionExecutor {
 
   private boolean takes(Observation seen, boolean toBePromoted) {
     Dcs dcs = parts.dcs();
+    Optional<LeaderKey> outdated = seen.store().leader();
+    if (outdated.isPresent() && RestoredLeaderKey.mayTakeBack(seen)) {
+      return dcs.replaceLeaderKey(
+          outdated.get(), seen.me(), lease(seen), seen.store().timelines().claim());
+    }
     try {
       return toBePromoted
           ? dcs.takeLeaderKeyToBePromoted(seen.me(), lease(seen), TimelineClaim.next(seen))

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.Action;
 import dev.ordeal.agent.policy.CyclePace;
 import dev.ordeal.agent.policy.Decision;
 import dev.ordeal.agent.policy.DynamicSettings;
@@ -98,6 +99,11 @@ public final class Agent {
     return requests;
   }
 
+  /** Whether another running agent has this one's name; call this before the REST API listens. */
+  public boolean isNameTaken() {
+    return observer.duplicateName().answersBeforeStart();
+  }
+
   /** Starts the agent; returns at once. */
   public void start() {
     parts.postgres().whenServerEnds(() -> wakes.put(new WakeReason.ServerEnded()));
@@ -167,16 +173,24 @@ public final class Agent {
     keepConfiguration(seen);
     guard(seen);
     Decision decision = parts.policy().decide(seen);
-    say(decision);
+    // Whether the key was won is known only afterwards.
+    boolean contested = decision.actions().contains(new Action.TakeLeaderKey());
+    if (!contested) {
+      say(decision);
+    }
     updateRole(seen, MemberValue.role(seen, agentState.role.word()));
     agentState.remember(seen);
     publish(seen, decision, seen.isNamedLeader(), seen.job().isPresent());
     long jobsBefore = jobs.begun();
     boolean tookKey = actor.act(seen, decision);
+    Decision outcome = contested && !tookKey ? lost(decision) : decision;
+    if (contested) {
+      say(outcome);
+    }
     finishCycle(seen);
     keeper.cycleEnded();
     boolean jobActive = seen.job().isPresent() || jobs.begun() != jobsBefore;
-    publish(seen, decision, seen.isNamedLeader() || tookKey, jobActive);
+    publish(seen, outcome, seen.isNamedLeader() || tookKey, jobActive);
     return CyclePace.due(seen, keeper.view(), jobs.current().isPresent());
   }
 
@@ -274,6 +288,10 @@ public final class Agent {
    */
   private static boolean isKeyUnderMyLease(Observation seen) {
     return seen.store().leader().map(LeaderKey::lease).equals(seen.lease().id());
+  }
+
+  private static Decision lost(Decision race) {
+    return new Decision(race.rule(), "tried and failed to obtain the leader lock", race.actions());
   }
 
   private void say(Decision decision) {

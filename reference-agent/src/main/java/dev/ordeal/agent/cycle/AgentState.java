@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import dev.ordeal.agent.policy.AgentMemory;
 import dev.ordeal.agent.policy.Job;
 import dev.ordeal.agent.policy.MemoryUpdate;
+import dev.ordeal.agent.policy.NameHolder;
 import dev.ordeal.agent.policy.Observation;
 import dev.ordeal.agent.policy.SlotRetention;
 import dev.ordeal.agent.policy.StoreView;
@@ -25,6 +26,7 @@ final class AgentState {
   volatile Optional<Map<String, Object>> configuration = Optional.empty();
   volatile boolean storeSeen;
   volatile boolean storeReachable;
+  volatile NameHolder nameHolder = NameHolder.THIS_NODE;
   volatile Instant storeSeenAt;
   volatile Moment storeReadAt;
   final MemberRole role = new MemberRole();

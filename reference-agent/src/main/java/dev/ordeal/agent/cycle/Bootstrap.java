@@ -55,7 +55,7 @@ final class Bootstrap {
       }
       lead(me, seen, presentLease.get(), "there is no lease");
     } catch (PortFailure e) {
-      dcs.deleteInitialize();
+      dcs.deleteInitialize(me);
       throw e;
     }
   }
@@ -85,7 +85,7 @@ final class Bootstrap {
       parts.log().error(String.valueOf(e.getMessage()));
     }
     try {
-      parts.dcs().deleteInitialize();
+      parts.dcs().deleteInitialize(parts.identity().name());
     } finally {
       parts.onExit().accept(1);
     }

@@ -54,6 +54,12 @@ public interface Dcs {
    */
   boolean takeLeaderKeyToBePromoted(String name, long lease, TimelineClaim claim);
 
+  /**
+   * Overwrites a leader key that a restored store has brought back; false if it has been written,
+   * or a timeline has been claimed, since {@code outdated} and {@code seen} were read.
+   */
+  boolean replaceLeaderKey(LeaderKey outdated, String name, long lease, TimelineClaim seen);
+
   /** Moves the leader key to {@code lease} if it names {@code name} already. */
   boolean moveLeaderKey(String name, long lease);
 
@@ -80,10 +86,15 @@ public interface Dcs {
   /** Creates {@code initialize}, in the name of a node; false when it exists. */
   boolean createInitialize(String name, String value);
 
+  /**
+   * Writes the system identifier to {@code initialize}.
+   *
+   * @throws PortFailure.Refused if the key holds another system identifier, or has just changed
+   */
   void writeInitialize(String value);
 
-  /** Deletes {@code initialize}, after a bootstrap that failed. */
-  void deleteInitialize();
+  /** Deletes {@code initialize} after a failed bootstrap, if the node {@code name} created it. */
+  void deleteInitialize(String name);
 
   /** Replaces {@code config} where its revision is still {@code revision}; 0 creates it. */
   boolean replaceConfiguration(Map<String, Object> configuration, long revision);
@@ -120,8 +131,11 @@ public interface Dcs {
    */
   OptionalLong writeSync(SyncState state, String leader);
 
-  /** Deletes {@code sync} where its revision is still {@code revision}. */
-  boolean deleteSync(long revision);
+  /**
+   * Deletes {@code sync} where its revision is still {@code revision} and {@code leader} holds the
+   * leader key.
+   */
+  boolean deleteSync(long revision, String leader);
 
   /**
    * Calls {@code onChange} for every change of a key of the cluster, with the key's name below the

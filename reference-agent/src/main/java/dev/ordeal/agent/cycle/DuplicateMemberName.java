@@ -1,38 +1,150 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.LeaderKey;
 import dev.ordeal.agent.policy.Member;
+import dev.ordeal.agent.policy.NameHolder;
 import dev.ordeal.agent.policy.PeerAnswer;
+import dev.ordeal.agent.policy.Server;
+import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
- * Detects another running node with this one's name (contract, section 7.3): the two would share
- * keys, and each would take the other's leadership for its own.
+ * Detects another running node with this one's name. Keys with this name under a lease of another
+ * process are those of such a node, or of an earlier agent of this node. They are taken over only
+ * if no other agent answers at their address and, for the leader key, if this node can have been
+ * that leader.
+ *
+ * <p>Limit: a node with a copy of the leader's data directory that reaches the store but not the
+ * leader looks like the restarted leader. It takes the key, and the leader stops when it sees that.
  */
-public final class DuplicateMemberName {
+final class DuplicateMemberName {
   private static final Duration STORE_LIMIT = Duration.ofSeconds(1);
   private static final Duration NODE_LIMIT = Duration.ofSeconds(3);
 
-  private DuplicateMemberName() {}
+  private final AgentParts parts;
+  private final LongPredicate isOwnLease;
+  private final String name;
+  private Optional<Long> silentAtStart = Optional.empty();
+  private Optional<Sighting> sighting = Optional.empty();
+  private Optional<Server> serverAtStart = Optional.empty();
+  private boolean settled;
+  private long ownLeaderRevision = Long.MAX_VALUE;
+  private NameHolder last = NameHolder.THIS_NODE;
+
+  /** A lease of another process, and when an agent first answered at the address under it. */
+  private record Sighting(long lease, Moment since) {}
 
   /**
-   * Call this before the agent's REST API listens: otherwise the agent might answer itself after a
-   * change of address. Returns false if the store does not answer in time, since a starting agent
-   * may already have a running primary to manage.
+   * @param isOwnLease whether a lease was granted to this process
    */
-  public static boolean isTaken(Dcs dcs, Peers peers, String name) {
-    dcs.useTiming(STORE_LIMIT, STORE_LIMIT);
-    Optional<String> address;
+  DuplicateMemberName(AgentParts parts, LongPredicate isOwnLease) {
+    this.parts = parts;
+    this.isOwnLease = isOwnLease;
+    this.name = parts.identity().name();
+  }
+
+  /**
+   * Whether another agent answers for this name. Call this before the REST API listens, so that the
+   * agent cannot answer itself. It waits only briefly for the store, since there may be a running
+   * primary to manage. Without the store it can only ask this node's own address; {@link #holder}
+   * checks the rest.
+   */
+  boolean answersBeforeStart() {
+    parts.dcs().useTiming(STORE_LIMIT, STORE_LIMIT);
+    Optional<Member> member;
     try {
-      address = dcs.read().member(name).map(Member::apiUrl).filter(url -> !url.isEmpty());
+      member = parts.dcs().read().member(name);
     } catch (PortFailure e) {
+      return ask(ownAddress(), NODE_LIMIT).isPresent();
+    }
+    silentAtStart = member.map(Member::lease);
+    return member.flatMap(each -> ask(each.apiUrl(), NODE_LIMIT)).isPresent();
+  }
+
+  /**
+   * Who holds the name.
+   *
+   * @param read the store; empty if it did not answer, which leaves the last result in force
+   * @param limit for the other agent's answer while this node's server may take writes
+   */
+  NameHolder holder(Optional<StoreView> read, Server server, Duration timeToLive, Duration limit) {
+    serverAtStart = serverAtStart.or(() -> Optional.of(server));
+    if (read.isPresent()) {
+      last = holder(read.get(), server, timeToLive, limit);
+    }
+    return last;
+  }
+
+  private NameHolder holder(StoreView store, Server server, Duration timeToLive, Duration limit) {
+    Optional<LeaderKey> key = store.leader().filter(each -> each.name().equals(name));
+    Optional<Member> member = store.member(name).filter(each -> isForeign(each.lease()));
+    Optional<Long> lease =
+        key.map(LeaderKey::lease).or(() -> member.map(Member::lease)).filter(this::isForeign);
+    if (lease.isEmpty()) {
+      ownLeaderRevision = key.map(LeaderKey::modRevision).orElse(Long.MAX_VALUE);
+      sighting = Optional.empty();
+      settled = true;
+      return NameHolder.THIS_NODE;
+    }
+    Optional<PeerAnswer> answer =
+        member
+            .filter(each -> !each.apiUrl().equals(ownAddress()))
+            .filter(each -> !silentAtStart.equals(Optional.of(each.lease())))
+            .flatMap(each -> ask(each.apiUrl(), server.mayTakeWrites() ? limit : NODE_LIMIT));
+    Moment now = parts.world().monotonic();
+    sighting =
+        sighting
+            .filter(known -> known.lease() == lease.get())
+            .or(() -> answer.map(_ -> new Sighting(lease.get(), now)));
+    if (sighting.isPresent()) {
+      // A former address of this node may lead to this very agent, but nobody renews that lease.
+      boolean renewed = now.isAfter(sighting.get().since().plus(timeToLive.multipliedBy(2)));
+      boolean anotherPrimary =
+          answer.filter(PeerAnswer::primary).isPresent() && !hasPrimaryData(server);
+      return anotherPrimary || renewed ? NameHolder.ANOTHER_NODE : NameHolder.UNKNOWN;
+    }
+    // The agent may have started a primary as a standby while it waited for the store.
+    Server found = settled ? server : serverAtStart.orElse(server);
+    return key.isEmpty() || canHaveLed(key.get(), member, found)
+        ? NameHolder.THIS_NODE
+        : NameHolder.UNKNOWN;
+  }
+
+  private boolean canHaveLed(LeaderKey key, Optional<Member> member, Server server) {
+    if (key.modRevision() > ownLeaderRevision) {
       return false;
     }
-    return address
-        .map(url -> peers.ask(Map.of(name, url), NODE_LIMIT, Optional.empty()))
-        .map(answers -> answers.get(name))
-        .filter(PeerAnswer::reachable)
-        .isPresent();
+    return hasPrimaryData(server)
+        || member
+            .filter(each -> each.apiUrl().equals(ownAddress()))
+            .filter(each -> !(server.data().standbySignal() && each.role().equals("primary")))
+            .isPresent();
+  }
+
+  private static boolean hasPrimaryData(Server server) {
+    Server.Data data = server.data();
+    return server.isPrimary()
+        || (data.directory() == Server.DataDirectory.VALID && !data.standbySignal());
+  }
+
+  /** A key without a lease was written by hand and would never expire. */
+  private boolean isForeign(long lease) {
+    return lease != 0 && !isOwnLease.test(lease);
+  }
+
+  private String ownAddress() {
+    return parts.addresses().getOrDefault("api_url", "");
+  }
+
+  private Optional<PeerAnswer> ask(String address, Duration limit) {
+    return address.isEmpty()
+        ? Optional.empty()
+        : Optional.ofNullable(
+                parts.peers().ask(Map.of(name, address), limit, Optional.empty()).get(name))
+            .filter(PeerAnswer::reachable);
   }
 }

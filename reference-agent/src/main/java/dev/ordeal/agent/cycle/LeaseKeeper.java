@@ -8,6 +8,8 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,8 @@ final class LeaseKeeper {
   private final AgentMessages log;
   private final Mailbox<Boolean> wakeUps;
   private final Runnable onChange;
+
+  private final Set<Long> ownLeases = ConcurrentHashMap.newKeySet();
 
   private volatile LeaseView view;
   private volatile Duration timeToLive = Duration.ZERO;
@@ -160,6 +164,11 @@ final class LeaseKeeper {
   private Duration aheadNow() {
     Instant wall = world.wallClock();
     return Duration.between(Instant.EPOCH, wall).minusNanos(world.monotonic().nanos());
+  }
+
+  /** Whether {@code lease} was granted to this process, even if it has since been replaced. */
+  boolean isOwn(long lease) {
+    return ownLeases.contains(lease);
   }
 
   LeaseTiming timing() {
@@ -307,6 +316,7 @@ final class LeaseKeeper {
   private void grant(Moment sent, Duration ahead) {
     Duration wanted = timeToLive;
     long id = dcs.grantLease(wanted);
+    ownLeases.add(id);
     renewed(id, sent, ahead, wanted);
     onChange.run();
   }

@@ -37,7 +37,7 @@ final class MemberKey {
 
   private void write(Observation seen, Optional<NodeSnapshot.ScheduledRestart> scheduled) {
     Optional<Long> lease = keeper.view().id();
-    if (!seen.storeReachable() || lease.isEmpty()) {
+    if (!seen.storeReachable() || !seen.hasItsName() || lease.isEmpty()) {
       return;
     }
     Map<String, Object> value =

@@ -63,6 +63,7 @@ final class Observer {
   private final LeaderLeaseQuery leaderLease;
   private final ProgressWatch progress;
   private Optional<Stall> stall = Optional.empty();
+  private final DuplicateMemberName duplicateName;
   private Moment serverAsked;
   private SilentSince silentSince = SilentSince.NOT;
   private long demotionsBefore;
@@ -84,6 +85,11 @@ final class Observer {
     this.walFit = new WalFitQuery(parts.postgres(), group, parts.world().monotonic());
     this.progress = new ProgressWatch(parts.identity().name(), parts.postgres()::progress);
     this.leaderLease = new LeaderLeaseQuery(parts, group);
+    this.duplicateName = new DuplicateMemberName(parts, keeper::isOwn);
+  }
+
+  DuplicateMemberName duplicateName() {
+    return duplicateName;
   }
 
   /**
@@ -150,6 +156,12 @@ final class Observer {
     Inspection inspection = inspectServer();
     Server server =
         settings.paused() ? inspection.server().underMaintenance() : inspection.server();
+    agentState.nameHolder =
+        duplicateName.holder(
+            Optional.of(store).filter(_ -> agentState.storeReachable),
+            server,
+            settings.timing().timeToLive(),
+            peerLimit(keeper.timing()));
     Optional<Job> busy = before.or(() -> endedSince(inspection));
     boolean mayWork = busy.isPresent() || agentState.storeReachable;
     stall =
@@ -272,7 +284,10 @@ final class Observer {
         parts.world().monotonic(),
         parts.world().wallClock(),
         new ThisNode(
-            parts.identity().name(), parts.tags().get(), parts.watchdog().forbidsLeading()),
+            parts.identity().name(),
+            parts.tags().get(),
+            parts.watchdog().forbidsLeading(),
+            agentState.nameHolder),
         settings,
         new StoreReport(
             agentState.storeReachable,

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.policy.NameHolder;
 import dev.ordeal.agent.policy.SlotNames;
 import dev.ordeal.agent.policy.StopMode;
 import dev.ordeal.agent.policy.StoreView;
@@ -35,6 +36,9 @@ final class Shutdown {
     StoreView store = agentState.store;
     try {
       parts.postgres().stop(StopMode.FAST, STOP);
+      if (agentState.nameHolder != NameHolder.THIS_NODE) {
+        return;
+      }
       // Written first, so that a member that finds the key free sees that this server is stopped.
       writeMember(me);
       if (store.isLeader(me)) {

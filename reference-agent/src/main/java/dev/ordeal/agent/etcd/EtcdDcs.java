@@ -1,6 +1,7 @@
 package dev.ordeal.agent.etcd;
 
 import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Condition;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Transacted;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
@@ -14,12 +15,10 @@ import dev.ordeal.agent.policy.TimelineClaim;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -32,8 +31,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   private final ClusterKeys keys;
   private volatile List<EtcdMemberApi> members;
   private volatile EtcdRequests requests;
-  private volatile Optional<Consumer<String>> watcher = Optional.empty();
-  private volatile Optional<Changes> changes = Optional.empty();
+  private volatile Optional<DistinctChanges> changes = Optional.empty();
   private final DecodedValueCache decoded = new DecodedValueCache();
   private volatile Duration limit = Duration.ofSeconds(10);
   private volatile Duration renewalLimit = Duration.ofSeconds(3);
@@ -63,10 +61,6 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
     List<EtcdMemberApi> before = members;
     members = List.copyOf(fresh);
     requests = new EtcdRequests(world, fresh, tasks);
-    if (without(before, members).size() == before.size()) {
-      // This may be another etcd cluster, whose revisions start again.
-      changes = watcher.map(Changes::new);
-    }
     follow(without(members, before));
     without(before, members).forEach(EtcdMemberApi::close);
   }
@@ -138,6 +132,15 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   }
 
   @Override
+  public boolean replaceLeaderKey(LeaderKey outdated, String name, long lease, TimelineClaim seen) {
+    return commitSigned(
+        "take the leader key back",
+        List.of(
+            unchanged("leader", outdated.modRevision()), unchanged("timeline", seen.revision())),
+        List.of(put("leader", name, lease)));
+  }
+
+  @Override
   public boolean moveLeaderKey(String name, long lease) {
     return commit(
         "move the leader key", List.of(holds("leader", name)), List.of(put("leader", name, lease)));
@@ -197,18 +200,25 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   @Override
   public void writeInitialize(String value) {
-    write("initialize", value);
+    StoreView store = read();
+    Condition asRead =
+        store.initialize().map(old -> holds("initialize", old)).orElse(absent("initialize"));
+    boolean written =
+        store.systemIdentifier().isPresent()
+            ? store.systemIdentifier().get().equals(value)
+            : commitSigned("write initialize", List.of(asRead), List.of(put("initialize", value)));
+    if (!written) {
+      throw new PortFailure.Refused("cannot write initialize: another node has written it");
+    }
   }
 
   @Override
-  public void deleteInitialize() {
-    requests.inTurn(
+  public void deleteInitialize(String name) {
+    commit(
         "delete initialize",
-        (member, time) -> {
-          member.delete(keys.key("initialize"), time);
-          return true;
-        },
-        limit);
+        List.of(holds("initializer", name)),
+        List.of(
+            new Write.Delete(keys.key("initialize")), new Write.Delete(keys.key("initializer"))));
   }
 
   @Override
@@ -279,17 +289,16 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   }
 
   @Override
-  public boolean deleteSync(long revision) {
+  public boolean deleteSync(long revision, String leader) {
     return commit(
         "delete sync",
-        List.of(unchanged("sync", revision)),
+        List.of(unchanged("sync", revision), holds("leader", leader)),
         List.of(new Write.Delete(keys.key("sync"))));
   }
 
   @Override
   public synchronized void watch(Consumer<String> onChange) {
-    watcher = Optional.of(onChange);
-    changes = Optional.of(new Changes(onChange));
+    changes = Optional.of(new DistinctChanges(onChange));
     follow(members);
   }
 
@@ -350,35 +359,5 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   @Override
   public void close() {
     members.forEach(EtcdMemberApi::close);
-  }
-
-  /**
-   * Reports each change once, from the first member that delivers it. One revision may change
-   * several keys.
-   */
-  private static final class Changes implements EtcdMemberApi.Follower {
-    private final Consumer<String> onChange;
-    private final Set<String> reportedAtNewest = new HashSet<>();
-    private long newest;
-
-    Changes(Consumer<String> onChange) {
-      this.onChange = onChange;
-    }
-
-    @Override
-    public synchronized void changed(String key, long revision) {
-      if (revision > newest) {
-        newest = revision;
-        reportedAtNewest.clear();
-      }
-      if (revision == newest && reportedAtNewest.add(key)) {
-        onChange.accept(key);
-      }
-    }
-
-    @Override
-    public void interrupted() {
-      onChange.accept("");
-    }
   }
 }

@@ -136,11 +136,6 @@ final class EtcdMember implements EtcdMemberApi {
   }
 
   @Override
-  public void delete(String key, Duration limit) throws MemberFailure {
-    call(client -> client.getKVClient().delete(bytes(key)), limit);
-  }
-
-  @Override
   public long grant(long seconds, Duration limit) throws MemberFailure {
     return call(client -> client.getLeaseClient().grant(seconds), limit).getID();
   }

@@ -21,9 +21,6 @@ public interface EtcdMemberApi extends AutoCloseable {
   /** Writes one key unconditionally. */
   void put(Write.Put write, Duration limit) throws MemberFailure;
 
-  /** Deletes one key; it may be absent. */
-  void delete(String key, Duration limit) throws MemberFailure;
-
   /** Grants a lease of at least {@code seconds} and returns its ID. */
   long grant(long seconds, Duration limit) throws MemberFailure;
 

@@ -10,7 +10,6 @@ import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.cycle.Agent;
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.cycle.AgentParts;
-import dev.ordeal.agent.cycle.DuplicateMemberName;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.etcd.EtcdAccess;
@@ -20,6 +19,7 @@ import dev.ordeal.agent.logging.AgentLogging;
 import dev.ordeal.agent.peers.HttpPeerCalls;
 import dev.ordeal.agent.peers.RestPeers;
 import dev.ordeal.agent.policy.HaPolicy;
+import dev.ordeal.agent.policy.NameInUse;
 import dev.ordeal.agent.postgres.InstalledServer;
 import dev.ordeal.agent.postgres.PostgresServer;
 import dev.ordeal.agent.postgres.ServerSettings;
@@ -135,10 +135,6 @@ public final class Program {
     // Java's first connections to the server and the store are slow, so open them in parallel.
     group.spawn("first question", postgres::status);
     group.spawn("ask for the server's parameters", installed::parameters);
-    if (DuplicateMemberName.isTaken(dcs, peers, identity.name())) {
-      log.critical("Can't start; there is already a node named '" + identity.name() + "' running");
-      System.exit(1);
-    }
     var guard =
         new GuardianProcess(
             world,
@@ -170,6 +166,10 @@ public final class Program {
                 reloading::reload,
                 exit -> end(code, exit, ended)),
             group);
+    if (agent.isNameTaken()) {
+      log.critical(NameInUse.refusal(identity.name()));
+      System.exit(1);
+    }
     var rest =
         new RestServer(
             Wiring.rest(configuration.restApi()), identity, agent.requests(), dcs, world);

@@ -7,6 +7,8 @@ import java.util.Optional;
 public final class HaPolicy implements Policy {
   private static final List<Rule> LADDER =
       List.of(
+          new NameInUse(),
+          new RestoredLeaderKey(),
           new LeadershipLost(),
           new ReplicaStarting(),
           new JobStalled(),

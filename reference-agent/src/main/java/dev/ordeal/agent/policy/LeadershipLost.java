@@ -32,7 +32,7 @@ final class LeadershipLost implements Rule {
   }
 
   /** A server that starts or is promoted may take writes before the next cycle. */
-  private static boolean mayTakeWrites(Observation seen) {
+  static boolean mayTakeWrites(Observation seen) {
     return seen.job()
         .map(job ->
             switch (job.kind()) {

@@ -33,7 +33,11 @@ public record Observation(
    *
    * @param watchdogFailed whether it needs a watchdog device to lead and has none
    */
-  public record ThisNode(String name, Tags tags, boolean watchdogFailed) {}
+  public record ThisNode(String name, Tags tags, boolean watchdogFailed, NameHolder nameHolder) {
+    public ThisNode(String name, Tags tags, boolean watchdogFailed) {
+      this(name, tags, watchdogFailed, NameHolder.THIS_NODE);
+    }
+  }
 
   /**
    * What the store said.
@@ -117,6 +121,11 @@ public record Observation(
     return node.name();
   }
 
+  /** Whether the keys with this member's name belong to this node, or are absent. */
+  public boolean hasItsName() {
+    return node.nameHolder() == NameHolder.THIS_NODE;
+  }
+
   public Tags tags() {
     return node.tags();
   }
@@ -158,7 +167,7 @@ public record Observation(
 
   /** Whether the store names this node as leader, with or without a valid lease. */
   public boolean isNamedLeader() {
-    return store().isLeader(me());
+    return hasItsName() && store().isLeader(me());
   }
 
   /** The leader, unless that is this node. */

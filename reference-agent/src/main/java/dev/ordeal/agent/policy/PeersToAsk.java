@@ -40,6 +40,9 @@ public final class PeersToAsk {
     if (!seen.isNamedLeader()) {
       return false;
     }
+    if (RestoredLeaderKey.heldSince(seen).isPresent()) {
+      return true;
+    }
     boolean atOnce = seen.settings().failover().primaryStartTimeout().isZero();
     boolean downOrStarting = !seen.server().isRunning();
     return seen.store().failover().isPresent() && HandoverInProgress.leadsByServer(seen)

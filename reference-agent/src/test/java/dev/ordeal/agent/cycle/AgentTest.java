@@ -43,6 +43,37 @@ class AgentTest {
     assertThat(found.isPrimary()).isTrue();
   }
 
+  @Test
+  void only_the_winner_of_a_race_logs_that_it_was_promoted() {
+    assertThat(logOfRace(true)).contains("promoted self [leader-race]");
+    assertThat(logOfRace(false))
+        .contains("tried and failed to obtain the leader lock [leader-race]")
+        .doesNotContain("promoted self [leader-race]");
+  }
+
+  private static List<Object> logOfRace(boolean wins) {
+    List<Object> lines = new ArrayList<>();
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          AtomicInteger looks = new AtomicInteger();
+          Dcs dcs =
+              Ports.port(
+                  Dcs.class,
+                  method ->
+                      method.startsWith("takeLeaderKey") ? wins : store(world, looks, method));
+          Postgres postgres = Ports.port(Postgres.class, method -> server(world, CYCLE, method));
+          Policy policy = _ -> new Decision(RACE.rule(), "promoted self", RACE.actions());
+          AgentMessages log = Ports.portOf(AgentMessages.class, (_, words) -> lines.add(words[0]));
+          TaskGroup group = world.group("agent");
+          new Agent(Ports.logging(Ports.parts(world, policy, dcs, postgres), log), group).start();
+          world.sleep(CYCLE.multipliedBy(4));
+          group.kill();
+        });
+    return lines;
+  }
+
   /** Otherwise the node would be lost permanently without a message. */
   @Test
   void a_cycle_interrupted_by_a_bug_is_followed_by_another() {

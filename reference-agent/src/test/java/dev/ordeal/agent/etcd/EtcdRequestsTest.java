@@ -57,11 +57,6 @@ final class EtcdRequestsTest {
     }
 
     @Override
-    public void delete(String key, Duration limit) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
     public long grant(long seconds, Duration limit) {
       throw new UnsupportedOperationException();
     }

@@ -102,6 +102,11 @@ final class FakeDcs implements Dcs {
   }
 
   @Override
+  public boolean replaceLeaderKey(LeaderKey outdated, String name, long lease, TimelineClaim seen) {
+    throw notOfRest();
+  }
+
+  @Override
   public boolean moveLeaderKey(String name, long lease) {
     throw notOfRest();
   }
@@ -133,7 +138,7 @@ final class FakeDcs implements Dcs {
   }
 
   @Override
-  public void deleteInitialize() {
+  public void deleteInitialize(String name) {
     throw notOfRest();
   }
 
@@ -163,7 +168,7 @@ final class FakeDcs implements Dcs {
   }
 
   @Override
-  public boolean deleteSync(long revision) {
+  public boolean deleteSync(long revision, String leader) {
     throw notOfRest();
   }
 

@@ -15,6 +15,18 @@ final class EtcdDisk {
   final SlowWrites writes = new SlowWrites();
   private final List<RaftEntry> log = new ArrayList<>();
 
+  /** A disk that has applied {@code entries} and knows nothing later. */
+  static EtcdDisk restoredFrom(List<RaftEntry> entries) {
+    EtcdDisk disk = new EtcdDisk();
+    for (RaftEntry entry : entries) {
+      disk.append(entry);
+      disk.keys.apply(entry.command());
+    }
+    disk.applied = disk.last();
+    disk.term = disk.termAt(disk.last());
+    return disk;
+  }
+
   long last() {
     return log.size();
   }

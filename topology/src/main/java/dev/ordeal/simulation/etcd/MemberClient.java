@@ -178,11 +178,6 @@ public final class MemberClient implements EtcdMemberApi {
   }
 
   @Override
-  public void delete(String key, Duration limit) throws MemberFailure {
-    write(List.of(), List.of(new Write.Delete(key)), limit);
-  }
-
-  @Override
   public long grant(long seconds, Duration limit) throws MemberFailure {
     EtcdResponse answer = call((server, reply) -> server.grant(seconds, reply), limit);
     if (answer instanceof EtcdResponse.Leased leased) {

@@ -173,6 +173,22 @@ public final class SimulatedEtcd {
     return 0;
   }
 
+  /**
+   * Takes a snapshot of the leading member.
+   *
+   * @return restores all members from it, at the same addresses; revisions then go back
+   */
+  public Runnable snapshot() {
+    EtcdServer leader = running().stream().filter(EtcdServer::leads).findFirst().orElseThrow();
+    EtcdDisk source = disks.get(indexOf(leader.name()));
+    List<RaftEntry> applied = source.after(0).subList(0, (int) source.applied);
+    return () -> {
+      plan.members().forEach(this::kill);
+      disks.replaceAll(_ -> EtcdDisk.restoredFrom(applied));
+      plan.members().forEach(this::start);
+    };
+  }
+
   /** Whether no leader knows {@code lease}. */
   public boolean hasForgotten(long lease) {
     return running().stream()

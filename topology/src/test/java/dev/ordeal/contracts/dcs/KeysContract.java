@@ -1,8 +1,10 @@
 package dev.ordeal.contracts.dcs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.ManualFailover;
 import dev.ordeal.agent.policy.StoreView;
 import dev.ordeal.agent.policy.SyncState;
@@ -44,9 +46,10 @@ public interface KeysContract extends StoreFixture {
       assertThat(second).isPresent();
       assertThat(place.another().read().sync())
           .isEqualTo(SyncState.of("node1", List.of("node2", "node3"), 1, second.getAsLong()));
-      assertThat(dcs.deleteSync(first.getAsLong())).isFalse();
-      assertThat(dcs.deleteSync(second.getAsLong())).isTrue();
-      assertThat(dcs.deleteSync(second.getAsLong())).isFalse();
+      assertThat(place.another().deleteSync(second.getAsLong(), "node2")).as("no leader").isFalse();
+      assertThat(dcs.deleteSync(first.getAsLong(), "node1")).isFalse();
+      assertThat(dcs.deleteSync(second.getAsLong(), "node1")).isTrue();
+      assertThat(dcs.deleteSync(second.getAsLong(), "node1")).isFalse();
       assertThat(dcs.read().sync()).isEqualTo(SyncState.ABSENT);
       assertThat(dcs.writeSync(SyncState.of("node1", List.of(), 0, 0), "node1")).isPresent();
     });
@@ -114,10 +117,24 @@ public interface KeysContract extends StoreFixture {
       assertThat(dcs.read().initialize()).contains("");
       dcs.writeInitialize("71");
       assertThat(place.another().read().initialize()).contains("71");
-      dcs.deleteInitialize();
-      dcs.deleteInitialize();
+      dcs.deleteInitialize("node1");
+      dcs.deleteInitialize("node1");
       assertThat(dcs.read().initialize()).isEqualTo(Optional.empty());
       assertThat(place.another().createInitialize("node2", "")).isTrue();
+    });
+  }
+
+  @Test
+  default void late_requests_of_a_failed_bootstrap_leave_the_next_cluster_alone() {
+    at(place -> {
+      Dcs dcs = place.dcs();
+      dcs.createInitialize("node1", "");
+      dcs.deleteInitialize("node1");
+      place.another().createInitialize("node2", "");
+      place.another().writeInitialize("72");
+      dcs.deleteInitialize("node1");
+      assertThatThrownBy(() -> dcs.writeInitialize("71")).isInstanceOf(PortFailure.Refused.class);
+      assertThat(dcs.read().initialize()).contains("72");
     });
   }
 
@@ -125,9 +142,9 @@ public interface KeysContract extends StoreFixture {
   default void what_one_agent_has_written_another_reads_at_once() {
     at(place -> {
       for (int i = 0; i < 20; i++) {
-        place.dcs().writeInitialize(Integer.toString(i));
+        place.dcs().writeFailover(Map.of("member", "node" + i));
         StoreView view = place.another().read();
-        assertThat(view.initialize()).contains(Integer.toString(i));
+        assertThat(view.failover().orElseThrow().candidate()).contains("node" + i);
         place.another().writeConfiguration(Map.of("ttl", i));
         assertThat(place.dcs().read().configuration().value()).contains(Map.of("ttl", i));
       }

@@ -203,4 +203,24 @@ public interface LeaderKeyContract extends StoreFixture {
     assertThat(dcs.writeSync(SyncState.of(name, List.of("node2"), 0, 0), name).isPresent())
         .isEqualTo(done);
   }
+
+  @Test
+  default void a_key_is_replaced_only_while_it_and_the_timeline_claim_are_unchanged() {
+    at(place -> {
+      Dcs dcs = place.dcs();
+      Dcs other = place.another();
+      long mine = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5));
+      long theirs = other.grantLease(TIME_TO_LIVE.multipliedBy(5));
+      other.takeLeaderKey("node2", theirs, TimelineClaim.NONE);
+      var first = dcs.read().leader().orElseThrow();
+      other.moveLeaderKey("node2", theirs);
+      assertThat(dcs.replaceLeaderKey(first, "node1", mine, TimelineClaim.NONE)).isFalse();
+      var second = dcs.read().leader().orElseThrow();
+      other.claimTimeline(new TimelineClaim(2, 0), "node2");
+      assertThat(dcs.replaceLeaderKey(second, "node1", mine, TimelineClaim.NONE)).isFalse();
+      TimelineClaim claim = dcs.read().timelines().claim();
+      assertThat(dcs.replaceLeaderKey(second, "node1", mine, claim)).isTrue();
+      assertThat(other.read().isLeader("node1")).isTrue();
+    });
+  }
 }

@@ -24,7 +24,7 @@ public interface WatchContract extends StoreFixture {
       place.otherCluster().writeInitialize("72");
       place.another().writeConfiguration(Map.of("ttl", 30));
       place.another().writeMember("node2", Map.of(), place.another().grantLease(TIME_TO_LIVE));
-      place.another().deleteInitialize();
+      place.another().deleteInitialize("node2");
       assertThat(changesWithin(place, changes, Duration.ofSeconds(1)))
           .containsExactly("failover", "config", "members/node2");
     });

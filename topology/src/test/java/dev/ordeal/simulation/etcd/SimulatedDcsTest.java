@@ -157,8 +157,8 @@ final class SimulatedDcsTest implements DcsContract {
       assertThat(ended.take(Duration.ofMillis(200)))
           .hasValueSatisfying(next -> assertThat(next).isNotEqualTo(stopped));
       assertThat(place.etcd().running()).hasSize(2);
-      place.dcs().writeInitialize("72");
-      assertThat(place.dcs().read().initialize()).contains("72");
+      place.dcs().writeConfiguration(Map.of("ttl", 72));
+      assertThat(place.dcs().read().configuration().value()).contains(Map.of("ttl", 72));
       place.etcd().start(stopped);
       place.world().sleep(Duration.ofSeconds(3));
       place.etcd().kill(place.leader());
@@ -186,6 +186,23 @@ final class SimulatedDcsTest implements DcsContract {
       place.world().sleep(Duration.ofSeconds(1));
       place.dcs().writeInitialize("71");
       assertThat(place.leader()).isEqualTo(stopped);
+    });
+  }
+
+  @Test
+  void a_watch_reports_changes_after_a_restore_has_set_the_revisions_back() {
+    on(place -> {
+      Mailbox<String> changes = place.world().mailbox();
+      place.dcs().watch(changes::put);
+      Runnable restore = place.etcd().snapshot();
+      for (int i = 0; i < 20; i++) {
+        place.another().writeConfiguration(Map.of("ttl", i));
+      }
+      restore.run();
+      place.world().sleep(Duration.ofSeconds(5));
+      while (changes.take(Duration.ZERO).isPresent()) {}
+      place.another().writeFailover(Map.of("member", "node2"));
+      assertThat(changes.take(LIMIT)).contains("failover");
     });
   }
 
@@ -234,7 +251,7 @@ final class SimulatedDcsTest implements DcsContract {
   void no_agent_mistakes_the_key_of_another_for_its_own() {
     on(place -> {
       place.dcs().createInitialize("node1", "");
-      place.dcs().deleteInitialize();
+      place.dcs().deleteInitialize("node1");
       place.another().writeInitialize("");
       loseAnswersOfTheFirstMember(place);
       assertThat(place.dcs().createInitialize("node1", "")).isFalse();

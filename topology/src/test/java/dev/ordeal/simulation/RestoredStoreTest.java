@@ -1,0 +1,126 @@
+package dev.ordeal.simulation;
+
+import static dev.ordeal.simulation.SimulationTestSupport.SECOND;
+import static dev.ordeal.simulation.SimulationTestSupport.isPrimary;
+import static dev.ordeal.simulation.SimulationTestSupport.leader;
+import static dev.ordeal.simulation.SimulationTestSupport.others;
+import static dev.ordeal.simulation.SimulationTestSupport.until;
+import static dev.ordeal.simulation.SimulationTestSupport.writes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.Operation;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.simulation.etcd.SimulatedEtcd;
+import dev.ordeal.world.World;
+import dev.ordeal.yaml.Problems;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The store is restored from a snapshot that was taken before a switchover. */
+final class RestoredStoreTest {
+  private record Story(NodeName former, NodeName present, Runnable restore) {}
+
+  @ParameterizedTest
+  @ValueSource(strings = {"asynchronous", "quorum"})
+  void the_running_primary_stays_the_leader(String replication) {
+    SimulationTestSupport.run(
+        plan(replication),
+        (world, environment) -> {
+          Story story = snapshotAndSwitchover(world, environment);
+          story.restore().run();
+          for (int i = 0; i < 300; i++) {
+            assertThat(isPrimary(environment, story.former())).as("the former leader").isFalse();
+            assertThat(isPrimary(environment, story.present())).as("the present leader").isTrue();
+            world.sleep(Duration.ofMillis(50));
+          }
+          assertThat(leader(environment)).isEqualTo(story.present());
+          assertThat(writes(environment, 2)).isTrue();
+          assertThat(switchOver(world, environment, story.former()))
+              .isLessThan(SECOND.multipliedBy(3));
+        });
+  }
+
+  @Test
+  void without_a_primary_the_member_with_the_most_wal_is_elected() {
+    SimulationTestSupport.run(
+        plan("asynchronous"),
+        (world, environment) -> {
+          Story story = snapshotAndSwitchover(world, environment);
+          SimulatedNode former = cluster(environment).node(story.former());
+          former.server().kill();
+          former.freezeAgent();
+          for (int i = 2; i < 20; i++) {
+            assertThat(writes(environment, i)).isTrue();
+          }
+          SimulatedEtcd etcd = cluster(environment).etcd();
+          environment.plan().store().members().forEach(etcd::kill);
+          until(world, SECOND.multipliedBy(60), () -> !isPrimary(environment, story.present()));
+          former.thawAgent();
+          world.sleep(SECOND.multipliedBy(30));
+          story.restore().run();
+          until(world, SECOND.multipliedBy(60), () -> writes(environment, 20));
+          assertThat(leader(environment)).isNotEqualTo(story.former());
+        });
+  }
+
+  @Test
+  void the_former_leader_is_not_promoted_while_an_unreachable_primary_takes_writes() {
+    SimulationTestSupport.run(
+        plan("asynchronous"),
+        (world, environment) -> {
+          Story story = snapshotAndSwitchover(world, environment);
+          cluster(environment).node(story.present()).freezeAgent();
+          story.restore().run();
+          until(
+              world,
+              SECOND.multipliedBy(90),
+              () -> {
+                List<NodeName> primaries =
+                    environment.plan().nodes().stream()
+                        .filter(node -> isPrimary(environment, node))
+                        .toList();
+                assertThat(primaries).hasSizeLessThan(2);
+                return !primaries.isEmpty() && !primaries.contains(story.present());
+              });
+        });
+  }
+
+  private static Story snapshotAndSwitchover(World world, Environment environment) {
+    NodeName former = leader(environment);
+    NodeName present = others(environment, former).getFirst();
+    world.sleep(SECOND.multipliedBy(3));
+    Runnable restore = cluster(environment).etcd().snapshot();
+    switchOver(world, environment, present);
+    world.sleep(SECOND.multipliedBy(15));
+    assertThat(writes(environment, 1)).isTrue();
+    return new Story(former, present, restore);
+  }
+
+  private static Duration switchOver(World world, Environment environment, NodeName to) {
+    var request = new Operation.Switchover(leader(environment), Optional.of(to));
+    var start = world.monotonic();
+    var answer = environment.operations().perform(request, SECOND.multipliedBy(30));
+    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    return world.monotonic().since(start);
+  }
+
+  private static SimulatedCluster cluster(Environment environment) {
+    return ((SimulatedEnvironment) environment).running();
+  }
+
+  private static EnvironmentPlan plan(String replication) {
+    var problems = new Problems();
+    String text =
+        "agent: {ttl: 30s, loop-wait: 10s, retry-timeout: 10s}\nreplication: {mode: %s}\n"
+            .formatted(replication);
+    return EnvironmentReader.read("written", "written.yaml", text, problems)
+        .orElseThrow(() -> new AssertionError(problems.inOrder().toString()));
+  }
+}
