@@ -4,7 +4,7 @@
 #     docker build -t ordeal/ordeal:local -f docker/ordeal/Dockerfile .
 #
 # in a clone, or with the address of the repository in place of the dot. AUTHORITIES, as PEM text, are
-# trusted besides the distribution's. No BuildKit: the oldest engine in use has none.
+# trusted besides the distribution's. It works with BuildKit and with the legacy builder.
 
 ARG BASE=debian:trixie-slim
 
@@ -13,7 +13,7 @@ FROM ${BASE} AS clients
 LABEL dev.ordeal.inputs=stage
 COPY docker/ordeal/shrink-system /tmp/
 RUN apt-get -q update \
-    && DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends install docker-cli docker-compose \
+    && DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends install docker-cli docker-buildx docker-compose \
     && /tmp/shrink-system
 
 # ---- built: Ordeal laid out in /usr/lib/ordeal ----------------------------------------------------
