@@ -2,26 +2,23 @@ package dev.ordeal.cli;
 
 import dev.ordeal.containers.EngineAbility;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.RootlessEngine;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Prints what {@code doctor} found out about the container engine. */
 final class EngineCheck {
-  private static final String ROOTLESS = "name=rootless";
-
   private EngineCheck() {}
 
   /** Its version and where it listens. */
   static void printEngine(ContainerEngine engine, PrintWriter out) {
     var version = engine.client().versionCmd().exec();
-    List<String> security = engine.client().infoCmd().exec().getSecurityOptions();
     out.printf(
         "engine      %s, API %s%s, at %s%n",
         version.getVersion(),
         version.getApiVersion(),
-        // Podman 4.3 does not tell.
-        security != null && security.contains(ROOTLESS) ? ", without root" : "",
+        RootlessEngine.is(engine.client().infoCmd().exec()) ? ", without root" : "",
         ContainerEngine.address());
   }
 

@@ -103,6 +103,25 @@ class LauncherTest {
   }
 
   @Test
+  void in_its_image_a_rootless_engine_without_its_bridge_gets_the_setting_that_it_needs()
+      throws Exception {
+    writeProgram("java/bin/java", "echo '" + HERE + "'");
+    writeProgram(
+        "commands/docker", "[[ $1 == info ]] && echo \"[$SECURITY]\" || echo no-such-bridge");
+    String engine = "tcp://docker:2375";
+    assertThat(
+            launched(
+                RUN,
+                Map.of("DOCKER_HOST", engine, "ORDEAL_WHERE", "here", "SECURITY", "name=rootless")))
+        .contains("DOCKERD_ROOTLESS_ROOTLESSKIT_DETACH_NETNS=false");
+    assertThat(
+            launched(
+                RUN,
+                Map.of("DOCKER_HOST", engine, "ORDEAL_WHERE", "here", "SECURITY", "name=seccomp")))
+        .endsWith("start it with --network host");
+  }
+
+  @Test
   void the_user_can_decide() throws Exception {
     Map<String, String> remote = Map.of("DOCKER_HOST", "tcp://docker:2375", "ORDEAL_WHERE", "here");
     assertThat(launched(RUN, remote)).isEqualTo(HERE);

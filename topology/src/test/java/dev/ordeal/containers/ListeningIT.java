@@ -30,9 +30,7 @@ class ListeningIT {
       assertThat(containers).filteredOn(ListeningIT::isReaper).hasSize(1);
       assertThat(published(containers)).isNotEmpty();
       for (ContainerPort port : published(containers)) {
-        assertThat(isLoopback(port.getIp()) || isGatewayOfTheEngine(port.getIp()))
-            .as("%s is to be at loopback, or at the gateway of the engine's bridge", port)
-            .isTrue();
+        assertThat(isLoopback(port.getIp())).as("%s is to be at loopback", port).isTrue();
       }
     }
   }
@@ -57,17 +55,6 @@ class ListeningIT {
         .flatMap(each -> Stream.of(each.getPorts()))
         .filter(port -> port.getPublicPort() != null)
         .toList();
-  }
-
-  /**
-   * The address at which Testcontainers connects to a published port when it runs in a container
-   * itself.
-   */
-  private static boolean isGatewayOfTheEngine(String address) {
-    var bridge =
-        ContainerEngine.connect().client().inspectNetworkCmd().withNetworkId("bridge").exec();
-    return bridge.getIpam().getConfig().stream()
-        .anyMatch(each -> address.equals(each.getGateway()));
   }
 
   private static boolean isLoopback(String address) throws UnknownHostException {

@@ -3,6 +3,7 @@ package dev.ordeal.containers.engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Info;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
@@ -83,7 +84,9 @@ public final class MemberReach {
   public static synchronized Finding find(String toxiproxyImage) {
     Finding known = finding;
     if (known == null) {
-      known = isBeside(ContainerEngine.address()) ? Finding.LIKELY : tryOut(toxiproxyImage);
+      // A rootless engine may listen here, but its networks are never here.
+      boolean likely = isBeside(ContainerEngine.address()) && !RootlessEngine.is(engineInfo());
+      known = likely ? Finding.LIKELY : tryOut(toxiproxyImage);
       // What prevented an answer, a missing image say, may be gone at the next call.
       finding = known == Finding.UNKNOWN ? null : known;
     }
@@ -101,8 +104,13 @@ public final class MemberReach {
           "containers of the engine at "
               + ContainerEngine.address()
               + " cannot be reached from here; "
-              + advice(System.getenv("ORDEAL_WHERE")));
+              + advice(System.getenv("ORDEAL_WHERE"), engineInfo()));
     }
+  }
+
+  /** As Testcontainers got it when it found the engine; does not start the reaper. */
+  private static Info engineInfo() {
+    return DockerClientFactory.instance().getInfo();
   }
 
   /**
@@ -110,7 +118,12 @@ public final class MemberReach {
    *
    * @param place {@code here} if the run must take place here, as beside the engine
    */
-  static String advice(@Nullable String place) {
+  static String advice(@Nullable String place, Info engine) {
+    if (RootlessEngine.detachesNetworks(engine)) {
+      return "rootless Docker 29.5 and later needs DOCKERD_ROOTLESS_ROOTLESSKIT_DETACH_NETNS=false"
+          + " in the environment of its service: set it with 'systemctl --user edit docker',"
+          + " restart the service, and use ./ordeal";
+    }
     return "here".equals(place)
         ? "ORDEAL_WHERE=here keeps this run from any other place, and Podman without root has none"
         : "run Ordeal beside them: type docker/ordeal/run-beside-engine instead of ./ordeal";

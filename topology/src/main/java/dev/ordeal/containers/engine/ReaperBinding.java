@@ -1,21 +1,35 @@
 package dev.ordeal.containers.engine;
 
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.core.CreateContainerCmdModifier;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.dockerclient.TransportConfig;
 
 /**
- * Publishes the reaper's port only on the address at which Testcontainers connects to it: loopback,
- * or inside a container the gateway of the engine's bridge. The engine's default is every address
- * of the machine, and any client that reaches the reaper can have containers removed.
+ * Publishes the reaper's port on loopback only. The engine's default is every address of the
+ * machine, and any client that reaches the reaper can have containers removed.
+ *
+ * <p>Inside a container Testcontainers connects to the gateway of the engine's bridge. On the
+ * engine's own network a {@link ReaperRelay} listens there; from any other network the port has to
+ * be published there.
  *
  * <p>Testcontainers loads this class as a service and calls it for every container; it changes only
  * the reaper, so that users' other containers stay as they are.
@@ -23,6 +37,8 @@ import org.testcontainers.core.CreateContainerCmdModifier;
 public final class ReaperBinding implements CreateContainerCmdModifier {
   /** IPv4, because many machines have no IPv6. */
   private static final String LOOPBACK = "127.0.0.1";
+
+  private static final int PORT = 8080;
 
   private static final String IPV4 = "[0-9]{1,3}(\\.[0-9]{1,3}){3}";
 
@@ -32,10 +48,45 @@ public final class ReaperBinding implements CreateContainerCmdModifier {
     Ports published = host == null ? null : host.getPortBindings();
     if (host != null && published != null && TestcontainersSetup.isReaper(create.getImage())) {
       DockerClientFactory factory = DockerClientFactory.instance();
-      address(factory.getTransportConfig().getDockerHost(), factory.dockerHostIpAddress())
-          .ifPresent(address -> host.withPortBindings(on(address, published)));
+      TransportConfig transport = factory.getTransportConfig();
+      // The reaper gets its name after this call.
+      Callable<InetSocketAddress> reaper = () -> ownAddress(transport, create.getName());
+      address(transport.getDockerHost(), factory.dockerHostIpAddress())
+          .ifPresent(address -> host.withPortBindings(bindings(address, published, reaper)));
     }
     return create;
+  }
+
+  /** What to publish so that connections to {@code address} reach the reaper. */
+  static List<PortBinding> bindings(
+      String address, Ports published, Callable<InetSocketAddress> reaper) {
+    try {
+      InetAddress called = InetAddress.ofLiteral(address);
+      if (called.isLoopbackAddress() || NetworkInterface.getByInetAddress(called) == null) {
+        return on(address, published);
+      }
+      // Published only because Testcontainers takes the number of the port from the engine.
+      int port = ReaperRelay.open(called, reaper).port();
+      return List.of(
+          new PortBinding(Ports.Binding.bindIpAndPort(LOOPBACK, port), ExposedPort.tcp(PORT)));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot listen at " + address + " for the reaper", e);
+    }
+  }
+
+  /** Uses a client of its own: the shared one is locked until the reaper has answered. */
+  private static InetSocketAddress ownAddress(TransportConfig transport, String container)
+      throws IOException {
+    try (DockerClient client = DockerClientProviderStrategy.getClientForConfig(transport)) {
+      var networks =
+          client.inspectContainerCmd(container).exec().getNetworkSettings().getNetworks();
+      return networks.values().stream()
+          .map(ContainerNetwork::getIpAddress)
+          .filter(address -> address != null && !address.isEmpty())
+          .map(address -> new InetSocketAddress(address, PORT))
+          .findFirst()
+          .orElseThrow(() -> new IOException("the container " + container + " has no address"));
+    }
   }
 
   /**

@@ -2,12 +2,17 @@ package dev.ordeal.containers.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.dockerjava.api.model.Info;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientConfig;
 
 class MemberReachTest {
   private static final String CONNECTED =
@@ -33,8 +38,34 @@ class MemberReachTest {
 
   @Test
   void a_run_that_is_beside_the_engine_already_is_not_sent_there_again() {
-    assertThat(MemberReach.advice(null)).contains("docker/ordeal/run-beside-engine");
-    assertThat(MemberReach.advice("here")).doesNotContain("run-beside-engine");
+    Info engine = engine("26.1.5+dfsg1", "name=seccomp");
+    assertThat(MemberReach.advice(null, engine)).contains("docker/ordeal/run-beside-engine");
+    assertThat(MemberReach.advice("here", engine)).doesNotContain("run-beside-engine");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"29.5.0", "29.10.1", "30.0.0"})
+  void rootless_docker_whose_host_network_is_the_real_one_needs_a_setting(String version) {
+    Info engine = engine(version, "name=rootless");
+    assertThat(List.of(MemberReach.advice(null, engine), MemberReach.advice("here", engine)))
+        .allSatisfy(advice ->
+            assertThat(advice)
+                .contains("DOCKERD_ROOTLESS_ROOTLESSKIT_DETACH_NETNS=false")
+                .doesNotContain("run-beside-engine", "Podman"));
+  }
+
+  @Test
+  void other_engines_reach_their_containers_from_the_host_network() {
+    assertThat(List.of(engine("29.4.3", "name=rootless"), engine("29.5.0", "name=seccomp")))
+        .allSatisfy(
+            engine -> assertThat(MemberReach.advice(null, engine)).contains("run-beside-engine"));
+  }
+
+  private static Info engine(String version, String securityOption) {
+    return DockerClientConfig.getDefaultObjectMapper()
+        .convertValue(
+            Map.of("ServerVersion", version, "SecurityOptions", List.of(securityOption)),
+            Info.class);
   }
 
   @Test
