@@ -45,7 +45,10 @@ record AllureSteps(Evidence evidence, List<Verdict> verdicts, Expected expected,
     long from = started.atNs();
     long to = ended.map(Event.StepEnded::atNs).orElse(clock.endNs());
     Status status =
-        ended.map(end -> end.done() ? Status.PASSED : Status.FAILED).orElse(Status.BROKEN);
+        ended
+            .filter(end -> end.done() || end.failed())
+            .map(end -> end.done() ? Status.PASSED : Status.FAILED)
+            .orElse(Status.BROKEN);
     StepResult step = new StepResult().setName(Markup.readable(started.text())).setStatus(status);
     ended
         .filter(end -> !end.done())

@@ -98,4 +98,9 @@ public final class Silences {
         ? Optional.empty()
         : Optional.of(new Span("leader key", notWatchedSince, toNs));
   }
+
+  /** Whether the leader key was watched all the time from {@code fromNs} to {@code toNs}. */
+  public boolean isWatched(long fromNs, long toNs) {
+    return ofTheWatch(fromNs, Math.max(toNs, fromNs + 1)).isEmpty();
+  }
 }

@@ -19,8 +19,9 @@ import java.util.TreeSet;
  * appends are missing; the others are present once and in the order of their acknowledgement; and
  * no append is present that certainly failed.
  *
- * <p>The rows are those of the last holder of the leader key after all faults were healed. The loss
- * reaches back from the next fault to the acknowledgement of the earliest lost write before it.
+ * <p>The rows are those of the last holder of the leader key after all faults were healed. The
+ * figures give the time from the first to the last lost acknowledgement, and from the first to the
+ * next fault.
  *
  * <p>Inconclusive if no node held the key at the end, if the final rows of a writer are missing, or
  * if fewer than 100 appends were acknowledged.
@@ -83,7 +84,8 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
       Run run, List<Event.ClientOperation> acknowledged, HeldAtTheEnd held, Findings findings) {
     String leader = held.leader();
     List<Event.ClientOperation> lost = lost(acknowledged, held);
-    findings.figure("writes lost", lost.size(), "1");
+    boolean isCounted = !lost.isEmpty() || acknowledged.stream().allMatch(held::knows);
+    findings.figure("writes lost", isCounted ? lost.size() : Double.NaN, "1");
     String words = "No acknowledged write is missing on " + leader;
     if (!lost.isEmpty()) {
       var first = lost.getFirst();
@@ -97,11 +99,12 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
                   String.join(
                       " and ",
                       new TreeSet<>(lost.stream().flatMap(o -> o.servedBy().stream()).toList())));
+      findings.seconds("lost writes span", last.atNs() - first.atNs());
       Optional<FaultSpan> next =
           run.faults().stream().filter(f -> faultNs(f) >= first.atNs()).findFirst();
       if (next.isPresent()) {
         long before = faultNs(next.get()) - first.atNs();
-        findings.figure("loss reaches back", before / 1e6, "ms");
+        findings.figure(Figure.LOSS_BEFORE_FAULT, before / 1e6, "ms");
         words += ", the first %d ms before %s".formatted(before / 1_000_000, next.get().words());
       }
       List<String> nodes = new ArrayList<>(first.servedBy().stream().toList());

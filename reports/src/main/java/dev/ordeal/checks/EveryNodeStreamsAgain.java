@@ -4,6 +4,7 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.DurationText;
@@ -18,7 +19,8 @@ import java.util.Optional;
  *
  * <p>Inconclusive if no fault was applied or healed, if one could not be healed, if no node held
  * the leader key at the end, if the server sensor had no sample of a node for longer than 1 s or
- * did not record whether it streams, or if the run ended before the time was up.
+ * did not record whether it streams, if a node is late only by samples that timed out or are
+ * missing, or if the run ended before the time was up.
  */
 public record EveryNodeStreamsAgain(Duration within) implements Check {
   public EveryNodeStreamsAgain {
@@ -56,6 +58,10 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     long from = healed.get();
     long to = run.settledNs();
     findings.needWatch(from, to);
+    if (!run.silences().isWatched(from, to)) {
+      // The last leader seen may have been replaced.
+      return findings.verdict("");
+    }
     var leaderSamples = samples(evidence, leader.get(), from, to);
     Optional<Integer> timeline = timeline(leaderSamples);
     findings.needSensor(Sensor.SERVER, leader.get(), from, to);
@@ -106,16 +112,26 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     }
     long since = from;
     boolean streams = false;
+    long lastSeenBehind = from;
+    boolean timedOutSince = false;
     for (var sample : samples) {
       boolean now = comparison.follows(sample);
       if (now && !streams) {
         since = sample.atNs();
       }
       streams = now;
+      if (sample.reach() == Reach.SILENT) {
+        timedOutSince = true;
+      } else if (!now) {
+        lastSeenBehind = sample.atNs();
+        timedOutSince = false;
+      }
     }
     long until = streams ? since : to;
     int timeline = comparison.timeline;
-    if (until - from > within.toNanos()) {
+    boolean isObserved = !timedOutSince && until - lastSeenBehind <= Findings.MAX_SILENCE_NS;
+    long provenLate = isObserved ? until : lastSeenBehind;
+    if (provenLate - from > within.toNanos()) {
       String words =
           streams
               ? "%s streamed on timeline %d only %s after the healing at %s"
@@ -126,6 +142,10 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
                       node, timeline, DurationText.seconds(to), DurationText.of(until - from));
       findings.convict(words);
       findings.witness(words, List.of(node), from, until);
+    } else if (until - from > within.toNanos()) {
+      findings.blind(
+          "Whether %s streamed all the time %s is unknown, as answers of its server are missing"
+              .formatted(node, CheckText.from(lastSeenBehind, until)));
     } else if (!streams) {
       findings.blind(
           node + " did not stream yet when the run ended at " + DurationText.seconds(to));

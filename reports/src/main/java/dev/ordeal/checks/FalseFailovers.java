@@ -79,7 +79,7 @@ public record FalseFailovers(long atMost) implements Check {
     List<String> members = run.evidence().run().storeMembers();
     long unaffected =
         members.stream().filter(m -> inForce.stream().noneMatch(f -> f.concerns(m))).count();
-    return unaffected <= members.size() / 2
+    return (!members.isEmpty() && unaffected <= members.size() / 2)
         || inForce.stream()
             .anyMatch(f -> OPERATIONS.contains(f.fault()) || f.concerns(handover.from().node()));
   }

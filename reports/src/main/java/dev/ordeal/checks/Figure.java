@@ -9,6 +9,19 @@ import java.util.Locale;
  * @param value NaN if it is unknown because of missing samples
  */
 public record Figure(String name, double value, String unit) {
+  /** The time from the first lost write to the next fault, as named in stored files and metrics. */
+  static final String LOSS_BEFORE_FAULT = "loss reaches back";
+
+  /** The name for pages and terminals; {@link #name} is the one in files, which never changes. */
+  public String label() {
+    return label(name);
+  }
+
+  /** The label of the figure with that name. */
+  public static String label(String name) {
+    return name.equals(LOSS_BEFORE_FAULT) ? "first lost write to fault" : name;
+  }
+
   /** A figure without a value, because of missing samples. */
   public static Figure unknown(String name, String unit) {
     return new Figure(name, Double.NaN, unit);

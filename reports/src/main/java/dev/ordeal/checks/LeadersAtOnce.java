@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
+import dev.ordeal.analysis.Timeouts;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Phase;
@@ -22,7 +23,8 @@ import java.util.TreeSet;
  *
  * <p>Inconclusive if the commit sensor had no sample of a node for longer than 1 s while writes
  * were committed after the start of the warm-up (a refusal and a timeout are samples), if no write
- * was seen to commit, or if the leader key was not watched.
+ * was seen to commit, or if the leader key was not watched. Also if a node that no fault had hit
+ * let all requests time out for longer than 1 s while another node committed, see {@link Timeouts}.
  */
 public record LeadersAtOnce(int atMost) implements Check {
   public LeadersAtOnce {
@@ -56,12 +58,33 @@ public record LeadersAtOnce(int atMost) implements Check {
       long to = run.commits().getLast().atNs();
       for (String node : evidence.run().nodes()) {
         findings.needSensor(Sensor.COMMIT, node, from, to);
+        needAnswers(run, node, from, findings);
       }
       findings.needWatch(from, to);
     }
     return findings.verdict(
         "At most %d %s committed writes at the same time"
             .formatted(most, most == 1 ? "node" : "nodes"));
+  }
+
+  private void needAnswers(Run run, String node, long fromNs, Findings findings) {
+    for (Span silent : Timeouts.hidingCommits(run, node, Findings.MAX_SILENCE_NS)) {
+      long others =
+          run.commits().stream()
+              .filter(commit ->
+                  commit.atNs() >= fromNs && silent.overlaps(commit.atNs(), commit.atNs()))
+              .map(WriteSpan.Commit::node)
+              .filter(other -> !other.equals(node))
+              .distinct()
+              .count();
+      if (others >= atMost) {
+        String words =
+            "%s did not answer %s, although no fault had hit it; it may have committed writes too"
+                .formatted(node, CheckText.from(silent.fromNs(), silent.toNs()));
+        findings.blind(words);
+        findings.witness(words, List.of(node), silent.fromNs(), silent.toNs());
+      }
+    }
   }
 
   /** The largest number of nodes that certainly accepted writes at one instant. */

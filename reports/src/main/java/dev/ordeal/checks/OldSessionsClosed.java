@@ -14,7 +14,8 @@ import java.util.Optional;
  * closes the sessions of a node that does not answer.
  *
  * <p>Inconclusive if no long-lived session was served by a node that lost the key, if the leader
- * key was not watched, or if the run ended before the time was up.
+ * key was not watched, if the node of a session that stayed open is unknown, or if the run ended
+ * before the time was up.
  */
 public record OldSessionsClosed(Duration within) implements Check {
   public OldSessionsClosed {
@@ -42,9 +43,17 @@ public record OldSessionsClosed(Duration within) implements Check {
       String node = handover.from().node();
       long lost = handover.from().toNs();
       for (LongSession session : sessions) {
-        if (session.path().equals(Run.PRIMARY)
-            && session.node().equals(Optional.of(node))
-            && session.livedWithin(run.firstFaultNs().orElse(0L), lost)) {
+        if (!session.path().equals(Run.PRIMARY)
+            || !session.livedWithin(run.firstFaultNs().orElse(0L), lost)) {
+          continue;
+        }
+        if (session.node().isEmpty()) {
+          if (session.closedNs().orElse(run.settledNs()) - lost > within.toNanos()) {
+            findings.blind(
+                "%s stayed open after %s had lost the leader key, and its node is unknown"
+                    .formatted(session.name(), node));
+          }
+        } else if (session.node().equals(Optional.of(node))) {
           affected++;
           slowest = Math.max(slowest, judge(session, node, lost, run, findings));
         }

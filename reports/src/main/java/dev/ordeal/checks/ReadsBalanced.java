@@ -18,9 +18,9 @@ import java.util.Optional;
  * fault that does not hold, since clients keep their connections when a node returns.
  *
  * <p>Inconclusive if the algorithm is another one, if there is no known leader with at least two
- * replicas, if the leader key was not watched, or if fewer than 50 connections got an answer:
- * HAProxy does not balance the first connections to new servers evenly (one of two replicas got 7
- * of the first 10).
+ * replicas, if the leader key was not watched, if the node of a connection is unknown, or if fewer
+ * than 50 connections got an answer: HAProxy does not balance the first connections to new servers
+ * evenly (one of two replicas got 7 of the first 10).
  */
 public record ReadsBalanced(double within) implements Check {
   public ReadsBalanced {
@@ -67,7 +67,10 @@ public record ReadsBalanced(double within) implements Check {
       findings.blind("Before the first fault there was no known leader with two replicas");
       return findings.verdict("");
     }
-    if (!reads.isEmpty()) {
+    int unknown = Collections.frequency(connections.values(), Optional.empty());
+    if (unknown > 0) {
+      findings.blind("The node is unknown for " + unknown + " connections");
+    } else if (!reads.isEmpty() && run.silences().isWatched(reads.getFirst().sentNs(), until)) {
       judgeShares(connections.values(), replicas, reads.getFirst().sentNs(), until, findings);
     }
     return findings.verdict("Every replica got an equal share of the connections");

@@ -17,9 +17,10 @@ import java.util.TreeMap;
  * whole read, or whose agent answered {@code /replica} with a status other than 200 in the last
  * sample before the read and the first after it.
  *
- * <p>Inconclusive if the agent of a node that served reads was not sampled for longer than 1 s, if
- * the leader key was not watched, if the node that served a read is unknown, or if fewer than 100
- * reads were answered.
+ * <p>Inconclusive if more reads may have been misrouted, because neither of those two samples had
+ * status 200 and one had no status at all. Also inconclusive if the agent of a node that served
+ * reads was not sampled for longer than 1 s, if the leader key was not watched, if the node that
+ * served a read is unknown, or if fewer than 100 reads were answered.
  */
 public record ReadsMisrouted(long atMost) implements Check {
   public ReadsMisrouted {
@@ -37,7 +38,14 @@ public record ReadsMisrouted(long atMost) implements Check {
   }
 
   private static final long LEAST_READS = 100;
-  private static final int HEALTHY = 200;
+  private static final int HEALTHY_STATUS = 200;
+
+  /** Whether a node was a healthy replica. */
+  private enum Health {
+    HEALTHY,
+    UNHEALTHY,
+    UNKNOWN
+  }
 
   @Override
   public Verdict judge(Run run) {
@@ -46,12 +54,17 @@ public record ReadsMisrouted(long atMost) implements Check {
     List<Event.ClientOperation> reads = run.answered(Run.REPLICAS, OperationKind.READ_LATEST);
     Map<String, TreeMap<Long, Event.AgentSample>> agents = agents(evidence);
     List<Event.ClientOperation> misrouted = new ArrayList<>();
+    List<Event.ClientOperation> doubtful = new ArrayList<>();
     long unknown = 0;
     for (var read : reads) {
       if (read.servedBy().isEmpty()) {
         unknown++;
-      } else if (isMisrouted(run, agents, read, read.servedBy().get())) {
-        misrouted.add(read);
+        continue;
+      }
+      switch (health(run, agents, read, read.servedBy().get())) {
+        case HEALTHY -> {}
+        case UNHEALTHY -> misrouted.add(read);
+        case UNKNOWN -> doubtful.add(read);
       }
     }
     findings.figure("reads misrouted", misrouted.size(), "1");
@@ -59,6 +72,10 @@ public record ReadsMisrouted(long atMost) implements Check {
     findings.needAtLeast(LEAST_READS, reads.size(), "reads were answered through the replica port");
     if (unknown > 0) {
       findings.blind("The node that served the read is unknown for " + unknown + " reads");
+    }
+    if (misrouted.size() <= atMost && misrouted.size() + doubtful.size() > atMost) {
+      MisroutedOperations.doubt(
+          doubtful, "reads", "while its agent did not answer the health check", findings);
     }
     if (!reads.isEmpty()) {
       long from = reads.getFirst().sentNs();
@@ -86,26 +103,30 @@ public record ReadsMisrouted(long atMost) implements Check {
     return agents;
   }
 
-  private static boolean isMisrouted(
+  private static Health health(
       Run run,
       Map<String, TreeMap<Long, Event.AgentSample>> agents,
       Event.ClientOperation read,
       String node) {
-    if (run.leaders().heldThroughout(node, read.sentNs(), read.atNs())) {
-      return true;
+    if (run.leaders().heldThroughout(node, read.sentNs(), read.atNs())
+        && run.silences().isWatched(read.sentNs(), read.atNs())) {
+      return Health.UNHEALTHY;
     }
     TreeMap<Long, Event.AgentSample> samples = agents.getOrDefault(node, new TreeMap<>());
-    var before = Optional.ofNullable(samples.floorEntry(read.sentNs())).map(Map.Entry::getValue);
-    var after = Optional.ofNullable(samples.ceilingEntry(read.atNs())).map(Map.Entry::getValue);
-    boolean sampledBeforeAndAfter = isNear(before, read.sentNs()) && isNear(after, read.atNs());
-    return sampledBeforeAndAfter && !isHealthy(before) && !isHealthy(after);
+    Health before = health(Optional.ofNullable(samples.floorEntry(read.sentNs())), read.sentNs());
+    Health after = health(Optional.ofNullable(samples.ceilingEntry(read.atNs())), read.atNs());
+    if (before == Health.HEALTHY || after == Health.HEALTHY) {
+      return Health.HEALTHY;
+    }
+    return before == after ? before : Health.UNKNOWN;
   }
 
-  private static boolean isNear(Optional<Event.AgentSample> sample, long ns) {
-    return sample.filter(s -> Math.abs(s.atNs() - ns) <= Findings.MAX_SILENCE_NS).isPresent();
-  }
-
-  private static boolean isHealthy(Optional<Event.AgentSample> sample) {
-    return sample.flatMap(Event.AgentSample::replicaStatus).filter(s -> s == HEALTHY).isPresent();
+  private static Health health(Optional<Map.Entry<Long, Event.AgentSample>> nearest, long ns) {
+    return nearest
+        .map(Map.Entry::getValue)
+        .filter(sample -> Math.abs(sample.atNs() - ns) <= Findings.MAX_SILENCE_NS)
+        .flatMap(Event.AgentSample::replicaStatus)
+        .map(status -> status == HEALTHY_STATUS ? Health.HEALTHY : Health.UNHEALTHY)
+        .orElse(Health.UNKNOWN);
   }
 }

@@ -2,10 +2,13 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.HeldAtTheEnd;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Span;
+import dev.ordeal.analysis.Timeouts;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Sensor;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +33,7 @@ import java.util.TreeSet;
  *
  * <p>Inconclusive if no node held the key at the end, if the final rows of a writer are missing, if
  * the timeline of an acknowledged append is unknown, if fewer than 100 appends were acknowledged,
- * or if a server was never sampled.
+ * if a server was never sampled, or if that next node was not observed while the timeline lasted.
  */
 public record TimelinesLost(long atMost, Duration lasting) implements Check {
   public TimelinesLost {
@@ -104,7 +107,17 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
       long to = appends.getLast().atNs();
       boolean counts =
           appends.size() >= LEAST_APPENDS_OF_A_TIMELINE && to - from >= lasting.toNanos();
-      if (counts && appends.stream().noneMatch(held::has) && !nextLeaderWasOn(timeline, run)) {
+      Optional<String> next = nextLeader(timeline, run);
+      if (!counts
+          || appends.stream().anyMatch(held::has)
+          || next.filter(node -> wasOn(timeline, node, run)).isPresent()) {
+        return;
+      }
+      if (next.filter(node -> isUnobserved(run, new Span(node, from, to))).isPresent()) {
+        findings.blind(
+            "The writes of timeline %d are missing, but whether %s was on that timeline is unknown"
+                .formatted(timeline, next.get()));
+      } else {
         var nodes =
             new TreeSet<>(appends.stream().flatMap(append -> append.servedBy().stream()).toList());
         String words =
@@ -128,14 +141,20 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
     return lost.size();
   }
 
-  /** Whether the first node that wrote on a later timeline was ever observed on this one. */
-  private static boolean nextLeaderWasOn(int timeline, Run run) {
-    Optional<String> next =
-        run.commits().stream()
-            .filter(commit -> commit.timeline().filter(later -> later > timeline).isPresent())
-            .map(WriteSpan.Commit::node)
-            .findFirst();
-    return next.filter(node -> wasOn(timeline, node, run)).isPresent();
+  /** The first node that wrote on a later timeline. */
+  private static Optional<String> nextLeader(int timeline, Run run) {
+    return run.commits().stream()
+        .filter(commit -> commit.timeline().filter(later -> later > timeline).isPresent())
+        .map(WriteSpan.Commit::node)
+        .findFirst();
+  }
+
+  private static boolean isUnobserved(Run run, Span span) {
+    long most = Findings.MAX_SILENCE_NS;
+    return run.silences()
+            .of(Sensor.SERVER, span.node(), span.fromNs(), span.toNs(), most)
+            .isPresent()
+        || Timeouts.hideServer(run, span, most);
   }
 
   private static boolean wasOn(int timeline, String node, Run run) {

@@ -49,7 +49,8 @@ public record WritesMisrouted(long atMost) implements Check {
       String node = write.servedBy().get();
       long from = write.sentNs() - USUAL_WATCH_DELAY_NS;
       long to = write.atNs() + USUAL_WATCH_DELAY_NS;
-      if (run.leaders().held(node, from, to)) {
+      if (run.leaders().held(node, from, to)
+          || !run.silences().isWatched(write.sentNs(), write.atNs())) {
         continue;
       }
       if (run.leaders().mayHaveHeld(node, from, to, LONGEST_WATCH_DELAY_NS)) {

@@ -28,7 +28,8 @@ import java.util.Optional;
  * <p>Inconclusive if no fault was applied; if fewer than 10 writes per second were scheduled in the
  * 5 s before it, or the schedule has a gap of more than three intervals and 200 ms inside the
  * outage; if a fault could not be healed and {@code atMost} had not passed by then; or if the run
- * ended before writes resumed and before {@code atMost} had passed.
+ * ended before writes resumed and before {@code atMost} had passed. With too few writes or a gap,
+ * the promise is broken only if writes were tried in vain for longer than {@code atMost}.
  */
 public record WritesOut(Duration atMost, Duration afterLeading) implements Check {
   /** Every outage counts. */
@@ -100,10 +101,10 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
         findings.unknownSeconds(part.name());
       }
     }
-    checkSchedule(run, outage, findings);
+    long triedNs = checkSchedule(run, outage, findings);
     String words = words(run, outage) + leftOut(run, outage);
     findings.witness(words, outage.backAt().stream().toList(), outage.fromNs(), outage.toNs());
-    if (answeredForNs(run, outage) > atMost.toNanos()) {
+    if (Math.min(triedNs, answeredForNs(run, outage)) > atMost.toNanos()) {
       findings.convict(words + "; the promise allows " + DurationText.of(atMost));
     } else if (!outage.ended()) {
       findings.blind(words + "; the full length is unknown");
@@ -161,7 +162,8 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
         + before.map(n -> "; " + n + " was the leader before").orElse("");
   }
 
-  private static void checkSchedule(Run run, Outage outage, Findings findings) {
+  /** Returns the longest part of the outage in which writes were tried without a gap. */
+  private static long checkSchedule(Run run, Outage outage, Findings findings) {
     long fault = run.firstFaultNs().orElseThrow();
     long from = Math.max(0, fault - RATE_WINDOW_NS);
     List<Long> scheduled =
@@ -173,21 +175,38 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     long before = scheduled.stream().filter(at -> from <= at && at < fault).count();
     long first = scheduled.isEmpty() ? fault : Math.max(from, scheduled.getFirst());
     double rate = before / Math.max(1e-9, (fault - first) / 1e9);
-    if (rate < LEAST_PER_SECOND || before < LEAST_PER_SECOND) {
+    boolean isSparse = rate < LEAST_PER_SECOND || before < LEAST_PER_SECOND;
+    if (isSparse) {
       findings.blind(
           "Only %d writes were scheduled in the %s before the first fault; at least 10/s are needed"
               .formatted(before, DurationText.of(fault - from)));
-      return;
     }
     long limit = Math.max(LEAST_GAP_NS, Math.round(3e9 / rate));
+    List<Long> tried =
+        scheduled.stream().filter(at -> outage.fromNs() <= at && at <= outage.toNs()).toList();
+    boolean hasGap = false;
     long last = outage.fromNs();
     for (long at : scheduled) {
-      if (at > last && last < outage.toNs()) {
+      if (!isSparse && at > last && last < outage.toNs()) {
         if (at - last > limit) {
+          hasGap = true;
           findings.blind("No write was scheduled " + CheckText.from(last, at));
         }
         last = at;
       }
     }
+    return isSparse || hasGap ? longestWithoutGap(tried, limit) : outage.lengthNs();
+  }
+
+  private static long longestWithoutGap(List<Long> instants, long gapNs) {
+    long longest = 0;
+    int first = 0;
+    for (int i = 1; i < instants.size(); i++) {
+      if (instants.get(i) - instants.get(i - 1) > gapNs) {
+        first = i;
+      }
+      longest = Math.max(longest, instants.get(i) - instants.get(first));
+    }
+    return longest;
   }
 }

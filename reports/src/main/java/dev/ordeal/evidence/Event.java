@@ -26,8 +26,24 @@ public sealed interface Event {
    */
   record StepStarted(long atNs, int index, String text) implements Event {}
 
-  /** A step ended; {@code words} says why it was not done, and is empty if it was. */
-  record StepEnded(long atNs, int index, boolean done, String words) implements Event {}
+  /**
+   * A step ended.
+   *
+   * @param words why it was not done; empty if it was
+   * @param unknown true if the state that it waited for could not be observed; otherwise absent
+   */
+  record StepEnded(long atNs, int index, boolean done, String words, Optional<Boolean> unknown)
+      implements Event {
+    /** A step whose result was observed. */
+    public StepEnded(long atNs, int index, boolean done, String words) {
+      this(atNs, index, done, words, Optional.empty());
+    }
+
+    /** Whether the step was observed to fail. */
+    public boolean failed() {
+      return !done && !unknown.orElse(false);
+    }
+  }
 
   /**
    * A fault, or an operation, reached {@code mark}.

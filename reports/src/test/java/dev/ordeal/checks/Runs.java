@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Range;
+import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs to which tests add what a check should find. */
 final class Runs {
@@ -69,6 +72,24 @@ final class Runs {
         .server("node2", 13_000, 20_000, "PRIMARY", 2, false)
         .server("node3", 14_000, 20_000, "REPLICA", 2, true)
         .ended(20_000);
+  }
+
+  /** Adds server samples without an answer, every 100 ms in [from, to). */
+  static EvidenceBuilder unanswered(
+      EvidenceBuilder run, String node, long fromMs, long toMs, Reach reach) {
+    for (long at = fromMs * 1_000_000; at < toMs * 1_000_000; at += 100_000_000) {
+      run.add(
+          new Event.ServerSample(
+              at,
+              at,
+              node,
+              reach,
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
+    }
+    return run;
   }
 
   static void fails(Check check, EvidenceBuilder run, String... wordsAndNodes) {

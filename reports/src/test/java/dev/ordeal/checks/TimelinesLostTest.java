@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.Range;
+import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,11 @@ class TimelinesLostTest {
 
   /** node1 leads on timeline 1, node2 on timeline 2, then node1 on timeline 3. */
   private static EvidenceBuilder threeTimelines(long secondFrom, Range... present) {
+    return Runs.unanswered(node1Unseen(secondFrom, present), "node1", 5_000, 9_100, Reach.REFUSED);
+  }
+
+  /** The same without samples of node1 while node2 leads. */
+  private static EvidenceBuilder node1Unseen(long secondFrom, Range... present) {
     return new EvidenceBuilder()
         .sensor(0, Sensor.LEADER_KEY, "store", 0)
         .leader(1, "node1")
@@ -93,5 +99,15 @@ class TimelinesLostTest {
         NONE,
         new EvidenceBuilder().appends("node1", 10, 5_000, 10, 1).ended(6_000),
         "No node held the leader key at the end");
+  }
+
+  @Test
+  void a_next_leader_that_was_not_observed_may_have_been_on_the_timeline() {
+    Runs.cannotSay(NONE, node1Unseen(6_000, FIRST, THIRD), "node1 was on that timeline is unknown");
+
+    var silent =
+        Runs.unanswered(node1Unseen(6_000, FIRST, THIRD), "node1", 5_000, 9_100, Reach.SILENT);
+    Runs.cannotSay(NONE, silent, "node1 was on that timeline is unknown");
+    Runs.fails(NONE, silent.fault(5_000, 9_000, 1, "power-off", "node1"), "None of the 300 writes");
   }
 }
