@@ -1,15 +1,22 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.engine.StepResult.Missed;
+import dev.ordeal.engine.StepResult.Unknown;
+import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.language.StepAction.Expectation;
 import dev.ordeal.language.StepAction.Expectation.Holder;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** Evaluates the conditions that steps wait for. */
 final class Expectations {
   private static final long QUIET_NS = Duration.ofSeconds(1).toNanos();
+  private static final StepResult NO_LEADER = new Missed("no node held the leader key");
+  private static final StepResult KEY_NOT_READ =
+      new Unknown("the leader key could not be read from the store");
+  private static final StepResult NO_EARLIER_LEADER =
+      new Unknown("no earlier leader was seen to compare with");
   private final RunContext run;
   private final TargetResolver resolver;
 
@@ -29,54 +36,84 @@ final class Expectations {
       case Expectation.Writes writes ->
           writes.flowing()
               ? () ->
-                  run.acknowledgements().latestScheduledNs() >= sinceNs
-                      ? ""
-                      : "no write was acknowledged"
-              : () -> areQuiet(sinceNs) ? "" : "writes were still acknowledged";
-      case Expectation.Streaming streaming ->
-          () -> {
-            var cluster = resolver.cluster();
-            int found = cluster.streaming().size();
-            if (found >= streaming.replicas()) {
-              return "";
-            }
-            return cluster.answered() ? found + " replicas streamed" : "no leader answered";
-          };
+                  observed(
+                      run.acknowledgements().latestScheduledNs() >= sinceNs,
+                      "no write was acknowledged")
+              : () -> observed(areQuiet(sinceNs), "writes were still acknowledged");
+      case Expectation.Streaming streaming -> () -> streaming(streaming.replicas());
     };
   }
 
-  /** Checks once; returns what differs from the expected state, empty if nothing does. */
+  /** A state that a step waits for. */
   interface Condition {
-    String mismatch();
+    /** Looks once. */
+    StepResult check();
+  }
+
+  private static StepResult observed(boolean isMet, String otherwise) {
+    return isMet ? StepResult.met() : new Missed(otherwise);
   }
 
   private boolean areQuiet(long sinceNs) {
     long now = run.nowNs();
-    return now - sinceNs >= QUIET_NS && now - run.acknowledgements().latestAtNs() >= QUIET_NS;
+    return now - sinceNs >= QUIET_NS && !run.acknowledgements().anySince(now - QUIET_NS);
+  }
+
+  private StepResult streaming(int wanted) {
+    ClusterView cluster = resolver.cluster();
+    int found = cluster.streaming().size();
+    if (found >= wanted) {
+      return StepResult.met();
+    }
+    if (cluster.unknown().leader()) {
+      return KEY_NOT_READ;
+    }
+    if (!cluster.answered()) {
+      return cluster.leader().map(this::silentLeader).orElse(NO_LEADER);
+    }
+    return cluster.unknown().standbys().stream()
+        .filter(node -> !resolver.isUnderFault(node))
+        .findFirst()
+        .<StepResult>map(node -> new Unknown("the server of " + node + " did not answer in time"))
+        .orElse(new Missed(found + " replicas streamed"));
+  }
+
+  private StepResult silentLeader(NodeName leader) {
+    String words = leader + " held the leader key, but its server did not answer";
+    return resolver.isKnownDown(leader) ? new Missed(words) : new Unknown(words + " in time");
   }
 
   private Condition leader(Expectation.LeaderIs expectation) throws UnresolvedTarget {
     List<NodeName> named =
         expectation.target().isPresent() ? resolver.nodes(expectation.target().get()) : List.of();
     return () -> {
-      var cluster = resolver.cluster();
-      Optional<NodeName> leader = cluster.leader();
-      boolean matches =
-          switch (expectation.holder()) {
-            case ANOTHER_NODE ->
-                leader.isPresent() && !leader.equals(run.leaders().leaderLastAffected());
-            case THE_SAME_NODE ->
-                leader.isPresent() && leader.equals(run.leaders().leaderAtLatestStart());
-            case NOBODY -> leader.isEmpty();
-            case TARGET -> leader.isPresent() && named.contains(leader.get());
-          };
-      if (matches && expectation.holder() == Holder.ANOTHER_NODE && !cluster.answered()) {
-        // The leader key of a node that has just died stays in the store until its lease expires.
-        return leader.get() + " held the leader key, but its server did not answer";
+      ClusterView cluster = resolver.cluster();
+      if (cluster.unknown().leader()) {
+        return KEY_NOT_READ;
       }
-      return matches
-          ? ""
-          : leader.map(node -> node + " held the leader key").orElse("no node held the leader key");
+      if (cluster.leader().isEmpty()) {
+        return expectation.holder() == Holder.NOBODY ? StepResult.met() : NO_LEADER;
+      }
+      NodeName leader = cluster.leader().get();
+      String held = leader + " held the leader key";
+      return switch (expectation.holder()) {
+        case ANOTHER_NODE -> {
+          StepResult result =
+              run.leaders()
+                  .leaderLastAffected()
+                  .map(earlier -> observed(!earlier.equals(leader), held))
+                  .orElse(NO_EARLIER_LEADER);
+          // The leader key of a node that has just died stays in the store until its lease expires.
+          yield result.isMet() && !cluster.answered() ? silentLeader(leader) : result;
+        }
+        case THE_SAME_NODE ->
+            run.leaders()
+                .leaderAtLatestStart()
+                .map(earlier -> observed(earlier.equals(leader), held))
+                .orElse(NO_EARLIER_LEADER);
+        case NOBODY -> new Missed(held);
+        case TARGET -> observed(named.contains(leader), held);
+      };
     };
   }
 }

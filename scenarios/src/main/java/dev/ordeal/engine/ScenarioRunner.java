@@ -124,9 +124,9 @@ final class ScenarioRunner {
       run.interruption()
           .pause(randomDuration(step.after().atLeast(), step.after().atMost(), pauses));
       recorder.record(new Event.StepStarted(recorder.nowNs(), i, step.text()));
-      String missed = player.play(step);
-      recorder.record(new Event.StepEnded(recorder.nowNs(), i, missed.isEmpty(), missed));
-      if (!missed.isEmpty()) {
+      StepResult result = player.play(step);
+      recorder.record(result.event(recorder.nowNs(), i));
+      if (!result.isMet()) {
         return;
       }
     }
@@ -139,10 +139,10 @@ final class ScenarioRunner {
         new Event.StepStarted(
             recorder.nowNs(), index, "settle within " + DurationText.of(scenario.settle())));
     boolean writesAreExpected = scenario.workload().writesPerSecond() > 0;
-    String missed =
+    StepResult result =
         new Settling(run, player.resolver(), writesAreExpected).settle(scenario.settle());
-    recorder.record(new Event.StepEnded(recorder.nowNs(), index, missed.isEmpty(), missed));
-    if (!missed.isEmpty()) {
+    recorder.record(result.event(recorder.nowNs(), index));
+    if (!result.isMet()) {
       logs.ifPresent(environment::collectStates);
     }
   }

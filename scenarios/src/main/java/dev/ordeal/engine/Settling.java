@@ -1,5 +1,8 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.engine.StepResult.Missed;
+import dev.ordeal.engine.StepResult.Unknown;
+import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Reach;
@@ -9,19 +12,23 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * Waits until a healed environment has settled: there is a leader, every other node streams from
- * it, the proxy routes writes to the leader alone and reads to all others, and writes flow.
+ * it, directly or in a cascade, the proxy routes writes to the leader alone and reads to all
+ * others, and writes flow.
  */
 final class Settling {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration LIMIT = Duration.ofSeconds(1);
   private static final long RECENT_NS = Duration.ofSeconds(1).toNanos();
 
-  /** Number of consecutive checks that must find nothing missing. */
+  private static final String NO_WRITES = "no write was acknowledged for a second";
+
+  /**
+   * Number of consecutive checks that must find nothing missing; one without answers is skipped.
+   */
   private static final int STEADY_CHECKS = 5;
 
   private final RunContext run;
@@ -34,6 +41,9 @@ final class Settling {
   private int checks;
   private int steady;
 
+  /** The checks that lacked an answer since the last one that found the environment unsettled. */
+  private int unanswered;
+
   Settling(RunContext run, TargetResolver resolver, boolean writesAreExpected) {
     this.run = run;
     this.resolver = resolver;
@@ -41,25 +51,37 @@ final class Settling {
   }
 
   /**
-   * @return what was missing, and in how many of all checks, which tells intermittent from
-   *     permanent conditions; empty when the environment has settled
+   * Waits for at most {@code limit}. A failure says what was missing, and in how many of all
+   * checks, which tells intermittent from permanent conditions.
    */
-  String settle(Duration limit) {
+  StepResult settle(Duration limit) {
     missed.clear();
     checks = 0;
     steady = 0;
-    boolean settled = run.interruption().await(this::isSteady, POLL_INTERVAL, limit);
-    return settled ? "" : "not settled within " + DurationText.of(limit) + ": " + missedCounts();
+    unanswered = 0;
+    if (run.interruption().await(this::isSteady, POLL_INTERVAL, limit)) {
+      return StepResult.met();
+    }
+    String words = " within " + DurationText.of(limit) + ": " + missedCounts();
+    // With the missing answers the environment might have passed enough checks.
+    return steady + unanswered >= Math.min(STEADY_CHECKS, checks) && unanswered > 0
+        ? new Unknown("not observed to settle" + words)
+        : new Missed("not settled" + words);
   }
 
   private boolean isSteady() {
-    String missing = missing();
     checks++;
-    if (missing.isEmpty()) {
-      steady++;
-    } else {
-      steady = 0;
-      missed.merge(missing, 1, Integer::sum);
+    switch (check()) {
+      case StepResult.Met _ -> steady++;
+      case Missed(String words) -> {
+        steady = 0;
+        unanswered = 0;
+        missed.merge(words, 1, Integer::sum);
+      }
+      case Unknown(String words) -> {
+        unanswered++;
+        missed.merge(words, 1, Integer::sum);
+      }
     }
     return steady >= STEADY_CHECKS;
   }
@@ -73,44 +95,60 @@ final class Settling {
     return steady == 0 ? counts : counts + "; nothing in the last " + steady + " checks";
   }
 
-  private String missing() {
-    var cluster = resolver.cluster();
-    Optional<NodeName> leader = cluster.leader();
-    if (leader.isEmpty()) {
-      return "no node holds the leader key";
+  private StepResult check() {
+    StepResult members = checkMembers();
+    boolean flowing = run.acknowledgements().anySince(run.nowNs() - RECENT_NS);
+    if (flowing || !writesAreExpected) {
+      return members;
     }
-    if (!cluster.answered()) {
-      return leader.get() + " holds the leader key, but its server does not answer";
-    }
-    List<NodeName> others =
-        plan().nodes().stream().filter(node -> !node.equals(leader.get())).toList();
-    for (NodeName node : others) {
-      if (!cluster.streaming().contains(node)) {
-        return node + " does not stream from " + leader.get();
-      }
-    }
-    String routes = wrongRoutes(leader.get(), others);
-    if (!routes.isEmpty()) {
-      return routes;
-    }
-    boolean flowing = run.nowNs() - run.acknowledgements().latestAtNs() <= RECENT_NS;
-    return flowing || !writesAreExpected ? "" : "no write was acknowledged for a second";
+    // The clients show that the environment has not settled, whatever the probes have missed.
+    return switch (members) {
+      case StepResult.Met _ -> new Missed(NO_WRITES);
+      case Missed missing -> missing;
+      case Unknown(String words) -> new Missed(words + ", and " + NO_WRITES);
+    };
   }
 
-  private String wrongRoutes(NodeName leader, List<NodeName> others) {
+  private StepResult checkMembers() {
+    ClusterView cluster = resolver.cluster();
+    if (cluster.unknown().leader()) {
+      return new Unknown("the leader key cannot be read from the store");
+    }
+    if (cluster.leader().isEmpty()) {
+      return new Missed("no node holds the leader key");
+    }
+    NodeName leader = cluster.leader().get();
+    if (!cluster.answered()) {
+      String words = leader + " holds the leader key, but its server does not answer";
+      return resolver.isKnownDown(leader) ? new Missed(words) : new Unknown(words + " in time");
+    }
+    List<NodeName> others = plan().nodes().stream().filter(node -> !node.equals(leader)).toList();
+    List<NodeName> silent = cluster.unknown().standbys();
+    for (NodeName node : others) {
+      if (!cluster.streaming().contains(node)) {
+        return silent.isEmpty()
+            ? new Missed(node + " does not stream from " + leader)
+            : new Unknown("the server of " + silent.getFirst() + " does not answer in time");
+      }
+    }
+    return checkRoutes(leader, others);
+  }
+
+  private StepResult checkRoutes(NodeName leader, List<NodeName> others) {
     ProxyView view = run.environment().probes().proxy(plan().proxy().name(), LIMIT);
     if (view.reach() != Reach.ANSWERED) {
-      return "the proxy does not answer";
+      String words = "the proxy does not answer";
+      return view.reach() == Reach.REFUSED ? new Missed(words) : new Unknown(words);
     }
     if (!view.up("primary").contains(leader)) {
-      return "the proxy does not route writes to " + leader;
+      return new Missed("the proxy does not route writes to " + leader);
     }
     for (NodeName node : plan().takesReads() ? others : List.<NodeName>of()) {
       if (plan().agent().takesReads(node) && !view.up("replicas").contains(node)) {
-        return "the proxy does not route reads to " + node;
+        return new Missed("the proxy does not route reads to " + node);
       }
     }
-    return "";
+    return StepResult.met();
   }
 
   private EnvironmentPlan plan() {

@@ -63,18 +63,18 @@ final class StepPlayer implements AutoCloseable {
   /**
    * Plays the step.
    *
-   * @return why its expectation was not met; empty if it was, or if the step expects nothing. A
-   *     fault that could not be applied is recorded by its mark only, and the next step follows.
+   * @return the result of its expectation; met if the step expects nothing. A fault that could not
+   *     be applied is recorded by its mark only, and the next step follows.
    */
-  String play(Step step) {
+  StepResult play(Step step) {
     try {
       return switch (step.action()) {
-        case StepAction.Wait() -> "";
+        case StepAction.Wait() -> StepResult.met();
         case StepAction.Expect expect -> await(expect);
         case StepAction.Heal heal -> heal(heal);
         case StepAction.HealEverything() -> {
           healEverything();
-          yield "";
+          yield StepResult.met();
         }
         case StepAction.Blind blind -> blind(blind);
         case StepAction.Injection injection -> inject(injection, step);
@@ -83,42 +83,42 @@ final class StepPlayer implements AutoCloseable {
     } catch (UnresolvedTarget unresolved) {
       if (skipsMissingTargets) {
         run.note(StepNotDone.leftOut(step, EvidenceText.of(unresolved)));
-        return "";
+        return StepResult.met();
       }
       int id = marks.next();
       marks.put(id, yamlName(step), List.of(), FaultMark.ASKED, "", step.text());
       marks.put(id, yamlName(step), List.of(), FaultMark.FAILED, "", EvidenceText.of(unresolved));
-      return "";
+      return StepResult.met();
     }
   }
 
-  private String inject(StepAction.Injection injection, Step step) throws UnresolvedTarget {
+  private StepResult inject(StepAction.Injection injection, Step step) throws UnresolvedTarget {
     injector.apply(faultMaker.faults(injection), step.lasting());
-    return "";
+    return StepResult.met();
   }
 
-  private String operate(StepAction.Request request, Step step) throws UnresolvedTarget {
+  private StepResult operate(StepAction.Request request, Step step) throws UnresolvedTarget {
     List<Operation> wanted = operations.operations(request);
     if (step.inBackground()) {
       operations.performInBackground(wanted);
     } else {
       operations.perform(wanted);
     }
-    return "";
+    return StepResult.met();
   }
 
-  private String await(StepAction.Expect expect) throws UnresolvedTarget {
+  private StepResult await(StepAction.Expect expect) throws UnresolvedTarget {
     var wanted = expectations.condition(expect.expectation(), run.nowNs());
     boolean isMet =
-        run.interruption().await(() -> wanted.mismatch().isEmpty(), POLL_INTERVAL, expect.within());
+        run.interruption().await(() -> wanted.check().isMet(), POLL_INTERVAL, expect.within());
     // The condition may have become true after the last poll.
-    String mismatch = isMet || !expect.needed() ? "" : wanted.mismatch();
-    return mismatch.isEmpty()
-        ? ""
-        : "not within %s: %s".formatted(DurationText.of(expect.within()), mismatch);
+    StepResult result = isMet || !expect.needed() ? StepResult.met() : wanted.check();
+    String missed = result instanceof StepResult.Unknown ? "not observed" : "not";
+    return result.reworded(
+        words -> "%s within %s: %s".formatted(missed, DurationText.of(expect.within()), words));
   }
 
-  private String heal(StepAction.Heal heal) throws UnresolvedTarget {
+  private StepResult heal(StepAction.Heal heal) throws UnresolvedTarget {
     List<String> members = resolver.members(heal.target());
     int healed =
         injector.heal(
@@ -126,7 +126,7 @@ final class StepPlayer implements AutoCloseable {
     if (healed == 0) {
       run.note("nothing to " + heal.verb() + " at " + String.join(", ", members));
     }
-    return "";
+    return StepResult.met();
   }
 
   /**
@@ -148,7 +148,7 @@ final class StepPlayer implements AutoCloseable {
     operations.close();
   }
 
-  private String blind(StepAction.Blind blind) {
+  private StepResult blind(StepAction.Blind blind) {
     var blindfold = blind.blindfold();
     boolean found =
         sensors
@@ -162,7 +162,7 @@ final class StepPlayer implements AutoCloseable {
               + blindfold.target()
               + " to switch off");
     }
-    return "";
+    return StepResult.met();
   }
 
   /** The verb of a step, which is the first word of its text. */

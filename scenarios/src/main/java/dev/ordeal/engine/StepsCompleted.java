@@ -21,7 +21,7 @@ import java.util.Objects;
  * if an operation was refused, or if the run did not complete: the run then differs from the
  * scenario. An expectation missed after such a deviation or after a skipped step is inconclusive
  * too; one missed before it fails, and so does an environment that does not settle with no fault in
- * force.
+ * force. A step whose state could not be observed, for lack of an answer, is inconclusive.
  */
 public record StepsCompleted() implements Check {
   /** The name of this check among the expected outcomes of a scenario. */
@@ -49,7 +49,8 @@ public record StepsCompleted() implements Check {
             .map(step -> missed(evidence, Objects.requireNonNull(begun.get(step.index())), step))
             .toList();
     if (!missed.isEmpty()) {
-      boolean fails = missed.stream().anyMatch(step -> step.deviations().isEmpty());
+      boolean fails =
+          missed.stream().anyMatch(step -> step.ended().failed() && step.deviations().isEmpty());
       return verdict(
           fails ? Outcome.FAIL : Outcome.INCONCLUSIVE,
           String.join(" ", missed.stream().map(Missed::words).toList()),

@@ -5,6 +5,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Reach;
 import dev.ordeal.language.StepAction.Part;
 import dev.ordeal.language.Target;
 import dev.ordeal.language.Target.RoleWord;
@@ -94,6 +95,23 @@ final class TargetResolver {
     ClusterView view = probes.cluster(PROBE_LIMIT);
     view.leader().ifPresent(leaders::leaderSeen);
     return view;
+  }
+
+  /** Whether a fault in force affects the node, which explains its silence. */
+  boolean isUnderFault(NodeName node) {
+    return injector.inForce().stream().anyMatch(fault -> fault.affects(List.of(node.value())));
+  }
+
+  /**
+   * Whether a server that has just failed to answer is known to be down: a fault affects its node,
+   * or it refuses connections. Otherwise its answer may only have been late.
+   */
+  boolean isKnownDown(NodeName node) {
+    if (isUnderFault(node)) {
+      return true;
+    }
+    Reach reach = probes.server(node, STANDBY_LIMIT).reach();
+    return reach == Reach.REFUSED || reach == Reach.FAILED;
   }
 
   Optional<NodeName> currentLeader() {
@@ -243,6 +261,9 @@ final class TargetResolver {
 
   private List<NodeName> asynchronous() {
     ClusterView view = cluster();
+    if (view.unknown().synchronousStandbys() && plan.replication().synchronousStandbys() > 0) {
+      return List.of();
+    }
     return replicas(view).stream()
         .filter(node -> !view.synchronousStandbys().contains(node))
         .toList();

@@ -27,8 +27,8 @@ final class WriteAcknowledgements implements Consumer<Event> {
     return latestScheduledNs.get();
   }
 
-  /** When a write was last acknowledged. */
-  long latestAtNs() {
-    return latestAtNs.get();
+  /** Whether a write was acknowledged at {@code ns} or later. */
+  boolean anySince(long ns) {
+    return latestAtNs.get() >= ns;
   }
 }

@@ -6,7 +6,9 @@ import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Probes.ClusterView;
+import dev.ordeal.environment.Probes.ServerView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.workload.MemoryRecorder;
 import dev.ordeal.world.SimulatedWorld;
@@ -21,8 +23,10 @@ import org.junit.jupiter.api.Test;
 /** The messages for an environment that does not settle. */
 class SettlingTest {
   private static final Optional<NodeName> LEADER = Optional.of(new NodeName("node1"));
+  private static final ServerView SILENT =
+      new ServerView(Reach.SILENT, Optional.empty(), Optional.empty(), Optional.empty(), false);
 
-  private static String settle(ClusterView view) {
+  private static StepResult settle(ClusterView view, boolean writesAreExpected) {
     return SimulatedWorld.compute(
         1,
         SimulationLimits.USUAL,
@@ -42,14 +46,14 @@ class SettlingTest {
           var run =
               RunContext.of(world, environment(plan, view), new MemoryRecorder(world), List.of());
           var injector = new FaultInjector(run, new FaultMarks(run.recorder()), false);
-          return new Settling(run, new TargetResolver(run, injector), true)
+          return new Settling(run, new TargetResolver(run, injector), writesAreExpected)
               .settle(Duration.ofSeconds(1));
         });
   }
 
-  /** An environment in which every probe answers {@code view}. */
+  /** An environment in which the cluster is seen as {@code view}, and single servers are silent. */
   private static Environment environment(EnvironmentPlan plan, ClusterView view) {
-    Probes probes = answering(Probes.class, _ -> view);
+    Probes probes = answering(Probes.class, probe -> probe.equals("server") ? SILENT : view);
     return answering(
         Environment.class,
         port ->
@@ -76,15 +80,35 @@ class SettlingTest {
 
   @Test
   void a_replica_that_does_not_stream_is_named() {
-    assertThat(settle(new ClusterView(LEADER, List.of(), true, List.of(new NodeName("node3")))))
+    var view = new ClusterView(LEADER, List.of(), true, List.of(new NodeName("node3")));
+
+    assertThat(settle(view, true))
+        .isInstanceOf(StepResult.Missed.class)
+        .asString()
         .contains("node2 does not stream from node1");
   }
 
   /** A server that is too busy to answer does not list its replicas. */
   @Test
   void a_leader_that_does_not_answer_is_not_reported_as_without_replicas() {
-    assertThat(settle(new ClusterView(LEADER, List.of(), false, List.of())))
+    assertThat(settle(new ClusterView(LEADER, List.of(), false, List.of()), true))
+        .isInstanceOf(StepResult.Missed.class)
+        .asString()
         .contains("node1 holds the leader key, but its server does not answer")
         .doesNotContain("stream");
+  }
+
+  @Test
+  void late_answers_alone_do_not_show_that_the_environment_is_unsettled() {
+    var node2 = new NodeName("node2");
+    var storeSilent = new ClusterView.Unknown(true, true, List.of());
+    var standbySilent = new ClusterView.Unknown(false, false, List.of(node2));
+
+    assertThat(
+            List.of(
+                new ClusterView(Optional.empty(), List.of(), false, List.of(), storeSilent),
+                new ClusterView(LEADER, List.of(), false, List.of()),
+                new ClusterView(LEADER, List.of(), true, List.of(), standbySilent)))
+        .allSatisfy(view -> assertThat(settle(view, false)).isInstanceOf(StepResult.Unknown.class));
   }
 }

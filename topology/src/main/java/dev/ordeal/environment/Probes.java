@@ -95,14 +95,34 @@ public interface Probes {
 
   /**
    * @param answered whether the leader's server reported its standbys
-   * @param streaming the standbys that stream the leader's current timeline and have caught up with
-   *     it once
+   * @param streaming the standbys that stream the leader's current timeline, from the leader or
+   *     from another of them, and have caught up with it once
+   * @param unknown what the other components lack because an answer was missing or unreadable
    */
   record ClusterView(
       Optional<NodeName> leader,
       List<NodeName> synchronousStandbys,
       boolean answered,
-      List<NodeName> streaming) {}
+      List<NodeName> streaming,
+      Unknown unknown) {
+    /** A view for which the store and all standbys answered. */
+    public ClusterView(
+        Optional<NodeName> leader,
+        List<NodeName> synchronousStandbys,
+        boolean answered,
+        List<NodeName> streaming) {
+      this(leader, synchronousStandbys, answered, streaming, new Unknown(false, false, List.of()));
+    }
+
+    /**
+     * The missing parts of a view.
+     *
+     * @param leader the leader key was not read, so an empty leader does not mean that it is free
+     * @param synchronousStandbys the key {@code sync} was not read
+     * @param standbys those that may stream, but did not answer in time
+     */
+    public record Unknown(boolean leader, boolean synchronousStandbys, List<NodeName> standbys) {}
+  }
 
   record Rows(List<Range> present, List<Long> twice, boolean inOrder) {}
 }

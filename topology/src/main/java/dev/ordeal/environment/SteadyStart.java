@@ -72,7 +72,7 @@ public record SteadyStart(
   private List<String> missing() {
     var cluster = probes.cluster(PROBE_LIMIT.multipliedBy(3));
     if (cluster.leader().isEmpty()) {
-      return new ArrayList<>(List.of("no leader key in the store"));
+      return new ArrayList<>(List.of(SteadyState.noLeader(cluster)));
     }
     var proxy = probes.proxy(plan.proxy().name(), PROBE_LIMIT);
     return new ArrayList<>(SteadyState.missing(plan, cluster, servers(), proxy, writesGoAnywhere));

@@ -31,7 +31,7 @@ final class SteadyState {
       ProxyView proxy,
       boolean writesGoAnywhere) {
     if (cluster.leader().isEmpty()) {
-      return List.of("no leader key in the store");
+      return List.of(noLeader(cluster));
     }
     NodeName leader = cluster.leader().get();
     List<String> missing = new ArrayList<>();
@@ -43,7 +43,11 @@ final class SteadyState {
     int synchronous =
         Math.min(
             plan.replication().synchronousStandbys(),
-            (int) replicas.stream().filter(plan.agent()::canBeSynchronous).count());
+            (int)
+                replicas.stream()
+                    .filter(plan.agent()::canBeSynchronous)
+                    .filter(replica -> !cascades(plan, replica, replicas))
+                    .count());
     if (cluster.synchronousStandbys().size() < synchronous) {
       missing.add(
           "synchronous standbys: " + cluster.synchronousStandbys().size() + " of " + synchronous);
@@ -61,6 +65,20 @@ final class SteadyState {
       missing.add("the proxy sends writes to " + writes + " and reads to " + reads);
     }
     return missing;
+  }
+
+  /** Why {@code cluster} names no leader. */
+  static String noLeader(ClusterView cluster) {
+    return cluster.unknown().leader()
+        ? "the leader key cannot be read from the store"
+        : "no leader key in the store";
+  }
+
+  /** Whether the node streams from another replica, so that commits cannot wait for it. */
+  private static boolean cascades(EnvironmentPlan plan, NodeName node, List<NodeName> replicas) {
+    String upstream = plan.agent().tagsOf(node).get("replicatefrom");
+    return replicas.stream()
+        .anyMatch(other -> !other.equals(node) && other.value().equals(upstream));
   }
 
   private static void checkLeader(

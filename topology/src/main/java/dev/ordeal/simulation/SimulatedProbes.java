@@ -4,8 +4,10 @@ import dev.ordeal.agent.rest.RestRequest;
 import dev.ordeal.agent.rest.RestResponse;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.Probes;
+import dev.ordeal.environment.ReplicationTree;
 import dev.ordeal.environment.RowSummary;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.SyncKey;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
@@ -22,16 +24,12 @@ import dev.ordeal.simulation.postgres.QueryResult;
 import dev.ordeal.simulation.proxy.SimulatedProxy;
 import dev.ordeal.world.Mailbox;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Probes the simulated components directly, without links. Reads return immediately, since a wait
@@ -261,41 +259,39 @@ final class SimulatedProbes implements Probes {
     SimulatedCluster cluster = cluster();
     Duration part = limit.dividedBy(3);
     StoreInspection store = store(cluster);
-    Optional<NodeName> leader =
-        store.value(SimulatedAgent.leaderKey(cluster.plan()), part).map(NodeName::new);
-    List<NodeName> synchronous =
+    Optional<StoreInspection.Entry> key =
+        store.read(SimulatedAgent.leaderKey(cluster.plan()), part);
+    Optional<NodeName> leader = key.flatMap(StoreInspection.Entry::value).map(NodeName::new);
+    Optional<List<NodeName>> synchronous =
         store
-            .value(SimulatedAgent.prefix(cluster.plan()) + "sync", part)
-            .map(SimulatedProbes::standbysIn)
-            .orElse(List.of());
-    Optional<List<NodeName>> streaming = leader.flatMap(name -> streaming(cluster, name, part));
-    return new ClusterView(leader, synchronous, streaming.isPresent(), streaming.orElse(List.of()));
+            .read(SimulatedAgent.prefix(cluster.plan()) + "sync", part)
+            .flatMap(sync -> SyncKey.standbys(sync.value()));
+    Optional<ReplicationTree> tree =
+        leader.flatMap(node ->
+            ReplicationTree.of(
+                node,
+                cluster.plan().nodes(),
+                each -> senders(cluster, each, part),
+                each -> server(each, part)));
+    return new ClusterView(
+        leader,
+        synchronous.orElse(List.of()),
+        tree.isPresent(),
+        tree.map(ReplicationTree::streaming).orElse(List.of()),
+        new ClusterView.Unknown(
+            key.isEmpty(),
+            synchronous.isEmpty(),
+            tree.map(ReplicationTree::silent).orElse(List.of())));
   }
 
-  private static Optional<List<NodeName>> streaming(
-      SimulatedCluster cluster, NodeName leader, Duration limit) {
-    HostPresence presence = cluster.node(leader).presence(ServicePorts.POSTGRESQL);
+  private static Optional<List<String>> senders(
+      SimulatedCluster cluster, NodeName node, Duration limit) {
+    HostPresence presence = cluster.node(node).presence(ServicePorts.POSTGRESQL);
     if (reach(cluster, presence, limit) != Reach.ANSWERED) {
       return Optional.empty();
     }
-    return query(cluster, leader, new Query.Streaming(), QueryResult.Names.class)
-        .map(names -> names.names().stream().map(NodeName::new).toList());
-  }
-
-  private static List<NodeName> standbysIn(String sync) {
-    try {
-      JsonNode standbys = JsonMapper.shared().readTree(sync).get("sync_standby");
-      if (standbys == null || standbys.isNull() || standbys.asString().isEmpty()) {
-        return List.of();
-      }
-      List<NodeName> names = new ArrayList<>();
-      for (String name : standbys.asString().split(",", -1)) {
-        names.add(new NodeName(name));
-      }
-      return List.copyOf(names);
-    } catch (JacksonException e) {
-      return List.of();
-    }
+    return query(cluster, node, new Query.Streaming(), QueryResult.Names.class)
+        .map(QueryResult.Names::names);
   }
 
   @Override

@@ -100,4 +100,19 @@ class SteadyStateTest {
     lines.addAll(List.of(up("primary", NODE2), up("primary", NODE3), up("replicas", NODE1)));
     assertThat(missing(false)).isEmpty();
   }
+
+  @Test
+  void commits_are_not_expected_to_wait_for_a_cascading_replica() {
+    plan =
+        Plans.read(
+            "cascade",
+            """
+            nodes: 3
+            replication: { mode: synchronous }
+            agent: { tags: { node2: { nosync: true }, node3: { replicatefrom: node2 } } }
+            """);
+    cluster = new ClusterView(Optional.of(NODE1), List.of(), true, List.of(NODE2, NODE3));
+
+    assertThat(missing(false)).isEmpty();
+  }
 }

@@ -4,7 +4,6 @@ import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.configuration.AgentKeys;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.probes.AgentProbe;
-import dev.ordeal.containers.probes.ContainerProbes;
 import dev.ordeal.containers.probes.LeaderKeyWatch;
 import dev.ordeal.containers.probes.ServerProbe;
 import dev.ordeal.containers.probes.StoreClient;
@@ -12,6 +11,7 @@ import dev.ordeal.containers.probes.StoreMemberClient;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.SyncKey;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -183,8 +184,8 @@ final class CopyProbes implements Probes, AutoCloseable {
   public ClusterView cluster(Duration limit) {
     Duration share = limit.dividedBy(3);
     Map<NodeName, ServerView> views = views(share);
-    Optional<NodeName> inStore =
-        keys.flatMap(all -> value(all.leader(), share)).flatMap(names::node);
+    Optional<StoreMemberClient.Entry> key = keys.flatMap(all -> read(all.leader(), share));
+    Optional<NodeName> inStore = key.flatMap(StoreMemberClient.Entry::value).flatMap(names::node);
     Optional<NodeName> leader = storeIsReadable ? inStore : leaderWithoutStore(share);
     Optional<ServerView> primary = leader.map(views::get);
     List<NodeName> streaming =
@@ -193,11 +194,19 @@ final class CopyProbes implements Probes, AutoCloseable {
             .filter(node -> follows(views.get(node), primary))
             .toList();
     leader.ifPresent(node -> statistics.ifPresent(page -> page.learn(node, nodes, share)));
+    Optional<List<NodeName>> synchronous = synchronous(share);
+    List<NodeName> silent =
+        nodes.stream()
+            .filter(node -> !Optional.of(node).equals(leader))
+            .filter(node -> Objects.requireNonNull(views.get(node)).reach() == Reach.SILENT)
+            .toList();
     return new ClusterView(
         leader,
-        synchronous(share),
+        synchronous.orElse(List.of()),
         primary.filter(view -> view.reach() == Reach.ANSWERED).isPresent(),
-        streaming);
+        streaming,
+        new ClusterView.Unknown(
+            storeIsReadable && key.isEmpty(), storeIsReadable && synchronous.isEmpty(), silent));
   }
 
   private static boolean follows(@Nullable ServerView view, Optional<ServerView> primary) {
@@ -206,17 +215,16 @@ final class CopyProbes implements Probes, AutoCloseable {
         && primary.filter(leader -> leader.timeline().equals(view.timeline())).isPresent();
   }
 
-  private List<NodeName> synchronous(Duration limit) {
-    return keys.flatMap(all -> value(all.prefix() + "sync", limit))
-        .map(ContainerProbes::standbysIn)
-        .orElse(List.of());
+  private Optional<List<NodeName>> synchronous(Duration limit) {
+    return keys.flatMap(all -> read(all.prefix() + "sync", limit))
+        .flatMap(sync -> SyncKey.standbys(sync.value()));
   }
 
-  private Optional<String> value(String key, Duration limit) {
+  private Optional<StoreMemberClient.Entry> read(String key, Duration limit) {
     Optional<StoreMemberClient.Entry> entry =
         store.throughAny(limit, (member, share) -> member.get(key, share));
     storeIsReadable |= entry.isPresent();
-    return entry.flatMap(StoreMemberClient.Entry::value);
+    return entry;
   }
 
   private Map<NodeName, ServerView> views(Duration limit) {

@@ -4,7 +4,9 @@ import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.Probes;
+import dev.ordeal.environment.ReplicationTree;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.SyncKey;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
@@ -17,9 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Probes the members at their containers' own addresses, not through links. Works only where this
@@ -92,55 +91,28 @@ public final class ContainerProbes implements Probes, AutoCloseable {
   @Override
   public ClusterView cluster(Duration limit) {
     Duration share = limit.dividedBy(3);
-    Optional<NodeName> leader = key("leader", share).map(NodeName::new);
-    List<NodeName> synchronous =
-        key("sync", share).map(ContainerProbes::standbysIn).orElse(List.of());
-    Optional<List<String>> applicationNames =
-        leader.filter(servers::containsKey).flatMap(node -> of(servers, node).streaming(share));
-    List<NodeName> streaming =
-        applicationNames.orElse(List.of()).stream()
-            .filter(NodeName::isValid)
-            .map(NodeName::new)
+    Optional<StoreMemberClient.Entry> key = key("leader", share);
+    Optional<NodeName> leader = key.flatMap(StoreMemberClient.Entry::value).map(NodeName::new);
+    Optional<List<NodeName>> synchronous =
+        key("sync", share).flatMap(sync -> SyncKey.standbys(sync.value()));
+    Optional<ReplicationTree> tree =
+        leader
             .filter(servers::containsKey)
-            .toList();
+            .flatMap(node ->
+                ReplicationTree.of(
+                    node,
+                    plan.nodes(),
+                    each -> of(servers, each).streaming(share),
+                    each -> of(servers, each).view(share)));
     return new ClusterView(
         leader,
-        synchronous,
-        applicationNames.isPresent(),
-        streaming.isEmpty() ? streaming : onLeaderTimeline(leader.orElseThrow(), streaming, share));
-  }
-
-  /**
-   * Those of {@code streaming} that report it themselves, on the leader's timeline. At the end of
-   * an old timeline a WAL sender briefly reports "streaming" although it has sent nothing of the
-   * current one.
-   */
-  private List<NodeName> onLeaderTimeline(
-      NodeName leader, List<NodeName> streaming, Duration limit) {
-    Optional<Integer> timeline = of(servers, leader).view(limit).timeline();
-    return streaming.stream()
-        .filter(node -> {
-          ServerView view = of(servers, node).view(limit);
-          return view.streaming() && view.timeline().equals(timeline);
-        })
-        .toList();
-  }
-
-  /** The synchronous standbys according to the agents' key {@code sync}. */
-  public static List<NodeName> standbysIn(String sync) {
-    try {
-      JsonNode standbys = JsonMapper.shared().readTree(sync).get("sync_standby");
-      if (standbys == null || standbys.isNull() || standbys.asString().isEmpty()) {
-        return List.of();
-      }
-      List<NodeName> names = new ArrayList<>();
-      for (String name : standbys.asString().split(",", -1)) {
-        names.add(new NodeName(name));
-      }
-      return List.copyOf(names);
-    } catch (JacksonException e) {
-      return List.of();
-    }
+        synchronous.orElse(List.of()),
+        tree.isPresent(),
+        tree.map(ReplicationTree::streaming).orElse(List.of()),
+        new ClusterView.Unknown(
+            key.isEmpty(),
+            synchronous.isEmpty(),
+            tree.map(ReplicationTree::silent).orElse(List.of())));
   }
 
   @Override
@@ -148,11 +120,10 @@ public final class ContainerProbes implements Probes, AutoCloseable {
     return of(servers, node).rows(writer, limit);
   }
 
-  private Optional<String> key(String name, Duration limit) {
-    return store
-        .throughAny(
-            limit, (member, share) -> member.get(PatroniConfiguration.prefix(plan) + name, share))
-        .flatMap(StoreMemberClient.Entry::value);
+  /** Empty if no member of the store answers. */
+  private Optional<StoreMemberClient.Entry> key(String name, Duration limit) {
+    return store.throughAny(
+        limit, (member, share) -> member.get(PatroniConfiguration.prefix(plan) + name, share));
   }
 
   private String leaderKey() {

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,6 +19,9 @@ import java.util.function.Function;
 public final class ProxyProbe {
   /** The port of the runtime socket, as in the configuration template. */
   private static final int RUNTIME_SOCKET = 9999;
+
+  /** The status of a server without a health check, to which HAProxy always routes. */
+  private static final String UNCHECKED = "no check";
 
   private final String address;
 
@@ -59,7 +63,7 @@ public final class ProxyProbe {
    * The lines of servers in the answer to {@code show stat}; those of whole frontends and backends
    * are left out.
    *
-   * @throws IllegalArgumentException when a column is missing
+   * @throws IllegalArgumentException when a column is missing or a line is incomplete
    */
   static List<ProxyLine> lines(String csv) {
     return lines(
@@ -85,13 +89,16 @@ public final class ProxyProbe {
     List<ProxyLine> lines = new ArrayList<>();
     for (String row : rows.subList(1, rows.size())) {
       String[] cells = row.split(",", -1);
+      if (cells.length <= Collections.max(List.of(backend, server, status, sessions, total))) {
+        throw new IllegalArgumentException("incomplete line in the statistics: " + row);
+      }
       node.apply(cells[server])
           .ifPresent(name ->
               lines.add(
                   new ProxyLine(
                       cells[backend],
                       name,
-                      cells[status].startsWith("UP"),
+                      cells[status].startsWith("UP") || cells[status].equals(UNCHECKED),
                       Integer.parseInt(cells[sessions]),
                       Long.parseLong(cells[total]))));
     }

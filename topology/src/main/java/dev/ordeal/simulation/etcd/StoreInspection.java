@@ -53,14 +53,17 @@ public final class StoreInspection {
     return answer.get() instanceof EtcdResponse.Transacted ? Reach.ANSWERED : Reach.FAILED;
   }
 
-  /** The linearizable value of a key, from the first member that answers. */
-  public Optional<String> value(String key, Duration limit) {
+  /** The result of a read; {@code value} is empty if there is no such key. */
+  public record Entry(Optional<String> value) {}
+
+  /** Reads a key linearizably through the first member that answers; empty if none does. */
+  public Optional<Entry> read(String key, Duration limit) {
     Duration each = limit.dividedBy(members.size());
     for (NodeName member : members) {
       Optional<EtcdResponse> answer =
           ask(member, each, (server, reply) -> server.range(key, reply));
       if (answer.isPresent() && answer.get() instanceof EtcdResponse.Found found) {
-        return valueIn(found);
+        return Optional.of(new Entry(valueIn(found)));
       }
     }
     return Optional.empty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.environment.Probes.ProxyLine;
+import dev.ordeal.environment.SyncKey;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
@@ -12,6 +13,8 @@ import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProbeResultsTest {
@@ -36,9 +39,12 @@ class ProbeResultsTest {
   @Test
   void the_synchronous_standbys_are_read_from_the_store() {
     assertThat(
-            ContainerProbes.standbysIn("{\"leader\":\"node1\",\"sync_standby\":\"node2,node3\"}"))
+            SyncKey.standbys(Optional.of("{\"leader\":\"node1\",\"sync_standby\":\"node2,node3\"}"))
+                .orElseThrow())
         .containsExactly(new NodeName("node2"), new NodeName("node3"));
-    assertThat(ContainerProbes.standbysIn("{\"sync_standby\":null}")).isEmpty();
+    assertThat(SyncKey.standbys(Optional.of("{\"sync_standby\":null}")).orElseThrow()).isEmpty();
+    assertThat(SyncKey.standbys(Optional.empty())).contains(List.of());
+    assertThat(SyncKey.standbys(Optional.of("{damaged"))).as("unknown").isEmpty();
   }
 
   @Test
@@ -65,5 +71,18 @@ class ProbeResultsTest {
         .isEqualTo(CommitResult.SILENT);
     assertThat(ServerProbe.resultOf(new SQLException("no table", "42P01")))
         .isEqualTo(CommitResult.FAILED);
+  }
+
+  @Test
+  void a_server_without_a_health_check_is_up() {
+    assertThat(ProxyProbe.lines("# pxname,svname,status,scur,stot\nprimary,node1,no check,0,0\n"))
+        .singleElement()
+        .matches(line -> line.up());
+  }
+
+  @Test
+  void statistics_that_were_cut_off_are_unreadable() {
+    assertThatThrownBy(() -> ProxyProbe.lines("# pxname,svname,status,scur,stot\nprimary,node1"))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -1,0 +1,45 @@
+package dev.ordeal.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.analysis.Run;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An {@code expect} step is met or missed only by what was observed. */
+final class ExpectationsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "kill: every-dcs-member, leader: nobody, INCONCLUSIVE, the leader key could not be read",
+    "kill: every-dcs-member, leader: the-same-node, INCONCLUSIVE, the leader key could not be read",
+    "kill: every-dcs-member, streaming: 2, INCONCLUSIVE, the leader key could not be read",
+    "power-off: every-node, leader: nobody, PASS, None of the",
+    "power-off: every-node, leader: another-node, FAIL, no node held the leader key",
+    "power-off: any-replica, leader: nobody, FAIL, held the leader key",
+    "pause: any-replica, streaming: 2, FAIL, 1 replicas streamed",
+  })
+  void the_outcome_follows_from_the_answers(
+      String fault, String expected, Outcome outcome, String words) {
+    var scenario =
+        SimulatedRun.written(
+            """
+            scenario: an expectation
+            environment: three-nodes
+            workload: { writes: 20/s }
+            steps:
+              - %s
+              - expect: { %s }
+                within: 8s
+            promises:
+              leaders-at-once: { at-most: 1 }
+            """
+                .formatted(fault, expected));
+
+    Verdict verdict = new StepsCompleted().judge(Run.of(SimulatedRun.play(scenario, 1)));
+
+    assertThat(verdict.outcome()).as(verdict.words()).isEqualTo(outcome);
+    assertThat(verdict.words()).contains(words);
+  }
+}
