@@ -15,11 +15,11 @@ import java.util.Optional;
 record Arguments(Action action, boolean print, Optional<String> dsn, Optional<Path> configuration) {
   static final String HELP =
       """
-      usage: reference-agent [FILE_OR_DIRECTORY]
-             reference-agent --validate-config [--ignore-listen-port] [--print] [FILE_OR_DIRECTORY]
-             reference-agent --generate-sample-config [FILE]
-             reference-agent --generate-config [--dsn DSN] [FILE]
-             reference-agent --version | --help
+      usage: ordeal-agent [FILE_OR_DIRECTORY]
+             ordeal-agent --validate-config [--ignore-listen-port] [--print] [FILE_OR_DIRECTORY]
+             ordeal-agent --generate-sample-config [FILE]
+             ordeal-agent --generate-config [--dsn DSN] [FILE]
+             ordeal-agent --version | --help
 
       Without a file the configuration is taken from the variables PATRONI_*.
         --validate-config         say what is wrong with the configuration; ends with 1 if anything is
