@@ -186,11 +186,11 @@ final class ActionExecutor {
                     candidates,
                     stopLimit(seen),
                     handingOver,
-                    () -> handingOver.isCurrent() && mayLeadAgain(seen)));
+                    () -> handingOver.isCurrent() && stillHoldsKey(me) && isBeforeFence()));
         yield true;
       }
-      case Action.Demote(var mode, boolean release) ->
-          begin(Job.Kind.DEMOTE, "demote", () -> work.demote(me, mode, beforeFence(), release));
+      case Action.Demote demotion ->
+          done(() -> jobs.begin(Job.Kind.DEMOTE, "demote", job -> demote(seen, demotion, job)));
       case Action.DemoteCluster(boolean archive) ->
           begin(Job.Kind.DEMOTE, "demote", () -> work.demoteCluster(me, archive, stopLimit(seen)));
       case Action.Restart(boolean primary, var upstream) -> {
@@ -220,6 +220,18 @@ final class ActionExecutor {
   private boolean begin(Job.Kind kind, String what, Runnable job) {
     jobs.begin(kind, what, job);
     return true;
+  }
+
+  /** Without the store each cycle waits for it, so the start is not left to a later one. */
+  private void demote(Observation seen, Action.Demote demotion, JobRunner.RunningJob job) {
+    work.demote(seen.me(), demotion.mode(), beforeFence(), demotion.release());
+    boolean down = parts.postgres().process().isEmpty();
+    if (demotion.serveReads() && down && !agentState.storeReachable && job.isCurrent()) {
+      job.changeKind(Job.Kind.REJOIN);
+      // Or the guardian would kill the replica at the deadline of the lease.
+      keeper.releaseServer();
+      work.rejoin(seen.settings(), Optional.empty());
+    }
   }
 
   private static boolean done(Runnable action) {

@@ -106,8 +106,13 @@ public sealed interface Action {
    * Stops a primary that has lost the right to lead, and leaves it down for the next cycle.
    *
    * @param release whether the leader key is deleted once it has stopped
+   * @param serveReads whether it starts as a replica at once, if the store is still unreachable
    */
-  record Demote(StopMode mode, boolean release) implements Action {}
+  record Demote(StopMode mode, boolean release, boolean serveReads) implements Action {
+    public Demote(StopMode mode, boolean release) {
+      this(mode, release, false);
+    }
+  }
 
   /**
    * Stops a primary whose cluster becomes a standby cluster, and leaves it down for the next cycle.

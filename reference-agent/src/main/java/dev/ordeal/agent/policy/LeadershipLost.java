@@ -43,6 +43,6 @@ final class LeadershipLost implements Rule {
               case HAND_OVER -> seen.server().isPrimary();
               case BOOTSTRAP, CLONE, REJOIN, DEMOTE -> false;
             })
-        .orElse(seen.server().isPrimary());
+        .orElse(seen.server().mayTakeWrites());
   }
 }

@@ -35,9 +35,11 @@ public final class MemoryUpdate {
     OwnServer before = seen.memory().server();
     Server server = seen.server();
     boolean isPrimary = server.isRunning() ? server.isPrimary() : before.wasPrimary();
+    // The stop before a restart does not count towards primary_start_timeout.
+    boolean isStoppedByJob = server.state() == ServerState.STOPPING && seen.job().isPresent();
     return new OwnServer(
         isPrimary && seen.isNamedLeader(),
-        server.isRunning() || server.isDown()
+        server.isRunning() || server.isDown() || isStoppedByJob
             ? Optional.empty()
             : before.startedAt().or(() -> Optional.of(seen.now())),
         before.steppedDown() && !(server.isRunning() && seen.job().isEmpty()));

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.policy;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -36,12 +37,23 @@ final class StoreUnreachable implements Rule {
           "continue to run as a leader because failsafe mode is enabled and all members are"
               + " accessible");
     }
-    if (seen.lease().holds(seen.now()) && seen.isNamedLeader()) {
+    if (seen.lease().holds(seen.now()) && seen.isNamedLeader() && !hasFailsafeFailed(seen)) {
       return say("DCS is not accessible; the lease has not run out yet");
     }
     return say(
         "demoted self because DCS is not accessible and I was a leader",
-        new Action.Demote(StopMode.FAST, false));
+        new Action.Demote(StopMode.FAST, false, true));
+  }
+
+  /** As in Patroni, the members must agree once the store has been away for retry_timeout. */
+  private static boolean hasFailsafeFailed(Observation seen) {
+    Duration retryTimeout = seen.settings().timing().retryTimeout();
+    return seen.settings().failsafeMode()
+        && seen.store().failsafe().containsKey(seen.me())
+        && seen.memory()
+            .lastRead()
+            .filter(read -> !seen.now().isBefore(read.at().plus(retryTimeout)))
+            .isPresent();
   }
 
   /** Starts a stopped server as a replica without upstream, so that it can serve reads. */

@@ -74,7 +74,7 @@ final class LogicalSlots {
     present.forEach(slot -> byName.put(slot.name(), slot));
     wanted.forEach((name, slot) -> {
       PhysicalSlots.Slot found = byName.get(name);
-      if (found != null && (found.active() || found.synchronizedByServer())) {
+      if (found != null && (found.active() || isLeftToServer(found, replica.isPresent()))) {
         return;
       }
       if (found != null && slot.matches(found)) {
@@ -92,6 +92,11 @@ final class LogicalSlots {
       }
     });
     return new Plan(steps, toCopy);
+  }
+
+  /** On a replica PostgreSQL advances only the slots that it has copied itself. */
+  private static boolean isLeftToServer(PhysicalSlots.Slot slot, boolean replica) {
+    return slot.synchronizedByServer() && (slot.synced() || !replica);
   }
 
   private static Optional<Step> advance(PhysicalSlots.Slot slot, Wanted wanted, Replica local) {

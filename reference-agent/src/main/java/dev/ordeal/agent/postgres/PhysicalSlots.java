@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres;
 import dev.ordeal.agent.policy.DynamicSettings;
 import dev.ordeal.agent.policy.Member;
 import dev.ordeal.agent.policy.PermanentSlots;
+import dev.ordeal.agent.policy.Server;
 import dev.ordeal.agent.policy.SlotNames;
 import dev.ordeal.agent.policy.StoreView;
 import dev.ordeal.names.Lsn;
@@ -34,6 +35,7 @@ public final class PhysicalSlots {
    * @param holdsRows whether it prevents the removal of dead rows ({@code xmin})
    * @param lost whether the WAL or rows that it needs were removed
    * @param synchronizedByServer whether PostgreSQL synchronizes it to standbys ({@code failover})
+   * @param synced whether it is such a copy of a primary's slot
    */
   record Slot(
       String name,
@@ -45,7 +47,8 @@ public final class PhysicalSlots {
       Optional<String> plugin,
       boolean holdsRows,
       boolean lost,
-      boolean synchronizedByServer) {
+      boolean synchronizedByServer,
+      boolean synced) {
     boolean isPhysical() {
       return type.equals(PHYSICAL);
     }
@@ -131,14 +134,30 @@ public final class PhysicalSlots {
    * slots, and matches of {@code ignore_slots}, in which all properties must match. All slots in
    * maintenance mode.
    *
+   * <p>A former primary's own {@code failover} slots are dropped: they never advance on a standby,
+   * and PostgreSQL synchronizes no slot whose name is taken.
+   *
    * @param logical names of the permanent logical slots on this member
+   * @param followsPrimary see {@link #followsPrimary}
    */
-  static Predicate<Slot> ignored(DynamicSettings settings, Set<String> logical) {
+  static Predicate<Slot> ignored(
+      DynamicSettings settings, Set<String> logical, boolean followsPrimary) {
     return slot ->
         settings.paused()
-            || slot.synchronizedByServer()
+            || (slot.synchronizedByServer() && (slot.synced() || !followsPrimary))
             || logical.contains(slot.name())
             || settings.slots().ignored().stream().anyMatch(matcher -> matches(matcher, slot));
+  }
+
+  /**
+   * Whether the server streams while another member runs as the primary. Until then it may be
+   * promoted again and need its own slots.
+   */
+  static boolean followsPrimary(StoreView store, String ownName, Server server) {
+    return server.isReplica()
+        && server.replication().streaming()
+        && !store.isLeader(ownName)
+        && store.leaderMember().filter(leader -> leader.role().equals("primary")).isPresent();
   }
 
   private static boolean matches(Map<String, Object> matcher, Slot slot) {

@@ -313,12 +313,17 @@ public final class PostgresServer implements Postgres, AutoCloseable {
             : Set.of();
     Optional<Lsn> replayed =
         leads ? Optional.empty() : inspection.last().flatMap(server -> server.wal().replayed());
+    boolean follows =
+        inspection
+            .last()
+            .filter(it -> PhysicalSlots.followsPrimary(store, ownName, it))
+            .isPresent();
     try {
       return SlotQuery.apply(
           work,
           PhysicalSlots.wanted(store, dynamic, ownName, leads, retained),
           logical,
-          PhysicalSlots.ignored(dynamic, logical),
+          PhysicalSlots.ignored(dynamic, logical, follows),
           replayed);
     } catch (SQLException e) {
       throw new PortFailure.Unavailable("cannot keep the slots: " + e.getMessage(), e);

@@ -11,6 +11,8 @@ import java.util.Optional;
  * Keeps the last result.
  */
 final class ServerInspection {
+  private static final String CANNOT_CONNECT_NOW = "57P03";
+
   private final ServerComponents parts;
 
   private volatile Optional<String> systemIdentifier = Optional.empty();
@@ -76,6 +78,9 @@ final class ServerInspection {
                   answer.names()));
       return parts.written().in(seen);
     } catch (SQLException e) {
+      if (CANNOT_CONNECT_NOW.equals(e.getSQLState())) {
+        parts.state().rejected(parts.world().monotonic());
+      }
       return unanswered();
     }
   }

@@ -1,6 +1,9 @@
 package dev.ordeal.agent.postgres;
 
 import dev.ordeal.agent.policy.ServerState;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -8,6 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * Written by each task that works on the server.
  */
 final class ServerStateTracker {
+  /** A shorter crash recovery does not change the server's state. */
+  private static final Duration SHORT_RECOVERY = Duration.ofSeconds(5);
+
+  private volatile Optional<Moment> rejectingSince = Optional.empty();
   private volatile ServerState state = ServerState.STOPPED;
   private volatile boolean stopRequested = true;
   private final AtomicLong starts = new AtomicLong();
@@ -23,6 +30,7 @@ final class ServerStateTracker {
   /** The server is about to start, or was found running, and has not answered yet. */
   void starting(ServerState startState) {
     starts.incrementAndGet();
+    rejectingSince = Optional.empty();
     state = startState;
     stopRequested = false;
   }
@@ -34,9 +42,23 @@ final class ServerStateTracker {
 
   /** A stopping server may still answer. */
   void answered() {
+    rejectingSince = Optional.empty();
     if (state != ServerState.STOPPING) {
       state = unlessTransitional(ServerState.RUNNING);
       stopRequested = false;
+    }
+  }
+
+  /**
+   * The server rejects connections because it recovers from the crash of a backend or is stopped by
+   * an operator. If that lasts, it counts as starting, so that {@code primary_start_timeout}
+   * applies.
+   */
+  void rejected(Moment now) {
+    Moment since = rejectingSince.orElse(now);
+    rejectingSince = Optional.of(since);
+    if (state == ServerState.RUNNING && now.since(since).compareTo(SHORT_RECOVERY) >= 0) {
+      state = ServerState.STARTING;
     }
   }
 

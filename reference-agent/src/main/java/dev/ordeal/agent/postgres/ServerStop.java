@@ -55,13 +55,14 @@ final class ServerStop {
     interrupted = false;
     parts.state().stopping();
     if (mode == StopMode.FAST) {
+      Moment end = parts.world().monotonic().plus(limit);
       boolean patient = limit.compareTo(LOGICAL_CLIENTS) > 0;
       List<ProcessHandle> senders = patient ? logicalSenders() : List.of();
       // Close the sessions first: if the server hangs, a session blocks until it gets an answer.
       parts.sessions().close();
       parts.reserve().releaseIfFull();
       parts.postmaster().signal(parts.settings(), "INT");
-      if (awaitFastStop(limit, senders)) {
+      if (awaitFastStop(end.since(parts.world().monotonic()), senders)) {
         parts.state().become(ServerState.STOPPED);
         return;
       }
@@ -96,7 +97,7 @@ final class ServerStop {
   }
 
   private boolean awaitFastStop(Duration limit, List<ProcessHandle> senders) {
-    if (senders.isEmpty()) {
+    if (senders.isEmpty() || limit.compareTo(LOGICAL_CLIENTS) <= 0) {
       return awaitEnd(limit, () -> interrupted);
     }
     if (awaitEnd(LOGICAL_CLIENTS, () -> interrupted)) {

@@ -65,7 +65,8 @@ final class SlotQuery {
                       + " confirmed_flush_lsn::text, database, plugin, xmin IS NOT NULL,"
                       + " wal_status IS NOT DISTINCT FROM 'lost'"
                       + " OR to_jsonb(slot) ->> 'conflicting' IS NOT DISTINCT FROM 'true',"
-                      + " to_jsonb(slot) ->> 'failover' IS NOT DISTINCT FROM 'true'"
+                      + " to_jsonb(slot) ->> 'failover' IS NOT DISTINCT FROM 'true',"
+                      + " to_jsonb(slot) ->> 'synced' IS NOT DISTINCT FROM 'true'"
                       + " FROM pg_replication_slots AS slot WHERE NOT temporary")) {
         while (rows.next()) {
           slots.add(
@@ -79,7 +80,8 @@ final class SlotQuery {
                   Optional.ofNullable(rows.getString(7)),
                   rows.getBoolean(8),
                   rows.getBoolean(9),
-                  rows.getBoolean(10)));
+                  rows.getBoolean(10),
+                  rows.getBoolean(11)));
         }
       }
       return slots;

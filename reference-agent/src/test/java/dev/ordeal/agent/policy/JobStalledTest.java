@@ -121,6 +121,17 @@ class JobStalledTest {
   }
 
   @Test
+  void which_does_not_count_the_stop_before_it() {
+    Seen restarting = Seen.leader().job(Job.Kind.RESTART);
+    assertThat(
+            MemoryUpdate.after(restarting.server(ServerState.STOPPING).now()).server().startedAt())
+        .isEmpty();
+    assertThat(
+            MemoryUpdate.after(restarting.server(ServerState.STARTING).now()).server().startedAt())
+        .isPresent();
+  }
+
+  @Test
   void a_leader_that_takes_too_long_to_rewind_releases_the_key() {
     decides(
         besideReplica(stalled(Job.Kind.REJOIN, 299).server(ServerState.STOPPED)), "job-under-way");

@@ -356,6 +356,19 @@ final class Seen {
     return this;
   }
 
+  Seen lastReadBefore(Duration time) {
+    memory =
+        new AgentMemory(
+            memory.server(),
+            memory.failures(),
+            memory.lastLeader(),
+            Optional.of(new LastStoreRead(now.minus(time), LEASE, 0, 0)),
+            memory.vacancy(),
+            memory.takeUnanswered(),
+            memory.synchronous());
+    return this;
+  }
+
   Seen stalled(Stall how) {
     stall = Optional.of(how);
     return this;

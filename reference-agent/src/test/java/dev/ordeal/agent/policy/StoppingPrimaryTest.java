@@ -3,6 +3,8 @@ package dev.ordeal.agent.policy;
 import static dev.ordeal.agent.policy.Decisions.decides;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** When a primary stops, and when it does not. */
@@ -29,7 +31,7 @@ class StoppingPrimaryTest {
     decides(
         Seen.leader().leaseRunOut().storeUnreachable().job(Job.Kind.HAND_OVER),
         "store-unreachable",
-        new Action.Demote(StopMode.FAST, false));
+        new Action.Demote(StopMode.FAST, false, true));
     decides(Seen.leader().ledBy("node3").job(Job.Kind.DEMOTE), "job-under-way");
   }
 
@@ -62,7 +64,7 @@ class StoppingPrimaryTest {
     decides(
         Seen.leader().storeUnreachable().leaseRunOut(),
         "store-unreachable",
-        new Action.Demote(StopMode.FAST, false));
+        new Action.Demote(StopMode.FAST, false, true));
   }
 
   @Test
@@ -70,6 +72,30 @@ class StoppingPrimaryTest {
     Seen seen = Seen.leader().storeUnreachable().leaseRunOut().settings(Settings.failsafe());
     assertThat(seen.decision().actions()).isNotEmpty();
     decides(seen.failsafeAgreed(), "store-unreachable");
+  }
+
+  @Test
+  void if_not_all_agree_it_stops_after_retry_timeout_without_the_store() {
+    Seen seen =
+        Seen.leader()
+            .storeUnreachable()
+            .settings(Settings.failsafe())
+            .failsafeList(Map.of("node1", "a", "node2", "b"));
+    Duration retryTimeout = Settings.failsafe().timing().retryTimeout();
+    decides(seen.lastReadBefore(retryTimeout.minusMillis(1)), "store-unreachable");
+    decides(
+        seen.lastReadBefore(retryTimeout),
+        "store-unreachable",
+        new Action.Demote(StopMode.FAST, false, true));
+    decides(seen.failsafeAgreed(), "store-unreachable");
+  }
+
+  @Test
+  void a_primary_in_crash_recovery_stops_when_another_node_leads() {
+    decides(
+        Seen.leader().ledBy("node3").server(ServerState.STARTING),
+        "leadership-lost",
+        new Action.Demote(StopMode.IMMEDIATE, false));
   }
 
   @Test

@@ -39,6 +39,7 @@ final class LogicalSlotsTest {
         Optional.of(plugin),
         false,
         lost,
+        false,
         false);
   }
 
@@ -79,6 +80,27 @@ final class LogicalSlotsTest {
         .containsExactly(List.of("feed", new Lsn(700).toString()));
     assertThat(onReplica(900, feed("pgoutput", 800, false, false)).steps()).isEmpty();
     assertThat(onLeader(feed("pgoutput", 500, false, false)).steps()).isEmpty();
+  }
+
+  @Test
+  void a_replica_advances_a_failover_slot_only_if_postgresql_does_not() {
+    PhysicalSlots.Slot feed = feed("pgoutput", 500, false, false);
+    for (boolean synced : List.of(true, false)) {
+      var slot =
+          new PhysicalSlots.Slot(
+              "feed",
+              "logical",
+              false,
+              feed.restart(),
+              feed.confirmed(),
+              feed.database(),
+              feed.plugin(),
+              false,
+              false,
+              true,
+              synced);
+      assertThat(onReplica(900, slot).steps()).hasSize(synced ? 0 : 1);
+    }
   }
 
   @Test

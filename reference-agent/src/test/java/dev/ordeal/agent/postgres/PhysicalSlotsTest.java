@@ -38,6 +38,7 @@ final class PhysicalSlotsTest {
         Optional.empty(),
         holdsRows,
         lost,
+        false,
         false);
   }
 
@@ -57,7 +58,8 @@ final class PhysicalSlotsTest {
         Optional.of(plugin),
         false,
         false,
-        synchronizedByServer);
+        synchronizedByServer,
+        false);
   }
 
   private static DynamicSettings settings(Map<String, Object> dynamic) {
@@ -68,7 +70,7 @@ final class PhysicalSlotsTest {
     return PhysicalSlots.steps(
             List.of(present),
             new TreeMap<>(),
-            PhysicalSlots.ignored(settings, Set.of("carried_on")),
+            PhysicalSlots.ignored(settings, Set.of("carried_on"), false),
             Optional.empty())
         .stream()
         .flatMap(step -> step.values().stream())
@@ -88,6 +90,28 @@ final class PhysicalSlotsTest {
   }
 
   @Test
+  void a_former_primary_drops_its_own_failover_slot_once_it_follows_the_next() {
+    PhysicalSlots.Slot own = logical("native", "shop", "pgoutput", true);
+    var copy =
+        new PhysicalSlots.Slot(
+            "native",
+            "logical",
+            false,
+            own.restart(),
+            own.confirmed(),
+            own.database(),
+            own.plugin(),
+            false,
+            false,
+            true,
+            true);
+    DynamicSettings settings = settings(Map.of());
+    assertThat(PhysicalSlots.ignored(settings, Set.of(), false).test(own)).isTrue();
+    assertThat(PhysicalSlots.ignored(settings, Set.of(), true).test(own)).isFalse();
+    assertThat(PhysicalSlots.ignored(settings, Set.of(), true).test(copy)).isTrue();
+  }
+
+  @Test
   void ignored_slots_are_kept() {
     DynamicSettings settings =
         settings(Map.of("ignore_slots", List.of(Map.of("name", "backup", "type", "physical"))));
@@ -103,7 +127,8 @@ final class PhysicalSlotsTest {
         PhysicalSlots.ignored(
             settings(
                 Map.of("ignore_slots", List.of(Map.of("database", "shop", "plugin", "wal2json")))),
-            Set.of());
+            Set.of(),
+            false);
     assertThat(feed.test(logical("a", "shop", "wal2json"))).isTrue();
     assertThat(feed.test(logical("a", "shop", "pgoutput"))).isFalse();
     assertThat(feed.test(physical("a"))).isFalse();

@@ -3,6 +3,8 @@ package dev.ordeal.agent.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.ServerState;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -65,5 +67,19 @@ final class ServerStateTrackerTest {
     state.become(transitional);
     state.answered();
     assertThat(state.get()).isEqualTo(transitional);
+  }
+
+  @Test
+  void a_server_that_rejects_connections_for_five_seconds_is_starting() {
+    var tracker = new ServerStateTracker();
+    Moment crash = new Moment(0);
+    tracker.answered();
+    tracker.rejected(crash);
+    tracker.answered();
+    tracker.rejected(crash.plus(Duration.ofSeconds(10)));
+    tracker.rejected(crash.plus(Duration.ofSeconds(14)));
+    assertThat(tracker.get()).isEqualTo(ServerState.RUNNING);
+    tracker.rejected(crash.plus(Duration.ofSeconds(15)));
+    assertThat(tracker.get()).isEqualTo(ServerState.STARTING);
   }
 }

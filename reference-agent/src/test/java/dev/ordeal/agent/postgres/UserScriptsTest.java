@@ -9,7 +9,9 @@ import dev.ordeal.agent.policy.StopMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class UserScriptsTest {
@@ -60,5 +62,18 @@ final class UserScriptsTest {
     Path mark = folder.resolve("mark");
     beforeStop("sh -c 'sleep 2; touch " + mark + "'").beforeStop(StopMode.IMMEDIATE, MINUTE);
     assertThat(mark).doesNotExist();
+  }
+
+  @Test
+  @Timeout(30)
+  void a_command_that_is_killed_prevents_the_promotion() throws InterruptedException {
+    UserScripts scripts = prePromote("sleep 60");
+    assertThat(scripts.kill()).isFalse();
+    var promotion = CompletableFuture.runAsync(scripts::prePromote);
+    while (!scripts.isRunning()) {
+      Thread.sleep(5);
+    }
+    assertThat(scripts.kill()).isTrue();
+    assertThatThrownBy(promotion::join).hasCauseInstanceOf(PortFailure.Refused.class);
   }
 }

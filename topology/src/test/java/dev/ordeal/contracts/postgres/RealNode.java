@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.postgresql.PGConnection;
 
 /** A node of the contract with a real server on this machine. */
 final class RealNode implements Node {
@@ -214,9 +215,27 @@ final class RealNode implements Node {
     }
   }
 
-  private Connection open(Duration limit) throws SQLException {
-    String seconds = Long.toString(Math.max(1, limit.toSeconds()));
+  /** Starts logical replication for a client that never confirms a change. */
+  Connection consumeWithoutConfirming() throws SQLException {
+    run("SELECT pg_create_logical_replication_slot('feed', 'test_decoding')");
     Properties properties = new Properties();
+    properties.setProperty("replication", "database");
+    properties.setProperty("assumeMinServerVersion", "10");
+    properties.setProperty("preferQueryMode", "simple");
+    Connection session = open(ServerFixture.LIMIT, properties);
+    session
+        .unwrap(PGConnection.class)
+        .getCopyAPI()
+        .copyDual("START_REPLICATION SLOT feed LOGICAL 0/0");
+    return session;
+  }
+
+  private Connection open(Duration limit) throws SQLException {
+    return open(limit, new Properties());
+  }
+
+  private Connection open(Duration limit, Properties properties) throws SQLException {
+    String seconds = Long.toString(Math.max(1, limit.toSeconds()));
     properties.setProperty("user", "postgres");
     properties.setProperty("password", passwords.getOrDefault("POSTGRES", ""));
     properties.setProperty("connectTimeout", seconds);

@@ -1,0 +1,147 @@
+package dev.ordeal.contracts.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.cycle.Postgres;
+import dev.ordeal.agent.policy.Progress;
+import dev.ordeal.agent.policy.ServerState;
+import dev.ordeal.agent.policy.StopMode;
+import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.world.Mailbox;
+import dev.ordeal.world.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Work of the server that does not end by itself. It depends on single processes, archives and
+ * logical replication, so these tests run only on {@link RealServers}.
+ */
+interface StallContract extends ServerFixture {
+  Duration HOUR = Duration.ofHours(1);
+
+  @Test
+  default void a_promotion_that_waits_for_the_archive_shows_no_progress_and_can_be_aborted() {
+    at(place -> {
+      RealNode two = (RealNode) Cluster.replicaLeftAlone(place);
+      Postgres postgres = two.postgres();
+      Path asked = two.data().resolve("asked");
+      two.run(
+          "ALTER SYSTEM SET restore_command ="
+              + " 'case %f in *.history) mkdir asked && sleep 600;; esac; exit 1'",
+          "SELECT pg_reload_conf()");
+      place.until(() -> Files.exists(asked));
+      Mailbox<Boolean> failed = inBackground(place, () -> postgres.promote(2));
+      awaitStandstill(place, postgres, two::rows);
+      assertThat(postgres.endedInRecovery()).isFalse();
+      postgres.stop(StopMode.IMMEDIATE, Duration.ZERO);
+      assertThat(failed.take(LIMIT)).contains(true);
+      assertThat(postgres.endedInRecovery()).isTrue();
+      postgres.startAsReplica(Optional.empty(), LIMIT);
+      place.world().sleep(SECOND);
+      assertThat(postgres.look().isReplica()).isTrue();
+
+      postgres.promote(2);
+      postgres.stop(StopMode.IMMEDIATE, Duration.ZERO);
+      assertThat(postgres.endedInRecovery()).isFalse();
+    });
+  }
+
+  @Test
+  default void replay_and_checkpoints_are_progress() {
+    at(place -> {
+      RealNode one = (RealNode) Cluster.primary(place);
+      Node two = place.two();
+      Cluster.replica(place, two, one);
+      Optional<Progress> beforeReplay = two.postgres().progress();
+      one.run("INSERT INTO contract SELECT generate_series(1, 1000)");
+      Cluster.catchesUp(place, two, one);
+      assertThat(two.postgres().progress()).isNotEqualTo(beforeReplay);
+      Optional<Progress> beforeCheckpoint = one.postgres().progress();
+      one.postgres().checkpoint();
+      assertThat(one.postgres().progress()).isNotEqualTo(beforeCheckpoint);
+    });
+  }
+
+  @Test
+  default void a_checkpoint_and_a_stop_that_hang_show_no_progress_and_can_be_interrupted() {
+    at(place -> {
+      RealNode one = (RealNode) Cluster.primary(place);
+      Postgres postgres = one.postgres();
+      one.freeze("checkpointer");
+      Mailbox<Boolean> failed = inBackground(place, postgres::checkpoint);
+      awaitStandstill(place, postgres, () -> Cluster.writes(one, 1));
+      postgres.interrupt();
+      assertThat(failed.take(LIMIT)).contains(true);
+      Cluster.writes(one, 2);
+
+      Task stopping =
+          place.world().group("agent").spawn("stop", () -> postgres.stop(StopMode.FAST, HOUR));
+      awaitStandstill(place, postgres, postgres::look);
+      assertThat(stopping.isDone()).isFalse();
+      postgres.interrupt();
+      assertThat(stopping.join(LIMIT)).isTrue();
+      assertThat(postgres.process()).isEmpty();
+      assertThat(postgres.shutdownCheckpoint()).isEmpty();
+    });
+  }
+
+  @Test
+  default void a_logical_client_that_confirms_nothing_does_not_prevent_a_clean_stop() {
+    at(place -> {
+      RealNode one = (RealNode) place.one();
+      Node two = place.two();
+      var logical = new TreeMap<>(Map.of("wal_level", "logical", "wal_sender_timeout", "0"));
+      one.postgres().configure(Settings.with(place.settings(), logical, SynchronousMode.OFF));
+      one.postgres().startAsPrimary(LIMIT, () -> true);
+      one.createTable();
+      Cluster.replica(place, two, one);
+      try (Connection _ = one.consumeWithoutConfirming()) {
+        Cluster.writes(one, 1);
+        one.postgres().stop(StopMode.FAST, LIMIT);
+      }
+      var end = one.postgres().shutdownCheckpoint().orElseThrow();
+      place.until(() -> two.postgres().look().wal().replayed().orElseThrow().compareTo(end) > 0);
+      assertThat(two.rows()).isEqualTo(List.of(1L));
+    });
+  }
+
+  @Test
+  default void a_primary_that_keeps_rejecting_connections_counts_as_starting() {
+    at(place -> {
+      RealNode one = (RealNode) Cluster.primary(place);
+      assertThat(one.postgres().look().isPrimary()).isTrue();
+      one.freeze("checkpointer");
+      RealServers.run("kill", "-INT", one.postgres().process().orElseThrow().toString());
+      place.until(() -> one.postgres().look().state() == ServerState.STARTING);
+    });
+  }
+
+  /** Waits for a second without progress, in which {@code meanwhile} runs. */
+  private static void awaitStandstill(Place place, Postgres postgres, Runnable meanwhile) {
+    place.until(() -> {
+      Progress before = postgres.progress().orElseThrow();
+      meanwhile.run();
+      place.world().sleep(SECOND);
+      return postgres.progress().orElseThrow().equals(before);
+    });
+  }
+
+  /** The mailbox receives whether {@code work} has failed. */
+  private static Mailbox<Boolean> inBackground(Place place, Runnable work) {
+    Mailbox<Boolean> failed = place.world().mailbox();
+    place
+        .world()
+        .group("agent")
+        .spawn("work", () -> failed.put(catchThrowable(work::run) instanceof PortFailure));
+    return failed;
+  }
+}
