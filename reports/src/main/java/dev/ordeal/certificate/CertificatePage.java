@@ -28,7 +28,7 @@ final class CertificatePage {
    * The version of the page. Raise it with every change of what the page of a certificate looks
    * like: pages of another version cannot be compared with what this one writes.
    */
-  static final int FORMAT = 2;
+  static final int FORMAT = 3;
 
   static final String ENVELOPE_START =
       "<script type=\"application/vnd.dsse.envelope.v1+json\" id=\"envelope\">";
@@ -108,14 +108,21 @@ final class CertificatePage {
     page.append(
         Html.element(
             "th",
-            "limits at %s confidence".formatted(CertificateText.percent(objective.confidence()))));
+            "lower and upper limit, each one-sided at %s confidence"
+                .formatted(CertificateText.percent(objective.confidence()))));
     page.append("</tr></thead>\n<tbody>\n");
     for (Quantile quantile : distribution.quantiles()) {
       page.append("<tr>").append(Html.element("td", CertificateText.percent(quantile.share())));
       page.append(Html.element("td", value(quantile.value(), promise)));
       page.append(Html.element("td", limits(quantile, promise))).append("</tr>\n");
     }
-    page.append("</tbody></table></div>\n</section>\n");
+    page.append("</tbody></table></div>\n");
+    page.append(
+        Html.paragraph(
+            "Independence of trials: "
+                + Independence.of(promise, certification.trials()).text()
+                + "."));
+    page.append("</section>\n");
   }
 
   private static String limits(Quantile quantile, Promise promise) {
@@ -146,7 +153,7 @@ final class CertificatePage {
       page.append(Html.heading("Every trial of " + scenario));
       page.append(
           Html.paragraph(
-              "In the order in which they were played; none that ended was repeated or left out."
+              "In the order in which they were played, shard by shard; none that ended was repeated."
                   + " The seed decides the offset of the first fault and every other random"
                   + " choice."));
       page.append(

@@ -4,13 +4,17 @@ import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
+import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The words for results and figures, the same on the page, in the data and on the terminal. */
 public final class CertificateText {
@@ -31,6 +35,64 @@ public final class CertificateText {
   /** {@code server-crashes: leaders-at-once at most 1, in every trial}. */
   public static String inEveryTrial(InEveryTrial promise) {
     return promise(promise.promise()) + ", in every trial";
+  }
+
+  /** {@code 59 of 59 planned trials, 0 missed, 0 inconclusive, 0 allowed}. */
+  public static String counts(Objective objective) {
+    return "%s of %s planned trials, %s missed, %s inconclusive, %s allowed"
+        .formatted(
+            objective.trialsPlayed(),
+            objective.trialsPlanned(),
+            objective.misses(),
+            objective.inconclusive(),
+            objective.missesAllowed());
+  }
+
+  /**
+   * The upper confidence limit of a time at the promised share; empty if the promise was not shown,
+   * since inconclusive trials have no time, and an outage that missed the bound may not have ended.
+   */
+  public static Optional<String> upperLimit(Objective objective) {
+    return objective.distribution().stream()
+        .filter(_ ->
+            objective.promise().isTime()
+                && objective.result() == Result.SHOWN
+                && objective.inconclusive() == 0)
+        .flatMap(distribution -> distribution.quantiles().stream())
+        .filter(quantile -> quantile.share() == objective.share() && quantile.atMost().isPresent())
+        .findFirst()
+        .map(quantile ->
+            "%s in %s: at most %s in %s of trials (one-sided, confidence %s)"
+                .formatted(
+                    objective.promise().name(),
+                    objective.promise().scenario(),
+                    value(quantile.atMost(), "s"),
+                    percent(objective.share()),
+                    percent(objective.confidence())));
+  }
+
+  /**
+   * The planned trials that are missing although later ones are recorded, as when a shard was not
+   * merged; empty if there are none. They cannot change a result, but may have lost writes.
+   */
+  public static Optional<String> gaps(Certification certification) {
+    long first = certification.firstSeed();
+    long missing =
+        certification.trials().stream()
+            .collect(
+                Collectors.groupingBy(
+                    TrialRecord::scenario,
+                    TreeMap::new,
+                    Collectors.summarizingLong(TrialRecord::seed)))
+            .values()
+            .stream()
+            .mapToLong(seeds -> seeds.getMax() - first + 1 - seeds.getCount())
+            .sum();
+    return missing > 0
+        ? Optional.of(
+            "%s of the planned trials, although later ones are recorded; their times, lost writes and split brain are unknown"
+                .formatted(missing))
+        : Optional.empty();
   }
 
   private static String promise(Promise promise) {

@@ -1,8 +1,13 @@
 package dev.ordeal.certificate;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.ordeal.checks.AcknowledgedWritesLost;
 import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.Judge;
+import dev.ordeal.checks.LeadersAtOnce;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -26,6 +31,7 @@ import java.util.stream.Stream;
  * @param machine processors, memory, kernel, engine; as in {@code run.json}
  * @param instrument the measuring error on the same day; empty for simulated trials
  * @param notShown one sentence for each thing that the trials did not show
+ * @param plan empty in certificates of version 1
  */
 public record Certification(
     int schema,
@@ -39,9 +45,10 @@ public record Certification(
     Tested tested,
     SortedMap<String, String> machine,
     Optional<InstrumentError> instrument,
-    List<String> notShown) {
+    List<String> notShown,
+    Optional<Plan> plan) {
   /** The version of the records that this Ordeal writes. */
-  public static final int SCHEMA = 1;
+  public static final int SCHEMA = 2;
 
   /** The largest number of trials in one certificate. */
   public static final int MAX_TRIALS = 20_000;
@@ -55,6 +62,29 @@ public record Certification(
     require(trials.size() <= MAX_TRIALS, "a certificate holds up to " + MAX_TRIALS + " trials");
     require(!objectives.isEmpty() || !inEveryTrial.isEmpty(), "a certificate needs an objective");
     require(!ended.isBefore(started), "the trials ended before they started");
+  }
+
+  /**
+   * What was fixed before the first trial, in addition to the objectives.
+   *
+   * @param firstSeed the seed of the first trial of each scenario; each further one has the next
+   * @param earlierAttempts what the signer declared about earlier certifications of this objective;
+   *     empty if the certification began before that could be declared
+   */
+  public record Plan(long firstSeed, Optional<List<String>> earlierAttempts) {}
+
+  /** The first planned seed; in certificates of version 1, the lowest one that was played. */
+  public long firstSeed() {
+    return plan.map(Plan::firstSeed)
+        .orElseGet(() -> trials.stream().mapToLong(TrialRecord::seed).min().orElse(0));
+  }
+
+  /** All promises of all scenarios. */
+  public List<Promise> promises() {
+    return Stream.concat(
+            objectives.stream().map(Objective::promise),
+            inEveryTrial.stream().map(InEveryTrial::promise))
+        .toList();
   }
 
   /** The worst result of all objectives and promises. */
@@ -119,8 +149,19 @@ public record Certification(
    *     {@code 1} for a number
    */
   public record Promise(String scenario, String name, String terms, String bound, String unit) {
-    boolean isTime() {
+    @JsonIgnore
+    public boolean isTime() {
       return unit.equals("s");
+    }
+
+    /** What was measured in the conclusive trials of its scenario, in their order. */
+    public double[] valuesIn(List<TrialRecord> trials) {
+      return trials.stream()
+          .filter(trial -> trial.scenario().equals(scenario))
+          .flatMap(trial -> Stream.ofNullable(trial.promises().get(name)))
+          .filter(found -> found.outcome() != Outcome.INCONCLUSIVE)
+          .flatMapToDouble(found -> found.value().stream())
+          .toArray();
     }
   }
 
@@ -176,7 +217,8 @@ public record Certification(
   }
 
   /**
-   * A quantile with the limits of its distribution-free confidence interval.
+   * A quantile with its distribution-free confidence limits. Each limit is one-sided, as is the
+   * test of an objective; in certificates of version 1 they are a two-sided interval.
    *
    * @param share from 0 to 1: 0.5 for the median
    * @param atLeast the lower limit; empty if there are too few trials for one
@@ -198,6 +240,7 @@ public record Certification(
    * @param promises what was found, by the name of the promise; empty if it could not be played
    * @param words why it was broken or inconclusive; empty if every promise held
    * @param kept the run folder, if it was kept
+   * @param safety empty in trials of releases that did not record it
    */
   public record TrialRecord(
       String scenario,
@@ -206,10 +249,44 @@ public record Certification(
       Outcome outcome,
       SortedMap<String, Found> promises,
       String words,
-      Optional<KeptEvidence> kept) {
+      Optional<KeptEvidence> kept,
+      Optional<Safety> safety) {
     public TrialRecord {
       promises = new TreeMap<>(promises);
       requireFinite(offsetSeconds);
+    }
+
+    /** Whether every step was done and the environment settled. */
+    public boolean storyHeld() {
+      return !promises.isEmpty() && !words.startsWith("story: ");
+    }
+
+    public TrialRecord with(Safety evaluated) {
+      return new TrialRecord(
+          scenario, seed, offsetSeconds, outcome, promises, words, kept, Optional.of(evaluated));
+    }
+  }
+
+  /**
+   * What is evaluated in every trial, whatever the objective promises.
+   *
+   * @param lostWrites the verdict of {@code acknowledged-writes-lost: { exactly: 0 }}
+   * @param leaders the verdict of {@code leaders-at-once: { at-most: 1 }}
+   */
+  public record Safety(Found lostWrites, Found leaders) {
+    public static final String LOST_WRITES = "acknowledged-writes-lost";
+    public static final String LEADERS = "leaders-at-once";
+
+    /** For a trial without readable evidence. */
+    public static final Safety UNKNOWN =
+        new Safety(
+            new Found(Outcome.INCONCLUSIVE, OptionalDouble.empty()),
+            new Found(Outcome.INCONCLUSIVE, OptionalDouble.empty()));
+
+    public static Safety of(Evidence evidence) {
+      List<Verdict> verdicts =
+          Judge.judge(List.of(new AcknowledgedWritesLost(0, 0), new LeadersAtOnce(1)), evidence);
+      return new Safety(Found.of(verdicts.getFirst()), Found.of(verdicts.getLast()));
     }
   }
 
@@ -266,7 +343,8 @@ public record Certification(
       require(!files.isEmpty(), "a certificate needs the texts of what was played");
     }
 
-    boolean isSimulated() {
+    @JsonIgnore
+    public boolean isSimulated() {
       return world.equals("simulated");
     }
   }

@@ -3,13 +3,12 @@ package dev.ordeal.certificate;
 import dev.ordeal.certificate.Certification.Distribution;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.TrialRecord;
-import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Draws for one objective the share of trials that stayed below each value, with the bound and the
@@ -36,13 +35,8 @@ final class DistributionPicture {
   DistributionPicture(Objective objective, Distribution distribution, List<TrialRecord> trials) {
     this.objective = objective;
     this.distribution = distribution;
-    this.values =
-        trials.stream()
-            .flatMap(trial -> Stream.ofNullable(trial.promises().get(objective.promise().name())))
-            .filter(found -> found.outcome() != Outcome.INCONCLUSIVE)
-            .flatMapToDouble(found -> found.value().stream())
-            .sorted()
-            .toArray();
+    this.values = objective.promise().valuesIn(trials);
+    Arrays.sort(values);
     double greatest = Math.max(distribution.greatest(), distribution.bound());
     this.end = greatest > 0 ? greatest * 1.08 : 1;
   }

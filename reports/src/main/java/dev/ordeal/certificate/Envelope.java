@@ -4,6 +4,7 @@ import dev.ordeal.evidence.UnreadableEvidence;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -18,7 +19,8 @@ record Envelope(String payloadType, String payload, String keyId, String signatu
   /** The type of an in-toto statement. */
   static final String IN_TOTO = "application/vnd.in-toto+json";
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON =
+      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
   static Envelope signed(byte[] payload, SigningKey key) {
     return new Envelope(
@@ -51,7 +53,7 @@ record Envelope(String payloadType, String payload, String keyId, String signatu
   }
 
   /**
-   * Reads what {@link #json} wrote; white space between its words is allowed.
+   * Reads what {@link #json} wrote; white space and the order of keys do not matter.
    *
    * @param source the file, for messages
    * @throws UnreadableEvidence when anything in it is different, since no signature covers that
@@ -71,7 +73,7 @@ record Envelope(String payloadType, String payload, String keyId, String signatu
       // The last digit of Base64 has bits that mean nothing.
       usual =
           envelope.payloadType.equals(IN_TOTO)
-              && envelope.json().equals(text.replaceAll("\\s", ""))
+              && JSON.readTree(envelope.json()).equals(root)
               && encode(envelope.payloadBytes()).equals(envelope.payload)
               && encode(envelope.signatureBytes()).equals(envelope.signature);
     } catch (JacksonException | IllegalArgumentException damaged) {

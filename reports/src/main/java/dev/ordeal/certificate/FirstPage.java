@@ -1,19 +1,14 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.Tested;
-import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
-import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.LocatedYaml;
-import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -26,12 +21,14 @@ import java.util.stream.Stream;
 final class FirstPage {
   private final Certification certification;
   private final PromiseList promises;
+  private final TestedSetup setup;
   private final List<Result> results;
   private final StringBuilder html = new StringBuilder();
 
   private FirstPage(Certification certification) {
     this.certification = certification;
     this.promises = new PromiseList(certification);
+    this.setup = new TestedSetup(certification);
     this.results =
         Stream.concat(
                 certification.objectives().stream().map(Objective::result),
@@ -52,8 +49,9 @@ final class FirstPage {
             "Certificate by Ordeal, which breaks PostgreSQL clusters on purpose and measures how"
                 + " they recover"));
     html.append('\n').append(Html.element("h1", certification.name()));
-    html.append("\n<p class=\"verdict\">").append(PromiseList.badge(certification.result()));
+    html.append("\n<p class=\"verdict\">").append(promises.badge(certification.result()));
     html.append(' ').append(Html.text(summary())).append("</p>\n");
+    besideResult();
     html.append(
         Html.paragraph(
             "%s trials from %s to %s. Valid until %s."
@@ -73,6 +71,26 @@ final class FirstPage {
     html.append("</ul>\n<small>Signed with the key ").append(Html.element("code", fingerprint));
     html.append("; how to verify that stands at the end.</small>\n</header>\n");
     return html.toString();
+  }
+
+  /** What a reader must know together with the result, whatever the objective asked for. */
+  private void besideResult() {
+    html.append("<dl class=\"safety\">\n");
+    SafetyFinding.of(certification)
+        .forEach(finding -> finding(finding.name(), finding.outcome(), finding.text()));
+    CertificateText.gaps(certification)
+        .ifPresent(gaps -> finding("left out", Outcome.INCONCLUSIVE, gaps));
+    html.append(Html.definition("promises replaced by the objective", setup.replacedPromises()));
+    Independence.of(certification).stream()
+        .filter(Independence::isRejected)
+        .forEach(test -> finding("independence of trials", Outcome.INCONCLUSIVE, test.text()));
+    html.append("</dl>\n");
+  }
+
+  private void finding(String name, Outcome outcome, String text) {
+    html.append(Html.element("dt", name))
+        .append(TrialTable.marked("dd", outcome, text))
+        .append('\n');
   }
 
   private String summary() {
@@ -128,28 +146,14 @@ final class FirstPage {
 
   private void tested(Tested tested) {
     html.append("<dl>\n");
-    html.append(
-        Html.definition(
-            "what happened",
-            tested.files().stream()
-                .filter(file -> file.kind() == FileKind.SCENARIO)
-                .map(FirstPage::title)
-                .collect(Collectors.joining("; "))));
-    html.append(Html.definition("failover by", agent(tested)));
+    html.append(Html.definition("what happened", setup.faults()));
+    html.append(Html.definition("environment", setup.environment()));
+    html.append(Html.definition("load", setup.load()));
+    html.append(Html.definition("failover by", setup.agent()));
     html.append(Html.definition("its times", times(tested.agentTimingSeconds())));
-    html.append(
-        Html.definition(
-            "played in",
-            tested.isSimulated()
-                ? "a simulation, without real servers"
-                : "containers, with real servers"));
-    html.append(
-        Html.definition(
-            "versions",
-            tested.versions().entrySet().stream()
-                .filter(version -> !version.getKey().startsWith(Statement.IMAGE))
-                .map(version -> version.getKey() + " " + version.getValue())
-                .collect(Collectors.joining("; "))));
+    html.append(Html.definition("played in", setup.world()));
+    html.append(Html.definition("attempts", setup.attempts()));
+    html.append(Html.definition("versions", setup.versions()));
     html.append(
         Html.definition(
             "files",
@@ -158,25 +162,6 @@ final class FirstPage {
                     .collect(Collectors.joining(", "))
                 + " (texts below)"));
     html.append("</dl>\n");
-  }
-
-  /** The title of a scenario, which tells the fault better than the name of its file. */
-  private static String title(TestedFile scenario) {
-    return LocatedYaml.read(scenario.path(), scenario.text(), new Problems())
-        .flatMap(root ->
-            root instanceof LocatedNode.Mapping mapping
-                ? mapping.entry("scenario")
-                : Optional.empty())
-        .map(LocatedNode.Entry::value)
-        .map(title -> title instanceof LocatedNode.Scalar words ? words.text() : scenario.path())
-        .orElse(scenario.path());
-  }
-
-  /** The name of the agent for readers who do not know its short one. */
-  private static String agent(Tested tested) {
-    return tested.agent().startsWith("reference")
-        ? "Ordeal's reference agent (" + tested.agent() + ")"
-        : "Patroni (" + tested.agent() + ")";
   }
 
   private static String times(SortedMap<String, Double> seconds) {

@@ -44,7 +44,7 @@ final class PromiseList {
         .collect(Collectors.joining("", "<ul class=\"promises\">\n", "</ul>\n"));
   }
 
-  private static String objective(Objective objective, String counts) {
+  private String objective(Objective objective, String counts) {
     return promise(
         objective.result(),
         objective.promise(),
@@ -74,7 +74,7 @@ final class PromiseList {
     return CertificateText.value(OptionalDouble.of(value), objective.promise().unit());
   }
 
-  private static String inEveryTrial(InEveryTrial promise, String counts) {
+  private String inEveryTrial(InEveryTrial promise, String counts) {
     return promise(promise.result(), promise.promise(), "in every trial", counts);
   }
 
@@ -92,7 +92,7 @@ final class PromiseList {
     return meaning.isEmpty() ? "" : " Measured: " + meaning + ".";
   }
 
-  private static String promise(Result result, Promise promise, String often, String counts) {
+  private String promise(Result result, Promise promise, String often, String counts) {
     return "<li>%s <b>%s</b> %s%s</li>\n"
         .formatted(
             badge(result),
@@ -101,9 +101,12 @@ final class PromiseList {
             counts.isEmpty() ? "" : Html.element("small", counts));
   }
 
-  /** The result as a word in a coloured frame. */
-  static String badge(Result result) {
-    String style = result.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    return Html.element("strong", "badge " + style, CertificateText.result(result));
+  /** The result in a coloured frame; that of a simulation must not pass for a real one. */
+  String badge(Result result) {
+    String style = "badge " + result.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return certification.tested().isSimulated()
+        ? Html.element(
+            "strong", style + " simulated", CertificateText.result(result) + " in simulation")
+        : Html.element("strong", style, CertificateText.result(result));
   }
 }

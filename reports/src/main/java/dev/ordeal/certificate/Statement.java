@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.core.JacksonException;
@@ -53,12 +55,15 @@ record Statement(
    * The predicate.
    *
    * @param result {@code PASSED} only if everything was shown: what was not shown has not passed
+   * @param warnedTests lost writes and split brain, unless every trial shows that there were none;
+   *     absent in certificates of version 1
    * @param ordealCertification an extension field, as the specification allows
    */
   record TestResult(
       String result,
       List<Resource> configuration,
       List<String> passedTests,
+      Optional<List<String>> warnedTests,
       List<String> failedTests,
       Details ordealCertification) {
     TestResult {
@@ -101,11 +106,21 @@ record Statement(
         subject(certification),
         PREDICATE_TYPE,
         new TestResult(
-            failed.isEmpty() ? "PASSED" : "FAILED",
+            result(certification),
             resources(certification.tested().files()),
             passed,
+            Optional.of(
+                SafetyFinding.of(certification).stream()
+                    .filter(finding -> finding.outcome() != Outcome.PASS)
+                    .map(finding -> finding.name() + ": " + finding.text())
+                    .toList()),
             failed,
             new Details(certification, signer.encoded(), page)));
+  }
+
+  /** The result for other tools. */
+  static String result(Certification certification) {
+    return certification.result() == Result.SHOWN ? "PASSED" : "FAILED";
   }
 
   /** The images; for a simulation, which has none, the files. */

@@ -119,6 +119,10 @@ public final class StoredCertificate {
             each -> !Sha256.of(each.text().getBytes(StandardCharsets.UTF_8)).equals(each.sha256()))
         .forEach(
             each -> changes.add(file + ":1:1: its text of " + each.path() + " has another hash"));
+    if (!statement.predicate().result().equals(Statement.result(certification()))) {
+      changes.add(
+          file + ":1:1: its overall result does not follow from the results of its promises");
+    }
     page.flatMap(this::changeOfPage).ifPresent(changes::add);
     return changes;
   }

@@ -25,6 +25,7 @@ final class TrialTable {
       String unit = promise.unit().equals("1") ? "" : ", " + promise.unit();
       table.append(Html.element("th", promise.name() + unit));
     }
+    table.append(Html.element("th", "lost writes")).append(Html.element("th", "split brain"));
     table.append(Html.element("th", "outcome")).append("</tr></thead>\n<tbody>\n");
     for (int i = 0; i < trials.size(); i++) {
       row(i + 1, promises, trials.get(i), table);
@@ -41,7 +42,11 @@ final class TrialTable {
       Found found = trial.promises().get(promise.name());
       table.append(found == null ? "<td>–</td>" : cell(found, promise.unit()));
     }
-    table.append(outcome(trial.outcome(), CertificateText.outcome(trial.outcome())));
+    for (SafetyFinding.Cell cell :
+        List.of(SafetyFinding.lostWritesOf(trial), SafetyFinding.splitBrainOf(trial))) {
+      table.append(marked("td", cell.outcome(), cell.text()));
+    }
+    table.append(marked("td", trial.outcome(), CertificateText.outcome(trial.outcome())));
     table.append("</tr>\n");
     String words = trial.words();
     if (trial.kept().isPresent()) {
@@ -49,7 +54,7 @@ final class TrialTable {
     }
     if (!words.isEmpty()) {
       table
-          .append("<tr class=\"why\"><td colspan=\"%s\">".formatted(promises.size() + 4))
+          .append("<tr class=\"why\"><td colspan=\"%s\">".formatted(promises.size() + 6))
           .append(Html.text(words))
           .append("</td></tr>\n");
     }
@@ -60,14 +65,15 @@ final class TrialTable {
     String figure = number(found.value(), unit);
     return found.outcome() == Outcome.PASS
         ? Html.element("td", found.value().isPresent() ? figure : "held")
-        : outcome(found.outcome(), figure + " " + CertificateText.outcome(found.outcome()));
+        : marked("td", found.outcome(), figure + " " + CertificateText.outcome(found.outcome()));
   }
 
-  private static String outcome(Outcome outcome, String text) {
+  /** An element in the colour of {@code outcome}. */
+  static String marked(String element, Outcome outcome, String text) {
     return switch (outcome) {
-      case PASS -> Html.element("td", text);
-      case INCONCLUSIVE -> Html.element("td", "open", text);
-      case FAIL -> Html.element("td", "bad", text);
+      case PASS -> Html.element(element, text);
+      case INCONCLUSIVE -> Html.element(element, "open", text);
+      case FAIL -> Html.element(element, "bad", text);
     };
   }
 

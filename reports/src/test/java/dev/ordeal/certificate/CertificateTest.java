@@ -199,10 +199,15 @@ class CertificateTest {
   /** The sample is never changed: readers keep their certificates. */
   @Test
   void a_stored_certificate_is_still_genuine() throws Exception {
-    for (String form : List.of("certificate.html", "certificate.json")) {
+    for (String form :
+        List.of(
+            "1/certificate.html",
+            "1/certificate.json",
+            "2/certificate.html",
+            "2/certificate.json")) {
       Path sample =
           Path.of(
-              Objects.requireNonNull(getClass().getResource("/formats/certificate-1/" + form))
+              Objects.requireNonNull(getClass().getResource("/formats/certificate-" + form))
                   .toURI());
       StoredCertificate stored = StoredCertificate.read(sample);
       assertThat(stored.changes(key.publicKey()))
@@ -296,8 +301,33 @@ class CertificateTest {
   @Test
   void a_newer_certificate_is_refused() throws Exception {
     Envelope good = Envelope.read(SignedCertificate.of(Certifications.of(2), key).data(), "data");
-    String newer = new String(good.payloadBytes(), UTF_8).replace("{\"schema\":1", "{\"schema\":2");
+    String newer = new String(good.payloadBytes(), UTF_8).replace("{\"schema\":2", "{\"schema\":3");
     assertThat(changes(Envelope.signed(newer.getBytes(UTF_8), key).json()).getFirst())
-        .contains("it is of version 2, this Ordeal knows them up to 1");
+        .contains("it is of version 3, this Ordeal knows them up to 2");
+  }
+
+  @Test
+  void the_overall_result_follows_from_the_promises() throws Exception {
+    Envelope good = Envelope.read(SignedCertificate.of(Certifications.of(42), key).data(), "data");
+    String passed = new String(good.payloadBytes(), UTF_8).replace("FAILED", "PASSED");
+    assertThat(changes(Envelope.signed(passed.getBytes(UTF_8), key).json()))
+        .singleElement()
+        .asString()
+        .contains("its overall result does not follow");
+  }
+
+  /** The image of the reference agent contains Patroni too. */
+  @Test
+  void the_version_of_patroni_is_named_only_where_it_ran() {
+    Path shipped = Path.of(System.getProperty("ordeal.home"), "reports/certificates");
+    Certification reference =
+        StoredCertificate.read(shipped.resolve("switchover.json")).certification();
+    Certification patroni =
+        StoredCertificate.read(shipped.resolve("patroni-power-loss.json")).certification();
+    assertThat(reference.tested().versions()).containsKey("patroni");
+    assertThat(FirstPage.of(reference, key.publicKey()))
+        .doesNotContain("patroni 4.1.5")
+        .contains("reference-agent 0.1.0", "badge shown\">shown<", "rejected for writes-out");
+    assertThat(FirstPage.of(patroni, key.publicKey())).contains("patroni 4.1.5");
   }
 }

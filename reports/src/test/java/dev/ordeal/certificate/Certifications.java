@@ -10,6 +10,7 @@ import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Quantile;
 import dev.ordeal.certificate.Certification.Result;
+import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.certificate.Certification.Tested;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.Certification.TrialRecord;
@@ -95,7 +96,11 @@ final class Certifications {
               blind ? "writes-out: The run ended too early to say for how long." : "",
               blind
                   ? Optional.of(new KeptEvidence("evidence/primary-41", "ab".repeat(32)))
-                  : Optional.empty()));
+                  : Optional.empty(),
+              Optional.of(
+                  new Safety(
+                      new Found(Outcome.PASS, OptionalDouble.of(0)),
+                      new Found(Outcome.PASS, OptionalDouble.of(1))))));
     }
     Arrays.sort(values);
     int blind = count > 40 ? 1 : 0;
@@ -154,7 +159,8 @@ final class Certifications {
         Optional.of(new InstrumentError(Instant.parse("2026-12-22T07:55:00Z"), 20, 0.0041, 0.015)),
         List.of(
             "That writes are back within 5 s in more than 99 % of power losses.",
-            "Times on real disks: data was kept in memory."));
+            "Times on real disks: data was kept in memory."),
+        Optional.empty());
   }
 
   /** A certification of one trial with {@code count} promises. */
@@ -183,7 +189,8 @@ final class Certifications {
         one.tested(),
         one.machine(),
         instrument,
-        one.notShown());
+        one.notShown(),
+        one.plan());
   }
 
   private static Quantile quantile(double[] sorted, double share, double low, double high) {

@@ -72,4 +72,19 @@ class EnvelopeTest {
           .hasMessageStartingWith("file:1:1: ");
     }
   }
+
+  @Test
+  void the_order_of_keys_does_not_matter() throws Exception {
+    var envelope = Envelope.signed("hello".getBytes(UTF_8), Certifications.key(folder));
+    String sorted =
+        """
+        {"payload":"%s","payloadType":"%s","signatures":[{"sig":"%s","keyid":"%s"}]}
+        """
+            .formatted(
+                envelope.payload(), envelope.payloadType(), envelope.signature(), envelope.keyId());
+    assertThat(Envelope.read(sorted, "file")).isEqualTo(envelope);
+    assertThatThrownBy(() -> Envelope.read("{\"payload\":\"eA==\"," + sorted.substring(1), "file"))
+        .as("other tools may read the first of two payloads")
+        .isInstanceOf(UnreadableEvidence.class);
+  }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.TrialSet;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
  * @param files with their paths from the working directory
  * @param sameCluster whether a trial goes on with the cluster of the one before; absent in plans of
  *     older releases, whose trials each began with a new one
+ * @param earlierAttempts what the user declared about earlier certifications of the objective;
+ *     absent in plans of older releases
  */
 public record CertificationPlan(
     String ordeal,
@@ -39,7 +42,8 @@ public record CertificationPlan(
     List<String> scenarios,
     List<TestedFile> files,
     Shard shard,
-    Optional<Boolean> sameCluster) {
+    Optional<Boolean> sameCluster,
+    Optional<List<String>> earlierAttempts) {
   /** Kept run folders of trials in which every promise held, for each scenario. */
   private static final int SAMPLE = 10;
 
@@ -61,6 +65,7 @@ public record CertificationPlan(
       long firstSeed,
       Shard shard,
       boolean isSameCluster,
+      List<String> earlierAttempts,
       Instant started) {
     List<PlannedPromise> promises =
         objective.promises().stream()
@@ -82,13 +87,21 @@ public record CertificationPlan(
         firstSeed,
         objective.trials(),
         objective.confidence(),
-        // So many misses would refute every promise; what they hide decides the result.
-        promises.stream().mapToInt(promise -> promise.plan().missesRefuting()).max().orElseThrow(),
+        inconclusiveLimit(promises),
         promises,
         sets.stream().map(TrialSet::name).toList(),
         TestedFiles.of(objective, sets),
         shard,
-        isSameCluster ? Optional.of(true) : Optional.empty());
+        isSameCluster ? Optional.of(true) : Optional.empty(),
+        Optional.of(earlierAttempts));
+  }
+
+  /** So many misses would refute every promise; what they hide decides the result. */
+  static int inconclusiveLimit(List<PlannedPromise> promises) {
+    return promises.stream()
+        .mapToInt(promise -> promise.plan().missesRefuting())
+        .max()
+        .orElseThrow();
   }
 
   public boolean hasSameCluster() {
@@ -97,6 +110,26 @@ public record CertificationPlan(
 
   /** The same plan with the trials of all shards. */
   CertificationPlan whole() {
+    return with(files, Shard.ALL);
+  }
+
+  /**
+   * The same plan with the paths that its files have in {@code now}, which may have been made in
+   * another working directory.
+   */
+  public CertificationPlan locatedAs(CertificationPlan now) {
+    return with(
+        files.stream()
+            .map(file ->
+                now.files.stream()
+                    .filter(each -> isSameFile(each, file) && each.sha256().equals(file.sha256()))
+                    .findFirst()
+                    .orElse(file))
+            .toList(),
+        shard);
+  }
+
+  private CertificationPlan with(List<TestedFile> otherFiles, Shard otherShard) {
     return new CertificationPlan(
         ordeal,
         title,
@@ -110,9 +143,10 @@ public record CertificationPlan(
         inconclusiveLimit,
         promises,
         scenarios,
-        files,
-        Shard.ALL,
-        sameCluster);
+        otherFiles,
+        otherShard,
+        sameCluster,
+        earlierAttempts);
   }
 
   /** Whether the run folder of a trial is kept although every promise held. */
@@ -133,12 +167,15 @@ public record CertificationPlan(
   /** As {@link #differenceFrom}, whatever version of Ordeal {@code other} began with. */
   Optional<String> differenceBesideOrdeal(CertificationPlan other) {
     for (TestedFile file : files) {
-      Optional<TestedFile> before =
-          other.files.stream().filter(each -> isSameFile(each, file)).findFirst();
+      List<TestedFile> before =
+          other.files.stream().filter(each -> isSameFile(each, file)).toList();
       if (before.isEmpty()) {
         return Optional.of(file.path() + " had no part in it");
       }
-      if (!before.get().sha256().equals(file.sha256())) {
+      // Another version writes other fields; the files that they come from are compared.
+      boolean isComparable =
+          ordeal.equals(other.ordeal) || !file.path().endsWith(TestedSetup.CONFIGURATION);
+      if (isComparable && before.stream().noneMatch(each -> each.sha256().equals(file.sha256()))) {
         return Optional.of(
             file.kind() == FileKind.CONFIGURATION
                 ? "the environment was configured in another way when it began"
@@ -147,6 +184,9 @@ public record CertificationPlan(
     }
     if (files.size() != other.files.size()) {
       return Optional.of("it began with more files");
+    }
+    if (!earlierAttempts.orElse(List.of()).equals(other.earlierAttempts.orElse(List.of()))) {
+      return Optional.of("it began with another --earlier-attempt");
     }
     String now = summary();
     String before = other.summary();
@@ -160,7 +200,7 @@ public record CertificationPlan(
   }
 
   private static String name(TestedFile file) {
-    return file.path().replaceFirst(".*/", "");
+    return file.path().replaceFirst(".*/", "").replaceFirst("\\.ya?ml$", "");
   }
 
   private String summary() {

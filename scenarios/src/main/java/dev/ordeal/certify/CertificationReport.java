@@ -1,10 +1,8 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.Distribution;
-import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.InstrumentError;
-import dev.ordeal.certificate.Certification.Promise;
+import dev.ordeal.certificate.Certification.Plan;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.Tested;
 import dev.ordeal.certificate.ComparedFigure;
@@ -12,25 +10,19 @@ import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.trials.TrialSeries;
-import dev.ordeal.yaml.Quantity;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** Makes the content of the certificate from the state of a certification that has ended. */
 public final class CertificationReport {
-  private static final Pattern BOUND =
-      Pattern.compile("(?:at-most|within|exactly|at-least): ([^,}]+)");
-
   private final CertificationPlan plan;
   private final List<StoredTrial> trials;
   private final Progress progress;
@@ -44,33 +36,35 @@ public final class CertificationReport {
   /**
    * The content of the certificate.
    *
-   * @param content with at least one trial
-   * @param folder where the certificate will be
+   * @param folder that of the certification, where the certificate will be
+   * @throws dev.ordeal.evidence.UnreadableEvidence when plan or trials contradict themselves
    */
   public static Certification of(
       CertificationState.Content content, Path folder, Optional<InstrumentError> instrument) {
     return new CertificationReport(content).certification(folder, instrument);
   }
 
+  /**
+   * Checks the state of a certification before more trials are added, or it is merged.
+   *
+   * @throws dev.ordeal.evidence.UnreadableEvidence when plan or trials contradict themselves
+   */
+  public static void requireConsistent(CertificationState.Content content, Path folder) {
+    new CertificationReport(content).derive(folder);
+  }
+
+  private Derivation derive(Path folder) {
+    var units = new HashMap<List<String>, String>();
+    return Derivation.of(
+        new CertificationState.Content(plan, trials),
+        (scenario, promise) ->
+            units.computeIfAbsent(List.of(scenario, promise.name()), _ -> unit(scenario, promise)),
+        folder.resolve(CertificationState.PLAN),
+        line -> folder.resolve(CertificationState.TRIALS) + ":" + line + ":1");
+  }
+
   private Certification certification(Path folder, Optional<InstrumentError> instrument) {
-    List<Certification.Objective> objectives = new ArrayList<>();
-    List<InEveryTrial> inEveryTrial = new ArrayList<>();
-    for (String scenario : plan.scenarios()) {
-      for (PlannedPromise promise : plan.promises()) {
-        if (promise.share().isPresent()) {
-          objectives.add(objective(scenario, promise, promise.share().get()));
-        } else {
-          TrialCount count = progress.count(scenario, promise);
-          inEveryTrial.add(
-              new InEveryTrial(
-                  promise(scenario, promise),
-                  count.played(),
-                  count.misses(),
-                  count.inconclusive(),
-                  progress.result(scenario, promise)));
-        }
-      }
-    }
+    Derivation derived = derive(folder);
     Instant ended =
         trials.stream()
             .map(trial -> trial.started().plusMillis(Math.round(trial.seconds() * 1e3)))
@@ -84,8 +78,8 @@ public final class CertificationReport {
         plan.started(),
         ended,
         ended.plus(plan.validFor()),
-        objectives,
-        inEveryTrial,
+        derived.objectives(),
+        derived.inEveryTrial(),
         trials.stream().map(StoredTrial::trial).toList(),
         new Tested(
             plan.world(),
@@ -95,7 +89,8 @@ public final class CertificationReport {
             TestedFiles.from(folder, plan.files())),
         together(machines, TestMachine::machine),
         instrument,
-        notShown());
+        notShown(),
+        Optional.of(new Plan(plan.firstSeed(), plan.earlierAttempts())));
   }
 
   /** The values of all machines; several for the same key stand side by side. */
@@ -115,26 +110,6 @@ public final class CertificationReport {
     return together;
   }
 
-  private Certification.Objective objective(String scenario, PlannedPromise promise, double share) {
-    TrialCount count = progress.count(scenario, promise);
-    return new Certification.Objective(
-        promise(scenario, promise),
-        share,
-        plan.confidence(),
-        plan.trials(),
-        promise.plan().missesAllowed(),
-        count.played(),
-        count.misses(),
-        count.inconclusive(),
-        progress.result(scenario, promise),
-        distribution(scenario, promise));
-  }
-
-  private Promise promise(String scenario, PlannedPromise promise) {
-    return new Promise(
-        scenario, promise.name(), promise.terms(), promise.bound(), unit(scenario, promise));
-  }
-
   private Stream<StoredTrial> of(String scenario) {
     return trials.stream().filter(trial -> trial.trial().scenario().equals(scenario));
   }
@@ -149,42 +124,6 @@ public final class CertificationReport {
         .map(Figure::unit)
         .findFirst()
         .orElse("1");
-  }
-
-  private Optional<Distribution> distribution(String scenario, PlannedPromise promise) {
-    double[] values =
-        of(scenario)
-            .flatMap(trial -> Stream.ofNullable(trial.trial().promises().get(promise.name())))
-            .filter(found -> found.outcome() != Outcome.INCONCLUSIVE)
-            .flatMapToDouble(found -> found.value().stream())
-            .sorted()
-            .toArray();
-    Optional<Double> bound = bound(promise.terms(), unit(scenario, promise));
-    if (values.length == 0 || bound.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Distribution(
-            bound.get(),
-            values[values.length - 1],
-            DoubleStream.of(0.5, 0.9, 0.95, 0.99)
-                .mapToObj(share -> Quantiles.of(values, share, plan.confidence()))
-                .toList()));
-  }
-
-  /** The bound as a number in {@code unit}. */
-  static Optional<Double> bound(String terms, String unit) {
-    Matcher bound = BOUND.matcher(terms);
-    if (!bound.find()) {
-      return Optional.empty();
-    }
-    String text = bound.group(1).strip();
-    return switch (unit) {
-      case "s" -> Quantity.duration(text).map(time -> time.toNanos() / 1e9);
-      case "ms" -> Quantity.duration(text).map(time -> time.toNanos() / 1e6);
-      case "%" -> Quantity.percent(text).map(share -> share * 100);
-      default -> text.matches("\\d{1,15}") ? Optional.of(Double.valueOf(text)) : Optional.empty();
-    };
   }
 
   private List<String> notShown() {
@@ -224,6 +163,8 @@ public final class CertificationReport {
             plan.trials(),
             progress.hasTooManyInconclusive(scenario)
                 ? "too many were inconclusive for another promise"
-                : "another promise was refuted");
+                : progress.hasEnded(scenario)
+                    ? "another promise was refuted"
+                    : "the certification has not ended");
   }
 }

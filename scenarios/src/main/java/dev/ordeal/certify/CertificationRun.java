@@ -134,7 +134,7 @@ public final class CertificationRun {
     if (isAbandoned) {
       return Optional.empty();
     }
-    StoredTrial trial = recorder.record(played, started, took, run.wasCutOff());
+    StoredTrial trial = recorder.record(played, run, started, took, state.trials());
     requireSameVersions(trial, played.folder());
     boolean isSameMachine = trial.machine().isEmpty() || trial.machine().equals(lastMachine);
     StoredTrial stored = isSameMachine ? trial.onSameMachine() : trial;

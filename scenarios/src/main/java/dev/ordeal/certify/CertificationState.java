@@ -33,9 +33,15 @@ public final class CertificationState implements AutoCloseable {
   /** The version of the files; a reader refuses newer ones. */
   private static final int SCHEMA = 1;
 
-  private static final String PLAN = RepeatCommand.CERTIFICATION;
-  private static final String TRIALS = "trials.jsonl";
+  static final String PLAN = RepeatCommand.CERTIFICATION;
+  static final String TRIALS = "trials.jsonl";
   private static final String INSTRUMENT = "instrument.json";
+
+  /**
+   * A file that nothing else opens: a process loses its POSIX lock on a file as soon as it closes
+   * any descriptor of that file.
+   */
+  private static final String LOCK = "certification.lock";
 
   /** The version of a file is no component of its record. */
   private static final JsonMapper READER =
@@ -45,13 +51,19 @@ public final class CertificationState implements AutoCloseable {
   private final CertificationPlan plan;
   private final List<StoredTrial> trials;
   private final FileChannel lines;
+  private final FileChannel lock;
 
   private CertificationState(
-      Path folder, CertificationPlan plan, List<StoredTrial> trials, FileChannel lines) {
+      Path folder,
+      CertificationPlan plan,
+      List<StoredTrial> trials,
+      FileChannel lines,
+      FileChannel lock) {
     this.folder = folder;
     this.plan = plan;
     this.trials = new ArrayList<>(trials);
     this.lines = lines;
+    this.lock = lock;
   }
 
   /** The plan and the trials of a folder. */
@@ -82,9 +94,12 @@ public final class CertificationState implements AutoCloseable {
    * @throws UnreadableEvidence with the position, when a file is damaged or of a newer version
    */
   public static Content read(Path folder) {
-    CertificationPlan plan =
-        StoredJson.read(folder.resolve(PLAN), READER, CertificationPlan.class, SCHEMA);
-    return new Content(plan, trials(folder.resolve(TRIALS)));
+    return new Content(readPlan(folder), trials(folder.resolve(TRIALS)));
+  }
+
+  /** As {@link #read}, without the trials. */
+  public static CertificationPlan readPlan(Path folder) {
+    return StoredJson.read(folder.resolve(PLAN), READER, CertificationPlan.class, SCHEMA);
   }
 
   private static List<StoredTrial> trials(Path file) {
@@ -111,29 +126,13 @@ public final class CertificationState implements AutoCloseable {
     }
   }
 
-  /** Writes the plan of a certification that begins now. */
+  /**
+   * Writes the plan of a certification that begins now.
+   *
+   * @throws UnreadableEvidence when another process has begun one in the folder
+   */
   public static CertificationState begin(Path folder, CertificationPlan plan) {
-    try {
-      Files.createDirectories(folder);
-      for (TestedFile file : plan.files()) {
-        if (file.path().equals(TestedFiles.OBJECTIVE)) {
-          Files.writeString(folder.resolve(file.path()), file.text());
-        }
-      }
-      Path fresh = folder.resolve(PLAN + ".new");
-      try (var out =
-          FileChannel.open(
-              fresh,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.TRUNCATE_EXISTING,
-              StandardOpenOption.WRITE)) {
-        writeAll(out, withVersion(plan));
-      }
-      Files.move(fresh, folder.resolve(PLAN), StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException error) {
-      throw new UncheckedIOException("cannot write in " + folder, error);
-    }
-    return open(folder);
+    return open(folder, Optional.of(plan));
   }
 
   /**
@@ -142,29 +141,77 @@ public final class CertificationState implements AutoCloseable {
    * @throws UnreadableEvidence when it is damaged, or another process adds trials to it
    */
   public static CertificationState open(Path folder) {
-    Path file = folder.resolve(TRIALS);
+    return open(folder, Optional.empty());
+  }
+
+  private static CertificationState open(Path folder, Optional<CertificationPlan> newPlan) {
     try {
-      var lines = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      Files.createDirectories(folder);
+      var lock =
+          FileChannel.open(
+              folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       try {
-        if (lines.tryLock() == null) {
-          throw new OverlappingFileLockException();
+        acquire(lock, folder);
+        if (newPlan.isPresent()) {
+          writePlan(folder, newPlan.get());
         }
         Content content = read(folder);
-        // Cuts off a line that a killed process left incomplete.
-        lines.truncate(completeLines(file).getBytes(StandardCharsets.UTF_8).length);
-        lines.position(lines.size());
-        return new CertificationState(folder, content.plan(), content.trials(), lines);
-      } catch (OverlappingFileLockException locked) {
-        lines.close();
-        throw new UnreadableEvidence(
-            folder + ":1:1: another process is playing trials there", locked);
+        return new CertificationState(
+            folder, content.plan(), content.trials(), openLines(folder.resolve(TRIALS)), lock);
       } catch (RuntimeException | IOException failure) {
-        lines.close();
+        lock.close();
         throw failure;
       }
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write " + file, error);
+      throw new UncheckedIOException("cannot write in " + folder, error);
     }
+  }
+
+  private static void acquire(FileChannel lock, Path folder) throws IOException {
+    String message = folder + ":1:1: another process is playing trials there";
+    try {
+      if (lock.tryLock() == null) {
+        throw new UnreadableEvidence(message);
+      }
+    } catch (OverlappingFileLockException locked) {
+      throw new UnreadableEvidence(message, locked);
+    }
+  }
+
+  private static void writePlan(Path folder, CertificationPlan plan) throws IOException {
+    if (isIn(folder)) {
+      throw new UnreadableEvidence(
+          folder + ":1:1: another process has begun a certification there");
+    }
+    if (!completeLines(folder.resolve(TRIALS)).isEmpty()) {
+      throw new UnreadableEvidence(
+          "%s:1:1: these trials belong to a %s that is missing; another --folder"
+              .formatted(folder.resolve(TRIALS), PLAN));
+    }
+    for (TestedFile file : plan.files()) {
+      if (file.path().equals(TestedFiles.OBJECTIVE)) {
+        Files.writeString(folder.resolve(file.path()), file.text());
+      }
+    }
+    Path fresh = folder.resolve(PLAN + ".new");
+    try (var out =
+        FileChannel.open(
+            fresh,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE)) {
+      writeAll(out, withVersion(plan));
+    }
+    Files.move(fresh, folder.resolve(PLAN), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Cuts off a line that a killed process left incomplete. */
+  private static FileChannel openLines(Path file) throws IOException {
+    int complete = completeLines(file).getBytes(StandardCharsets.UTF_8).length;
+    try (var lines = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      lines.truncate(complete);
+    }
+    return FileChannel.open(file, StandardOpenOption.APPEND);
   }
 
   private static String withVersion(Object content) {
@@ -232,7 +279,7 @@ public final class CertificationState implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
+    try (lock) {
       lines.close();
     } catch (IOException error) {
       throw new UncheckedIOException("cannot close " + folder, error);

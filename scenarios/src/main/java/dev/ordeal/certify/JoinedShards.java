@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The shards of a certification, joined. */
@@ -33,8 +35,8 @@ public final class JoinedShards {
   public static JoinedShards of(List<Path> folders) {
     CertificationPlan plan = CertificationState.read(folders.getFirst()).plan();
     Map<String, Path> played = new LinkedHashMap<>();
-    List<StoredTrial> trials = new ArrayList<>();
-    Optional<TestMachine> firstMachine = Optional.empty();
+    List<List<StoredTrial>> shards = new ArrayList<>();
+    Set<TestMachine> machines = new LinkedHashSet<>();
     for (Path folder : folders) {
       CertificationState.Content shard = CertificationState.read(folder);
       shard
@@ -45,14 +47,16 @@ public final class JoinedShards {
                 "%s:1:1: it does not belong to %s: %s"
                     .formatted(folder, folders.getFirst(), difference));
           });
+      List<StoredTrial> trials = new ArrayList<>();
+      shards.add(trials);
       Optional<TestMachine> machine = Optional.empty();
       for (StoredTrial trial : shard.trials()) {
         if (trial.machine().isPresent()) {
           machine = trial.machine();
-          if (firstMachine.isEmpty()) {
-            firstMachine = machine;
+          for (TestMachine earlier : machines) {
+            requireSameVersions(folder, machine.get(), earlier);
           }
-          requireSameVersions(folder, machine.get(), firstMachine.get());
+          machines.add(machine.get());
         }
         String name = trial.trial().scenario() + ", seed " + trial.trial().seed();
         Path other = played.put(name, folder);
@@ -66,7 +70,13 @@ public final class JoinedShards {
         plan = shard.plan();
       }
     }
-    trials.sort(Comparator.comparing(StoredTrial::started));
+    // Interleaved trials of several machines would hide a correlation of successive ones.
+    List<StoredTrial> trials =
+        shards.stream()
+            .filter(shard -> !shard.isEmpty())
+            .sorted(Comparator.comparing(shard -> shard.getFirst().started()))
+            .flatMap(List::stream)
+            .toList();
     return new JoinedShards(
         List.copyOf(folders), new CertificationState.Content(plan.whole(), trials));
   }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A valid objective: which promises are to be shown in which scenarios.
@@ -50,8 +51,12 @@ public record Objective(
 
   /** The number of trials of each scenario: as many as the strictest promise needs. */
   public int trials() {
-    return promises.stream()
-        .flatMap(promise -> promise.share().stream())
+    return trials(
+        promises.stream().flatMap(promise -> promise.share().stream()), confidence, missesAllowed);
+  }
+
+  static int trials(Stream<Double> shares, double confidence, int missesAllowed) {
+    return shares
         .mapToInt(share ->
             SamplingPlan.leastTrials(share, confidence, missesAllowed, Integer.MAX_VALUE / 4))
         .max()

@@ -71,7 +71,9 @@ public final class ObjectiveReader {
         .flatMap(text -> LocatedYaml.read(file.toString(), text, ignored))
         .filter(root ->
             root instanceof LocatedNode.Mapping mapping
-                && mapping.entry(OBJECTIVE.name()).isPresent())
+                && (mapping.entry(OBJECTIVE.name()).isPresent()
+                    || (mapping.entry(SCENARIOS.name()).isPresent()
+                        && mapping.entry(SCENARIO).isEmpty())))
         .isPresent();
   }
 
@@ -117,6 +119,12 @@ public final class ObjectiveReader {
     Optional<Values> values = FILE.readPartly(root, problems);
     List<Objective.ScenarioFile> scenarios =
         values.map(found -> scenarios(folder, found, problems)).orElse(List.of());
+    if (!scenarios.isEmpty()) {
+      values
+          .flatMap(found -> found.get(PROMISES))
+          .ifPresent(
+              promises -> requireJudged(promises, scenarios.getFirst().scenario(), problems));
+    }
     if (problems.size() > before || values.isEmpty()) {
       return Optional.empty();
     }
@@ -262,6 +270,19 @@ public final class ObjectiveReader {
       }
     }
     return new LocatedNode.Mapping(mapping.position(), entries);
+  }
+
+  /** A scenario drops its promises about reads where the proxy has no port for them. */
+  private static void requireJudged(
+      List<PromisedShare> promises, Scenario scenario, Problems problems) {
+    promises.stream()
+        .filter(promise ->
+            scenario.promises().stream().noneMatch(check -> check.promise().equals(promise.name())))
+        .forEach(promise ->
+            problems.add(
+                promise.entry().key().position(),
+                "`" + promise.name() + "` is about reads, for which the proxy has no port",
+                "`ports: { reads: ... }` in the environment, or an objective without this promise"));
   }
 
   private static List<Objective.Promised> promises(

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The hashes of a user's compose project in a certificate, in the format of {@code sha256sum}: the
@@ -78,21 +79,29 @@ public final class ProjectHashes {
    * @param folder that of the certificate
    */
   public static List<Path> changed(TestedFile hashes, Path folder) {
-    Path composeFile = folder.resolve(composeFile(hashes.path()));
-    return hashes
-        .text()
-        .lines()
-        .filter(line -> line.length() > DIGITS + 2)
+    return lines(hashes)
         .filter(line -> {
-          Path file = file(composeFile, line);
+          Path file = file(hashes, folder, line);
           return Files.isRegularFile(file) && !Sha256.fits(line.substring(0, DIGITS), bytes(file));
         })
-        .map(line -> file(composeFile, line))
+        .map(line -> file(hashes, folder, line))
         .toList();
   }
 
-  private static Path file(Path composeFile, String line) {
-    return composeFile.resolveSibling(line.substring(DIGITS + 2)).normalize();
+  /** All files of the project, whether they are there or not. */
+  public static List<Path> files(TestedFile hashes, Path folder) {
+    return lines(hashes).map(line -> file(hashes, folder, line)).toList();
+  }
+
+  private static Stream<String> lines(TestedFile hashes) {
+    return hashes.text().lines().filter(line -> line.length() > DIGITS + 2);
+  }
+
+  private static Path file(TestedFile hashes, Path folder, String line) {
+    return folder
+        .resolve(composeFile(hashes.path()))
+        .resolveSibling(line.substring(DIGITS + 2))
+        .normalize();
   }
 
   private static byte[] bytes(Path file) {

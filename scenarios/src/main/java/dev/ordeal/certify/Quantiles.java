@@ -4,7 +4,11 @@ import dev.ordeal.certificate.Certification.Quantile;
 import java.util.OptionalDouble;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 
-/** Quantiles with confidence limits that hold for every distribution: both are order statistics. */
+/**
+ * Quantiles with confidence limits that hold for every distribution: both are order statistics.
+ * Each limit is one-sided, so that the upper limit of a promised share is within the bound of a
+ * promise that is shown.
+ */
 final class Quantiles {
   private Quantiles() {}
 
@@ -15,7 +19,7 @@ final class Quantiles {
   static Quantile of(double[] sorted, double share, double confidence) {
     int count = sorted.length;
     var below = BinomialDistribution.of(count, share);
-    double error = (1 - confidence) / 2;
+    double error = 1 - confidence + SamplingPlan.ROUNDING;
     // The quantile lies below value number k (from 1) only if fewer than k values are below it.
     int lower = 0;
     while (lower < count && below.cumulativeProbability(lower) <= error) {

@@ -17,7 +17,7 @@ import org.apache.commons.statistics.distribution.BinomialDistribution;
  */
 public record SamplingPlan(int trials, int missesAllowed, int missesRefuting) {
   /** Probabilities that are equal in decimals may differ by this in binary. */
-  private static final double ROUNDING = 1e-12;
+  static final double ROUNDING = 1e-12;
 
   /**
    * The limits for {@code trials} trials.

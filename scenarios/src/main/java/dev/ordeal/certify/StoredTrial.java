@@ -47,6 +47,10 @@ public record StoredTrial(
     return on(Optional.empty());
   }
 
+  StoredTrial with(TrialRecord other) {
+    return new StoredTrial(other, storyHeld, figures, started, seconds, cutOff, machine);
+  }
+
   StoredTrial on(Optional<TestMachine> other) {
     return new StoredTrial(trial, storyHeld, figures, started, seconds, cutOff, other);
   }

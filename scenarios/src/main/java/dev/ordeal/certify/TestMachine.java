@@ -1,6 +1,7 @@
 package dev.ordeal.certify;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -24,8 +25,7 @@ public record TestMachine(
   /** The parts of another version than on {@code other}: {@code postgresql 17.5, not 17.4}. */
   public List<String> otherVersionsThan(TestMachine other) {
     return versions.entrySet().stream()
-        // Digests differ between machines that built the same image.
-        .filter(part -> !part.getKey().startsWith("image "))
+        .filter(part -> isComparable(part.getKey(), other.versions))
         .filter(part -> !part.getValue().equals(other.versions.get(part.getKey())))
         .map(part ->
             "%s %s, not %s"
@@ -34,5 +34,15 @@ public record TestMachine(
                     part.getValue(),
                     other.versions.getOrDefault(part.getKey(), "none")))
         .toList();
+  }
+
+  /**
+   * Whether a difference in this part of the versions matters. Ordeal's own images are built on
+   * each machine, so their digests differ and their labels are compared instead. An image of the
+   * user's is known by its digest alone; one that was built for a copy has another name each time.
+   */
+  public static boolean isComparable(String part, Map<String, String> otherVersions) {
+    return !part.startsWith("image ")
+        || (!part.startsWith("image ordeal/") && otherVersions.containsKey(part));
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.certify;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -61,7 +62,7 @@ final class TestedFiles {
       var configuration =
           TestedFile.of(
               FileKind.CONFIGURATION,
-              set.name() + "-configuration.json",
+              set.name() + TestedSetup.CONFIGURATION,
               JSON.writeValueAsString(set.scenario().plan()) + "\n");
       files.add(configuration);
       set.scenario()
@@ -85,14 +86,10 @@ final class TestedFiles {
   static Optional<TestedFile> environment(TrialSet set) {
     Scenario scenario = set.scenario();
     String name = scenario.basedOn();
-    Path file = set.file().toAbsolutePath().resolveSibling(name);
-    return EnvironmentLibrary.besideFile(set.file())
-        .source(name)
-        .map(text ->
-            TestedFile.of(
-                FileKind.ENVIRONMENT,
-                Files.isRegularFile(file) ? path(file) : scenario.plan().name() + ".yaml",
-                text));
+    var library = EnvironmentLibrary.besideFile(set.file());
+    String path =
+        library.file(name).map(TestedFiles::path).orElse(scenario.plan().name() + ".yaml");
+    return library.source(name).map(text -> TestedFile.of(FileKind.ENVIRONMENT, path, text));
   }
 
   /** What the environment takes over from configuration files, which may hold passwords. */
@@ -104,7 +101,9 @@ final class TestedFiles {
         .filter(text -> !library.source(name).equals(Optional.of(text)))
         .map(text ->
             TestedFile.of(
-                FileKind.CONFIGURATION, set.scenario().plan().name() + "-taken-over.yaml", text));
+                FileKind.CONFIGURATION,
+                set.scenario().plan().name() + TakenOverFiles.SUFFIX,
+                text));
   }
 
   private static String path(Path file) {

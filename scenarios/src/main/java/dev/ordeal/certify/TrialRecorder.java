@@ -2,6 +2,7 @@ package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.KeptEvidence;
+import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,6 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class TrialRecorder {
   private static final String STORY = "story";
   private static final JsonMapper JSON = JsonMapper.builder().build();
+
+  /** Kept run folders with lost writes, and with split brain, beyond those kept anyway. */
+  private static final int UNSAFE_SAMPLE = 10;
 
   private final CertificationPlan plan;
   private final Path folder;
@@ -40,7 +45,15 @@ final class TrialRecorder {
     this.folder = folder;
   }
 
-  StoredTrial record(PlayedTrial played, Instant started, Duration took, boolean cutOff) {
+  /**
+   * @param earlier the trials that were recorded before
+   */
+  StoredTrial record(
+      PlayedTrial played,
+      UnrecordedTrial run,
+      Instant started,
+      Duration took,
+      List<StoredTrial> earlier) {
     List<Verdict> verdicts =
         played.judgement().map(judgement -> judgement.verdicts()).orElse(List.of());
     boolean storyHeld =
@@ -59,7 +72,18 @@ final class TrialRecorder {
         found.values().stream()
             .map(Found::outcome)
             .reduce(storyHeld ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
-    boolean isKept = outcome != Outcome.PASS || plan.isSampled(played.seed());
+    Safety safety = run.safety();
+    List<Safety> before =
+        earlier.stream()
+            .map(StoredTrial::trial)
+            .filter(trial -> trial.scenario().equals(played.set().name()))
+            .flatMap(trial -> trial.safety().stream())
+            .toList();
+    boolean isKept =
+        outcome != Outcome.PASS
+            || plan.isSampled(played.seed())
+            || isEarlyFailure(Safety::lostWrites, safety, before)
+            || isEarlyFailure(Safety::leaders, safety, before);
     return new StoredTrial(
         new TrialRecord(
             played.set().name(),
@@ -68,13 +92,21 @@ final class TrialRecorder {
             outcome,
             found,
             words(played, verdicts),
-            isKept ? kept(played.folder()) : Optional.empty()),
+            isKept ? kept(played.folder()) : Optional.empty(),
+            Optional.of(safety)),
         storyHeld,
         figures,
         started,
         took.toMillis() / 1e3,
-        cutOff,
+        run.wasCutOff(),
         machine(played.folder()));
+  }
+
+  private static boolean isEarlyFailure(
+      Function<Safety, Found> part, Safety safety, List<Safety> before) {
+    return part.apply(safety).outcome() == Outcome.FAIL
+        && before.stream().map(part).filter(found -> found.outcome() == Outcome.FAIL).count()
+            < UNSAFE_SAMPLE;
   }
 
   private static String words(PlayedTrial played, List<Verdict> verdicts) {

@@ -1,5 +1,6 @@
 package dev.ordeal.certify;
 
+import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Event;
@@ -31,7 +32,7 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
   /** Holds how many bytes of the events count. */
   private static final String COUNTED = "counted-bytes";
 
-  private static final String ASIDE = "-cut-off";
+  static final String ASIDE = "-cut-off";
 
   /** Whether the trial was begun before and cut off. */
   boolean wasCutOff() {
@@ -79,6 +80,11 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
     } catch (IOException error) {
       throw new UncheckedIOException("cannot move " + folder, error);
     }
+  }
+
+  /** Lost writes and split brain in the trial, after it was played. */
+  Safety safety() {
+    return KeptRuns.safety(folder);
   }
 
   /** Marks the events so far as all that count. */

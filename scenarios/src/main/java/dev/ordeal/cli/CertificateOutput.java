@@ -5,6 +5,7 @@ import dev.ordeal.certificate.SignedCertificate;
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.KeptRuns;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
@@ -21,10 +22,11 @@ final class CertificateOutput {
    */
   static ExitCode write(
       CertificationState.Content content, Path folder, SigningKey key, PrintWriter out) {
+    CertificationState.Content checked = KeptRuns.checked(content, folder);
     Certification certification =
-        CertificationReport.of(content, folder, CertificationState.instrument(folder));
+        CertificationReport.of(checked, folder, CertificationState.instrument(folder));
     Path page = SignedCertificate.of(certification, key).write(folder, NAME);
-    CertificationPage.write(content, certification, folder);
+    CertificationPage.write(checked, certification, folder);
     new CertificationPrinter(out, content.plan()).printResults(certification);
     out.println("Certificate: " + page);
     out.println("Signed with the key " + key.publicKey().fingerprint());

@@ -10,8 +10,11 @@ import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Quantile;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.KeptRuns;
+import dev.ordeal.certify.ObjectiveChecks;
 import dev.ordeal.certify.Progress;
 import dev.ordeal.certify.StoredTrial;
 import dev.ordeal.checks.Figure;
@@ -58,7 +61,7 @@ final class CertificationPage {
 
   /** Writes the page of a certification that may still go on, and returns the file. */
   static Path write(Path folder) {
-    CertificationState.Content content = CertificationState.read(folder);
+    CertificationState.Content content = KeptRuns.checked(CertificationState.read(folder), folder);
     return write(
         content,
         CertificationReport.of(content, folder, CertificationState.instrument(folder)),
@@ -85,10 +88,11 @@ final class CertificationPage {
 
   /** By the promises of the certification; those in the run folder are the scenario's own. */
   private void writePagesOfRuns() {
+    Scenario scenario = ObjectiveChecks.of(content.plan(), folder);
     for (TrialRecord trial : certification.trials()) {
       Optional<RunFolder> run = kept(trial);
       if (run.isPresent() && !Files.exists(page(run.get()))) {
-        Scenario scenario = CertifiedEvidence.scenario(certification, trial.scenario());
+
         read(run.get())
             .ifPresent(evidence ->
                 StoredPage.write(run.get(), scenario, evidence, Judgement.of(scenario, evidence)));
@@ -120,7 +124,8 @@ final class CertificationPage {
 
   private TrialsResult result() {
     Result result = certification.result();
-    String word = hasEnded ? capitalized(CertificateText.result(result)) : "No result yet";
+    String world = certification.tested().isSimulated() ? " in simulation" : "";
+    String word = hasEnded ? capitalized(CertificateText.result(result)) + world : "No result yet";
     List<Finding> findings = new ArrayList<>();
     certification
         .objectives()
@@ -142,6 +147,20 @@ final class CertificationPage {
                     each.trialsPlayed(),
                     each.broken(),
                     each.inconclusive())));
+    if (!certification.trials().isEmpty()) {
+      SafetyFinding.of(certification)
+          .forEach(safety ->
+              findings.add(
+                  new Finding(
+                      safety.outcome(),
+                      switch (safety.outcome()) {
+                        case PASS -> "none";
+                        case INCONCLUSIVE -> "unknown";
+                        case FAIL -> "found";
+                      },
+                      safety.name(),
+                      safety.text())));
+    }
     return new TrialsResult(
         hasEnded ? outcome(result) : Outcome.INCONCLUSIVE,
         "%s: %s".formatted(word, certification.name()),

@@ -1,6 +1,5 @@
 package dev.ordeal.cli;
 
-import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.PlannedPromise;
@@ -103,16 +102,6 @@ final class CertificationPrinter {
 
   /** Prints the result of each promise. */
   void printResults(Certification certification) {
-    certification
-        .objectives()
-        .forEach(
-            objective -> printResult(objective.result(), CertificateText.objective(objective)));
-    certification
-        .inEveryTrial()
-        .forEach(promise -> printResult(promise.result(), CertificateText.inEveryTrial(promise)));
-  }
-
-  private void printResult(Certification.Result result, String words) {
-    out.printf("%-11s %s%n", CertificateText.result(result), TerminalText.line(words));
+    new ResultLines(out).print(certification, certification.objectives(), certification.trials());
   }
 }

@@ -3,106 +3,86 @@ package dev.ordeal.cli;
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
-import dev.ordeal.evidence.Sha256;
-import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.yaml.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The run folders that a certificate names, judged again by its promises.
  *
  * @param kept how many the certificate names
- * @param judged how many of them are there
+ * @param missing those of them that are not there
+ * @param isExpectedHere whether the evidence lies beside the certificate, so that none may be
+ *     missing
+ * @param trials those of the certificate; older ones with the lost writes and split brain that
+ *     their runs show
  * @param changes what was changed in them, with its place
  * @param contradictions where they now say something else than the certificate
  */
-record CertifiedEvidence(int kept, int judged, List<String> changes, List<String> contradictions) {
+record CertifiedEvidence(
+    int kept,
+    List<Path> missing,
+    boolean isExpectedHere,
+    List<TrialRecord> trials,
+    List<String> changes,
+    List<String> contradictions) {
   /** Figures are printed with three decimals. */
   private static final double ROUNDING = 0.0005;
 
-  /** Has whatever any promise needs; only its promises are used. */
-  private static final String SCENARIO =
-      """
-      scenario: the promises of a certificate
-      environment: three-nodes
-      workload: { writes: 100/s, reads: 100/s, registers: 50/s, long-sessions: 10 }
-      steps:
-        - kill: leader
-      promises:
-      """;
-
-  static CertifiedEvidence of(Certification certification, Path folder) {
+  /**
+   * @param scenario has the promises of the certificate
+   */
+  static CertifiedEvidence of(Certification certification, Scenario scenario, Path folder) {
     List<String> changes = new ArrayList<>();
     List<String> contradictions = new ArrayList<>();
-    var scenarios = new TreeMap<String, Scenario>();
+    List<Path> missing = new ArrayList<>();
+    List<TrialRecord> trials = new ArrayList<>(certification.trials());
     int kept = 0;
-    int judged = 0;
-    for (TrialRecord trial : certification.trials()) {
+    for (int i = 0; i < trials.size(); i++) {
+      TrialRecord trial = trials.get(i);
       if (trial.kept().isEmpty()) {
         continue;
       }
       kept++;
       var run = new RunFolder(folder.resolve(trial.kept().get().path()));
       if (!Files.isDirectory(run.path())) {
+        missing.add(run.path());
         continue;
       }
-      judged++;
-      List<String> changed = changes(run, trial.kept().get().sha256());
+      List<String> changed = KeptRuns.changes(run, trial.kept().get().sha256());
       changes.addAll(changed);
       if (changed.isEmpty()) {
-        Scenario scenario =
-            scenarios.computeIfAbsent(trial.scenario(), name -> scenario(certification, name));
-        contradictions.addAll(contradictions(trial, scenario, run));
+        // A trial that could not be played has no verdicts, and may have no readable evidence.
+        if (!trial.promises().isEmpty()) {
+          contradictions.addAll(contradictions(trial, scenario, run));
+        }
+        trials.set(i, KeptRuns.completed(trial, run.path()));
+        if (trial.safety().isPresent() && !trial.equals(trials.get(i))) {
+          contradictions.add(
+              run.path() + ": it shows more lost writes or split brain than certified");
+        }
       }
     }
-    return new CertifiedEvidence(kept, judged, changes, contradictions);
+    boolean isExpectedHere =
+        missing.size() < kept
+            || (CertificationState.isIn(folder) && Files.isDirectory(folder.resolve("evidence")));
+    return new CertifiedEvidence(kept, missing, isExpectedHere, trials, changes, contradictions);
   }
 
-  private static List<String> changes(RunFolder run, String certified) {
-    Optional<String> found = run.sha256();
-    return found.equals(Optional.of(certified))
-        ? run.changesOfAllFiles()
-        : List.of(
-            "%s:1:1: its SHA256SUMS was changed: its hash is %s, the certificate says %s"
-                .formatted(
-                    run.path(), found.map(Sha256::brief).orElse("none"), Sha256.brief(certified)));
-  }
-
-  /** A scenario with the promises that were certified for {@code name}, to judge by them. */
-  static Scenario scenario(Certification certification, String name) {
-    String promises =
-        Stream.concat(
-                certification.objectives().stream().map(Certification.Objective::promise),
-                certification.inEveryTrial().stream().map(Certification.InEveryTrial::promise))
-            .filter(promise -> promise.scenario().equals(name))
-            .map(CertifiedEvidence::line)
-            .distinct()
-            .collect(Collectors.joining());
-    var problems = new Problems();
-    return ScenarioReader.read(
-            "certificate", SCENARIO + promises, EnvironmentLibrary.shipped(), problems)
-        .orElseThrow(
-            () -> new UnreadableEvidence("the promises of the certificate: " + problems.inOrder()));
-  }
-
-  private static String line(Promise promise) {
-    return "  %s: %s\n".formatted(promise.name(), TerminalText.line(promise.terms()));
+  /**
+   * The kept runs that were deleted; none if the certificate was passed on without its evidence.
+   */
+  List<Path> deleted() {
+    return isExpectedHere ? missing : List.of();
   }
 
   private static List<String> contradictions(TrialRecord trial, Scenario scenario, RunFolder run) {
@@ -136,6 +116,7 @@ record CertifiedEvidence(int kept, int judged, List<String> changes, List<String
     if (kept == 0) {
       return "none was kept";
     }
+    int judged = kept - missing.size();
     return judged == 0
         ? "not here; %d runs were kept".formatted(kept)
         : "%d of %d kept runs are here, unchanged, and were judged again".formatted(judged, kept);

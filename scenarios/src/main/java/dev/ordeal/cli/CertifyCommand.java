@@ -2,6 +2,7 @@ package dev.ordeal.cli;
 
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certify.CertificationPlan;
+import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.Objective;
 import dev.ordeal.certify.PublishedPasswords;
@@ -84,6 +85,13 @@ final class CertifyCommand implements Callable<Integer> {
               + " ~/.config/ordeal/certificate-key.pem).")
   private Path key = SigningKey.usualFile();
 
+  @Option(
+      names = "--earlier-attempt",
+      paramLabel = "TEXT",
+      description =
+          "How an earlier certification of this objective ended; the certificate states it. Repeatable.")
+  private List<String> earlierAttempts = List.of();
+
   private final SequencedSet<String> notes = new LinkedHashSet<>();
 
   @Spec private CommandLine.Model.CommandSpec spec;
@@ -126,6 +134,9 @@ final class CertifyCommand implements Callable<Integer> {
             first,
             part.orElseThrow(),
             cluster.isSame(),
+            earlierAttempts.isEmpty()
+                ? begun.flatMap(content -> content.plan().earlierAttempts()).orElse(List.of())
+                : earlierAttempts,
             clocks.wallClock());
     Optional<String> difference = begun.flatMap(content -> content.refusalOf(plan));
     if (difference.isPresent()) {
@@ -134,6 +145,14 @@ final class CertifyCommand implements Callable<Integer> {
           List.of(
               "%s: it holds another certification: %s; another --folder begins a new one"
                   .formatted(place, difference.get())));
+    }
+    if (begun.isPresent()) {
+      Shard stored = begun.get().plan().shard();
+      if (!stored.equals(plan.shard())) {
+        return InputErrors.report(
+            spec.commandLine(), List.of(otherShard(place, stored, plan.shard())));
+      }
+      CertificationReport.requireConsistent(begun.get(), place);
     }
     // Read or made before hours of trials, not after them. Shards are signed when they are merged.
     Optional<SigningKey> signingKey =
@@ -153,8 +172,21 @@ final class CertifyCommand implements Callable<Integer> {
                 .formatted(state.plan().shard()));
         return ExitCode.HELD.number();
       }
-      return CertificateOutput.write(state.content(), place, signingKey.get(), out).number();
+      var content = new CertificationState.Content(state.plan().locatedAs(plan), state.trials());
+      return CertificateOutput.write(content, place, signingKey.get(), out).number();
     }
+  }
+
+  private static String otherShard(Path place, Shard stored, Shard asked) {
+    if (stored.equals(Shard.ALL)) {
+      return "%s: it holds a whole certification, not shard %s; another --folder for each shard"
+          .formatted(place, asked);
+    }
+    return asked.equals(Shard.ALL)
+        ? "%s: it holds only shard %s; --shard %s continues it, `ordeal merge` combines all shards"
+            .formatted(place, stored, stored)
+        : "%s: it holds shard %s, not %s; another --folder for each shard"
+            .formatted(place, stored, asked);
   }
 
   /** The scenarios of the objective under the chosen agent. */

@@ -1,5 +1,6 @@
 package dev.ordeal.cli;
 
+import dev.ordeal.certify.CertificationState;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.cli.results.RunResult;
 import java.io.IOException;
@@ -54,6 +55,12 @@ final class JudgeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     List<String> errors = new ArrayList<>(files.problems());
+    folders.stream()
+        .filter(CertificationState::isIn)
+        .forEach(folder ->
+            errors.add(
+                folder
+                    + ":1:1: this is a certification; `ordeal verify` judges its kept runs again, `ordeal show` opens its page"));
     if (!errors.isEmpty()) {
       return InputErrors.report(spec.commandLine(), errors);
     }
@@ -75,7 +82,7 @@ final class JudgeCommand implements Callable<Integer> {
     }
     print(folder, judged.get());
     // The page shows the run's own promises. Evidence may also be kept where nobody can write.
-    if (judged.get().judgedByOther().isEmpty() && Files.isWritable(folder)) {
+    if (replacement == null && Files.isWritable(folder)) {
       judged.get().writePage();
     }
     return ExitCode.of(judged.get().judgement().outcome()).number();
@@ -90,6 +97,7 @@ final class JudgeCommand implements Callable<Integer> {
     } else {
       new VerdictPrinter(out, Terminal.ansi()).print(run.judgement(), run.evidence());
       run.judgedByOther().ifPresent(scenario -> out.println(scenario.words()));
+      run.note().ifPresent(out::println);
     }
     files.write(List.of(result));
   }

@@ -24,6 +24,7 @@ import java.util.Optional;
  *
  * @param file the scenario file with the promises
  * @param judgedByOther the scenario with the promises, if it is not the one that was played
+ * @param note on the promises, if the run is a trial of a certification
  */
 record JudgedRun(
     Path folder,
@@ -31,7 +32,8 @@ record JudgedRun(
     Scenario scenario,
     Evidence evidence,
     Judgement judgement,
-    Optional<ReplacementScenario> judgedByOther) {
+    Optional<ReplacementScenario> judgedByOther,
+    Optional<String> note) {
 
   /**
    * Empty if the run cannot be judged.
@@ -73,14 +75,18 @@ record JudgedRun(
       errors.add(judgedByOther.get().refused());
       return Optional.empty();
     }
+    Scenario read = scenario.get();
+    Optional<ObjectiveOfRun> objective =
+        replacement.isEmpty() ? ObjectiveOfRun.of(folder, read, evidence) : Optional.empty();
     return Optional.of(
         new JudgedRun(
             folder,
             file,
-            scenario.get(),
+            objective.map(ObjectiveOfRun::scenario).orElse(read),
             evidence,
-            Judgement.of(scenario.get(), evidence),
-            judgedByOther));
+            objective.map(ObjectiveOfRun::judgement).orElseGet(() -> Judgement.of(read, evidence)),
+            judgedByOther,
+            objective.map(ObjectiveOfRun::note)));
   }
 
   /**

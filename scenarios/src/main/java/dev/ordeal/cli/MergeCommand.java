@@ -4,6 +4,7 @@ import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.JoinedShards;
+import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.Progress;
 import dev.ordeal.explore.ExplorationState;
 import java.io.PrintWriter;
@@ -77,6 +78,10 @@ final class MergeCommand implements Callable<Integer> {
       return ExitCode.BAD_INPUT;
     }
     JoinedShards joined = JoinedShards.of(folders);
+    for (Path folder : folders) {
+      CertificationState.Content shard = CertificationState.read(folder);
+      CertificationReport.requireConsistent(KeptRuns.checked(shard, folder), folder);
+    }
     CertificationState.Content content = joined.content();
     PrintWriter out = spec.commandLine().getOut();
     var printer = new CertificationPrinter(out, content.plan());

@@ -3,12 +3,16 @@ package dev.ordeal.cli;
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.StoredCertificate;
+import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.certificate.VerificationKey;
+import dev.ordeal.certify.ObjectiveChecks;
+import dev.ordeal.certify.SignedResults;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.RunFolder;
-import dev.ordeal.world.RealWorld;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,11 +32,11 @@ import picocli.CommandLine.Spec;
       "Verifies a certificate, its page or its data; starts nothing.",
       "Files and evidence that it names are compared and judged again where they lie beside it.",
       "Exit code 0: genuine, in date, and everything was shown; 1: genuine, and a promise was"
-          + " refuted; 2: changed, or signed by somebody else; 3: out of date, something was not"
-          + " shown, or no --key was given."
+          + " refuted; 2: changed, inconsistent, or signed by somebody else; 3: out of date,"
+          + " something was not shown, kept evidence is missing, or no --key was given."
     })
 final class VerifyCommand implements Callable<Integer> {
-  private static final String LINE = "%-13s%s%n";
+  private final InstantSource clock;
 
   @Parameters(paramLabel = "FILE", description = "The certificate: NAME.html or NAME.json.")
   private Path file = Path.of("");
@@ -55,6 +59,17 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Spec private CommandLine.Model.CommandSpec spec;
 
+  VerifyCommand() {
+    this(InstantSource.system());
+  }
+
+  /**
+   * @param clock decides whether a certificate is too old
+   */
+  VerifyCommand(InstantSource clock) {
+    this.clock = clock;
+  }
+
   @Override
   public Integer call() {
     StoredCertificate certificate = StoredCertificate.read(file);
@@ -64,19 +79,23 @@ final class VerifyCommand implements Callable<Integer> {
     }
     Certification certification = certificate.certification();
     Path folder = file.resolveSibling("");
-    CertifiedEvidence evidence = CertifiedEvidence.of(certification, folder);
+    SignedResults results = SignedResults.of(certification, file);
+    CertifiedEvidence evidence =
+        CertifiedEvidence.of(certification, ObjectiveChecks.of(results.plan(), file), folder);
     if (!evidence.changes().isEmpty()) {
       return refuse(evidence.changes());
     }
-    List<String> outOfDate = CertifiedState.changes(certification, folder);
-    if (certification.validUntil().isBefore(RealWorld.of(1).wallClock())) {
+    CertifiedState.Comparison files = CertifiedState.compare(certification, folder);
+    List<String> outOfDate = new ArrayList<>(files.changes());
+    if (certification.validUntil().isBefore(clock.instant())) {
       outOfDate.add(
           "it was valid until " + CertificateText.time(certification.validUntil()) + " only");
     }
     Optional.ofNullable(today)
         .map(run -> CertifiedState.changes(certification, new RunFolder(run).read().run()))
         .ifPresent(outOfDate::addAll);
-    print(certification, certificate, evidence, outOfDate);
+    printClaims(certification, results, evidence);
+    printState(certificate, evidence, files, outOfDate);
     return ExitCode.of(outcome(certification, evidence, outOfDate)).number();
   }
 
@@ -107,56 +126,61 @@ final class VerifyCommand implements Callable<Integer> {
           case NOT_SHOWN -> Outcome.INCONCLUSIVE;
           case REFUTED -> Outcome.FAIL;
         };
-    return outOfDate.isEmpty() && evidence.contradictions().isEmpty()
+    return outOfDate.isEmpty()
+            && evidence.contradictions().isEmpty()
+            && evidence.deleted().isEmpty()
         ? result
         : result.worse(Outcome.INCONCLUSIVE);
   }
 
-  private void print(
-      Certification certification,
-      StoredCertificate certificate,
-      CertifiedEvidence evidence,
-      List<String> outOfDate) {
+  private void printClaims(
+      Certification certification, SignedResults results, CertifiedEvidence evidence) {
     PrintWriter out = spec.commandLine().getOut();
-    out.println(certification.name());
-    certification
-        .objectives()
-        .forEach(objective ->
-            out.printf(
-                LINE,
-                CertificateText.result(objective.result()),
-                CertificateText.objective(objective)));
-    certification
-        .inEveryTrial()
-        .forEach(promise ->
-            out.printf(
-                LINE,
-                CertificateText.result(promise.result()),
-                CertificateText.inEveryTrial(promise)));
-    certification.notShown().forEach(words -> out.printf(LINE, "not covered", words));
-    out.printf(
-        LINE,
+    out.println(TerminalText.line(certification.name()));
+    var lines = new ResultLines(out);
+    lines.print(certification, results.derived().objectives(), evidence.trials());
+    var setup = new TestedSetup(certification);
+    lines.line("agent", setup.agent());
+    lines.line("environment", setup.environment());
+    lines.line("load", setup.load());
+    lines.line("played in", setup.world());
+    lines.line("attempts", setup.attempts());
+    certification.notShown().forEach(words -> lines.line("not covered", words));
+    lines.line(
         "tried",
         "until %s, valid until %s"
             .formatted(
                 CertificateText.time(certification.ended()),
                 CertificateText.time(certification.validUntil())));
-    out.printf(LINE, "evidence", evidence.words());
-    evidence.contradictions().forEach(words -> out.printf(LINE, "contradicts", words));
-    if (certificate.hasPageOfOtherVersion()) {
-      out.printf(
-          LINE,
-          "page",
-          "as it was signed; another version of Ordeal made it, so go by the lines above");
+  }
+
+  private void printState(
+      StoredCertificate certificate,
+      CertifiedEvidence evidence,
+      CertifiedState.Comparison files,
+      List<String> outOfDate) {
+    PrintWriter out = spec.commandLine().getOut();
+    var lines = new ResultLines(out);
+    lines.line("evidence", evidence.words());
+    evidence.deleted().forEach(run -> lines.line("missing", run.toString()));
+    evidence.contradictions().forEach(words -> lines.line("contradicts", words));
+    if (!files.absent().isEmpty()) {
+      lines.line("files", "not here, so not compared: " + String.join(", ", files.absent()));
     }
-    outOfDate.forEach(words -> out.printf(LINE, "out of date", words));
-    out.printf(LINE, "signed", "by the key " + certificate.keyInside().fingerprint());
+    if (certificate.hasPageOfOtherVersion()) {
+      lines.line(
+          "page", "as it was signed; another version of Ordeal made it, so go by the lines above");
+    }
+    outOfDate.forEach(words -> lines.line("out of date", words));
+    lines.line("signed", "by the key " + certificate.keyInside().fingerprint());
     if (key == null) {
       out.println(
           "Inconclusive: the key inside proves nothing, since anybody can make one. --key PUBLIC"
               + " checks against the one that the signer gave you.");
     } else if (!evidence.contradictions().isEmpty()) {
       out.println("Genuine, but its evidence says something else now.");
+    } else if (!evidence.deleted().isEmpty()) {
+      out.println("Genuine, but some of its evidence is missing.");
     } else {
       out.println(outOfDate.isEmpty() ? "Genuine and in date." : "Genuine, but out of date.");
     }

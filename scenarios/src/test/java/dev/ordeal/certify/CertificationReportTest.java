@@ -54,6 +54,7 @@ class CertificationReportTest {
                   outcome,
                   found,
                   "",
+                  Optional.empty(),
                   Optional.empty()),
               true,
               figures,
@@ -128,6 +129,6 @@ class CertificationReportTest {
     "{ at-least: 99.5% }, %, 99.5"
   })
   void bounds_are_compared_in_the_unit_of_the_figure(String terms, String unit, double bound) {
-    assertThat(CertificationReport.bound(terms, unit)).contains(bound);
+    assertThat(FigureBounds.first(terms, unit)).contains(bound);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,7 +60,13 @@ class CertificationRunTest {
         TrialSet.of(scenario.path(), scenario.scenario(), Optional.of(SimulationDelays.shipped()));
     var plan =
         CertificationPlan.of(
-            objective, List.of(set), FIRST, Shard.ALL, false, RealWorld.of(1).wallClock());
+            objective,
+            List.of(set),
+            FIRST,
+            Shard.ALL,
+            false,
+            List.of(),
+            RealWorld.of(1).wallClock());
     state = CertificationState.begin(folder.resolve(bound), plan);
   }
 
@@ -187,6 +195,29 @@ class CertificationRunTest {
     assertThat(state.trials().getLast()).returns(true, StoredTrial::cutOff);
   }
 
+  @Test
+  void split_brain_in_an_attempt_that_was_cut_off_is_recorded_with_its_evidence()
+      throws IOException {
+    run().play(set, FIRST, this::simulate);
+    simulate(set, FIRST + 1);
+    Path events = new RunFolder(evidence(FIRST + 1)).events();
+    List<String> all = new ArrayList<>(Files.readAllLines(events));
+    all.removeLast();
+    // In the second half another node answers the writes, on the same timeline.
+    all.subList(all.size() / 2, all.size())
+        .replaceAll(line ->
+            line.replace("node1", "node0")
+                .replace("node3", "node1")
+                .replace("node2", "node3")
+                .replace("node0", "node2"));
+    Files.write(events, all);
+    run().play(set, FIRST + 1, this::simulate);
+    assertThat(state.trials().getLast().trial())
+        .returns(Outcome.PASS, trial -> trial.outcome())
+        .returns(Outcome.FAIL, trial -> trial.safety().orElseThrow().leaders().outcome())
+        .returns(true, trial -> trial.kept().isPresent());
+  }
+
   private Path cutOffEvidence(long seed) {
     return state.evidence().resolve(set.folder(seed) + "-cut-off");
   }
@@ -222,7 +253,8 @@ class CertificationRunTest {
     run().play(set, FIRST + 1, CertificationRunTest::fail);
     assertThat(state.trials().getLast().trial())
         .returns(Outcome.INCONCLUSIVE, trial -> trial.outcome())
-        .returns("It could not be played: the engine hung", trial -> trial.words());
+        .returns("It could not be played: the engine hung", trial -> trial.words())
+        .returns(Optional.of(Safety.UNKNOWN), trial -> trial.safety());
   }
 
   @Test

@@ -7,10 +7,12 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +60,23 @@ class CertificationStateTest {
     }
   }
 
+  @Test
+  void the_second_format_is_read_and_written_as_it_was() throws URISyntaxException {
+    Path sample = sample().resolveSibling("certification-2");
+    CertificationState.Content content = CertificationState.read(sample);
+    assertThat(content.plan().earlierAttempts()).contains(List.of("given up: a disk was full"));
+    assertThat(content.trials()).hasSize(3).allMatch(trial -> trial.trial().safety().isPresent());
+    CertificationReport.requireConsistent(content, sample);
+
+    Path written = folder.resolve("written");
+    try (var state = CertificationState.begin(written, content.plan())) {
+      content.trials().forEach(state::add);
+    }
+    for (String name : List.of("certification.json", "trials.jsonl")) {
+      assertThat(written.resolve(name)).hasSameTextualContentAs(sample.resolve(name));
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({
     "certification.json, '\"schema\" : 1', '\"schema\" : 2', certification.json:1:1: ",
@@ -90,5 +109,50 @@ class CertificationStateTest {
           .isInstanceOf(UnreadableEvidence.class)
           .hasMessageEndingWith("another process is playing trials there");
     }
+  }
+
+  /** Locks of the operating system act between processes only. */
+  @Test
+  void the_lock_holds_against_another_process() throws Exception {
+    try (var _ = CertificationState.open(folder)) {
+      CertificationState.read(folder);
+      Process other =
+          new ProcessBuilder(
+                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                  "-XX:TieredStopAtLevel=1",
+                  "-cp",
+                  System.getProperty("java.class.path"),
+                  OtherProcess.class.getName(),
+                  folder.toString())
+              .redirectErrorStream(true)
+              .start();
+      try {
+        assertThat(other.waitFor(2, TimeUnit.MINUTES)).as("the other process ends").isTrue();
+        assertThat(other.getInputStream())
+            .asString(StandardCharsets.UTF_8)
+            .contains("another process is playing trials there");
+      } finally {
+        other.destroyForcibly();
+      }
+    }
+  }
+
+  /** Opens the folder, as a second {@code certify} does. */
+  static final class OtherProcess {
+    private OtherProcess() {}
+
+    public static void main(String[] arguments) {
+      CertificationState.open(Path.of(arguments[0])).close();
+    }
+  }
+
+  @Test
+  void a_plan_is_never_replaced() throws IOException {
+    CertificationPlan plan = CertificationState.read(folder).plan();
+    assertThatThrownBy(() -> CertificationState.begin(folder, plan))
+        .hasMessageEndingWith("another process has begun a certification there");
+    Files.delete(folder.resolve("certification.json"));
+    assertThatThrownBy(() -> CertificationState.begin(folder, plan))
+        .hasMessageContaining("these trials belong to a certification.json that is missing");
   }
 }

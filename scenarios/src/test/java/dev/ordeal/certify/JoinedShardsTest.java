@@ -42,7 +42,15 @@ class JoinedShardsTest {
             .replace("\"of\" : 1", "\"of\" : 2"));
     String trial = Files.readAllLines(sample.resolve(TRIALS)).getFirst();
     Files.writeString(
-        shard.resolve(TRIALS), trial.replace("\"seed\":7", "\"seed\":" + (6 + number)) + "\n");
+        shard.resolve(TRIALS),
+        trial
+                .replace("\"seed\":7", "\"seed\":" + (6 + number))
+                .replace(
+                    "\"versions\":{",
+                    "\"versions\":{\"image ordeal/etcd:local\":\"sha256:"
+                        + number
+                        + "\",\"image shop/db:17\":\"sha256:aa\",")
+            + "\n");
     return shard;
   }
 
@@ -63,6 +71,7 @@ class JoinedShardsTest {
   @CsvSource({
     "trials.jsonl, '\"seed\":8', '\"seed\":7', 'its trial of server-crashes, seed 7 is in '",
     "trials.jsonl, '\"agent\":\"', '\"agent\":\"other ', it ran with agent other reference agent",
+    "trials.jsonl, sha256:aa, sha256:bb, 'it ran with image shop/db:17 sha256:bb, not sha256:aa'",
     "certification.json, '\"firstSeed\" : 7', '\"firstSeed\" : 70', it does not belong to ",
     "certification.json, '\"ordeal\" : \"', '\"ordeal\" : \"1', it does not belong to ",
     "certification.json, '\"sha256\" : \"', '\"sha256\" : \"0', it does not belong to "

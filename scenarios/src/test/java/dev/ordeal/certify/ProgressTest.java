@@ -46,6 +46,7 @@ class ProgressTest {
           List.of("crash"),
           List.of(),
           Shard.ALL,
+          Optional.empty(),
           Optional.empty());
 
   private final Progress progress = new Progress(PLAN, List.of());
@@ -59,7 +60,14 @@ class ProgressTest {
       progress.add(
           new StoredTrial(
               new TrialRecord(
-                  "crash", seed++, 0, writes.worse(leaders), found, "", Optional.empty()),
+                  "crash",
+                  seed++,
+                  0,
+                  writes.worse(leaders),
+                  found,
+                  "",
+                  Optional.empty(),
+                  Optional.empty()),
               storyHeld,
               new TreeMap<>(),
               Instant.EPOCH,

@@ -13,24 +13,26 @@ class QuantilesTest {
     return IntStream.rangeClosed(1, count).asDoubleStream().toArray();
   }
 
-  /** Limits of the median as in tables of the sign test. */
+  /**
+   * Limits of the median as in tables of the sign test: 95 % for both sides, so 97.5 % for each.
+   */
   @Test
   void limits_of_the_median_are_those_of_the_tables() {
-    assertThat(Quantiles.of(upTo(10), 0.5, 0.95))
+    assertThat(Quantiles.of(upTo(10), 0.5, 0.975))
         .returns(5.0, Quantile::value)
         .returns(2.0, quantile -> quantile.atLeast().orElseThrow())
         .returns(9.0, quantile -> quantile.atMost().orElseThrow());
-    assertThat(Quantiles.of(upTo(20), 0.5, 0.95))
+    assertThat(Quantiles.of(upTo(20), 0.5, 0.975))
         .returns(6.0, quantile -> quantile.atLeast().orElseThrow())
         .returns(15.0, quantile -> quantile.atMost().orElseThrow());
   }
 
   @Test
   void too_few_values_give_no_limit() {
-    Quantile five = Quantiles.of(upTo(5), 0.5, 0.95);
+    Quantile five = Quantiles.of(upTo(5), 0.5, 0.975);
     assertThat(five.atLeast()).isEmpty();
     assertThat(five.atMost()).isEmpty();
-    assertThat(Quantiles.of(upTo(299), 0.99, 0.95).atMost()).isEmpty();
+    assertThat(Quantiles.of(upTo(298), 0.99, 0.95).atMost()).isEmpty();
     assertThat(Quantiles.of(upTo(1), 0.99, 0.95).value()).isEqualTo(1);
   }
 
@@ -43,11 +45,18 @@ class QuantilesTest {
       double[] values = new double[100];
       Arrays.setAll(values, _ -> -Math.log(1 - random.nextDouble()));
       Arrays.sort(values);
-      Quantile quantile = Quantiles.of(values, 0.9, 0.95);
+      Quantile quantile = Quantiles.of(values, 0.9, 0.975);
       if (truth < quantile.atLeast().orElse(0) || truth > quantile.atMost().orElse(1e9)) {
         outside++;
       }
     }
     assertThat(outside).isLessThan(2000 * 6 / 100);
+  }
+
+  @Test
+  void the_trials_that_show_a_share_give_it_an_upper_limit() {
+    assertThat(Quantiles.of(upTo(299), 0.99, 0.95).atMost()).hasValue(299);
+    assertThat(Quantiles.of(upTo(473), 0.99, 0.95).atMost()).hasValue(472);
+    assertThat(Quantiles.of(upTo(59), 0.95, 0.95).atMost()).hasValue(59);
   }
 }

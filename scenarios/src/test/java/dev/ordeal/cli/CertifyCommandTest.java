@@ -79,7 +79,8 @@ class CertifyCommandTest {
   private void assertPageLeadsToKeptRuns() throws IOException {
     String page = Files.readString(state.resolve("page.html"));
     assertThat(page)
-        .contains("<h1>Shown: orders are taken again soon</h1>", "0 of 8 trials missed");
+        .contains(
+            "<h1>Shown in simulation: orders are taken again soon</h1>", "0 of 8 trials missed");
     for (Path run : runs(state)) {
       assertThat(page).contains("href=\"evidence/" + run.getFileName() + "/page.html\"");
       assertThat(run.resolve("page.html")).content().contains("at most <b>15 s</b> promised");
@@ -105,7 +106,7 @@ class CertifyCommandTest {
         .contains("writes-out at most 15 s in 80 %: shown with up to 0 missed, refuted with ")
         .contains(
             "so far: crash, writes-out at most 15 s: 1 of 8 trials, 0 missed, 0 inconclusive;")
-        .contains("done by ")
+        .contains("done by ", "lost writes  none in 8 trials", "split brain  none in 8 trials")
         .containsPattern("shown +crash: writes-out at most 15 s, in 80 % of trials");
     Certification certification = certificate(state);
     assertThat(certification.result()).isEqualTo(Result.SHOWN);
@@ -155,13 +156,14 @@ class CertifyCommandTest {
     Certification certification = certificate(state);
     assertThat(certification.result()).isEqualTo(Result.NOT_SHOWN);
     assertThat(certification.trials()).hasSizeLessThan(TRIALS);
+    assertThat(called.output()).containsPattern("split brain  unknown in (\\d) of \\1 trials\n");
     assertThat(certification.notShown())
         .anyMatch(words -> words.startsWith("leaders-at-once") && words.contains("inconclusive; "));
   }
 
   @Test
   void goes_on_where_it_was_cut_off() throws IOException {
-    certify("--folder", state + "", "--seed", "5");
+    certify("--folder", state + "", "--seed", "5", "--earlier-attempt", "a disk was full");
     Path lines = state.resolve("trials.jsonl");
     List<String> whole = Files.readAllLines(lines);
     // A killed process left half a line.
@@ -171,6 +173,9 @@ class CertifyCommandTest {
     assertThat(called.error()).isEmpty();
     assertThat(called.exitCode()).isZero();
     assertThat(called.output()).contains("3 trials left").contains("so far: crash, ");
+    assertThat(state.resolve("certificate.html"))
+        .content()
+        .contains("this is attempt 2; before it: a disk was full");
     assertThat(CertificationState.read(state).trials())
         .extracting(trial -> trial.trial().seed())
         .containsExactly(5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L);
@@ -231,6 +236,14 @@ class CertifyCommandTest {
       assertThat(shard.resolve("certificate.html")).doesNotExist();
       merge.add(shard.toString());
     }
+    Called otherShard = certify("--folder", merge.get(1), "--seed", "5", "--shard", "2/3");
+    assertThat(otherShard.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
+    assertThat(otherShard.error()).contains("it holds shard 1/3, not 2/3").hasLineCount(1);
+    Called noShard = certify("--folder", merge.get(1));
+    assertThat(noShard.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
+    assertThat(noShard.error()).contains("it holds only shard 1/3").hasLineCount(1);
+    assertThat(Path.of(merge.get(1), "certificate.html")).doesNotExist();
+
     Called incomplete = Called.with("merge", merge.get(1), merge.get(2));
     assertThat(incomplete.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(incomplete.output()).contains("Trials are missing").contains("merge all shards");
@@ -259,6 +272,10 @@ class CertifyCommandTest {
   void bad_input_starts_nothing() throws IOException {
     String crash = folder.resolve("crash.yaml").toString();
     assertBadInput("--promise: it is missing", "certify", crash);
+    Path untitled =
+        Files.writeString(
+            folder.resolve("untitled.yaml"), Files.readString(objective).replaceFirst(".*\n", ""));
+    assertBadInput("`objective`", "certify", untitled + "");
     assertBadInput(
         "--promise:1:24: expected a time",
         "certify",

@@ -158,4 +158,17 @@ class JudgeTest {
     assertThat(none.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(none.error()).startsWith(temporary + ":1:1: not a run folder").hasLineCount(1);
   }
+
+  /** Release dda9133 wrote no results beside the run folders. */
+  @Test
+  void a_folder_of_trials_of_the_first_release_is_judged() throws IOException {
+    Path trials = Files.createDirectory(temporary.resolve("20261220-101500-trials-7"));
+    Files.move(folder, trials.resolve("server-crashes-reference-5-1-2-simulated-7"));
+    var called = Called.with("judge", trials.toString(), "--json");
+    assertThat(called.error()).isEmpty();
+    assertThat(called.exitCode()).isEqualTo(ExitCode.BROKEN.number());
+    assertThat(JsonMapper.shared().readTree(called.output()).at("/trials/0/seed").asInt())
+        .isEqualTo(7);
+    assertThat(Called.with("show", trials.toString()).exitCode()).isZero();
+  }
 }

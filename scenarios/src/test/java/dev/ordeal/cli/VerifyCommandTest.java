@@ -3,6 +3,7 @@ package dev.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.Certification.Distribution;
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.InEveryTrial;
@@ -16,15 +17,14 @@ import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.certificate.SignedCertificate;
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.engine.Judgement;
+import dev.ordeal.checks.WritesOut;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
-import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,7 @@ class VerifyCommandTest {
 
   @BeforeEach
   void copyRun() throws IOException {
-    run = folder.resolve("evidence/7");
+    run = folder.resolve("evidence/crash-7");
     try (var files = Files.walk(played.resolve("run"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path copy = run.resolve(played.resolve("run").relativize(file).toString());
@@ -86,34 +86,52 @@ class VerifyCommandTest {
 
   /** The bound of the certificate is another than that of the scenario, as with `certify`. */
   private Certification certification(Result result, Instant validUntil) {
-    var writesOut = new Promise("crash", "writes-out", "{ at-most: 20s }", "at most 20 s", "s");
+    boolean isRefuted = result == Result.REFUTED;
+    boolean isBlind = result == Result.NOT_SHOWN;
+    var writesOut =
+        isRefuted
+            ? new Promise("crash", "writes-out", "{ at-most: 10ms }", "at most 10 ms", "s")
+            : new Promise("crash", "writes-out", "{ at-most: 20s }", "at most 20 s", "s");
     var leaders = new Promise("crash", "leaders-at-once", "{ at-most: 1 }", "at most 1", "1");
+    Outcome outcome = isRefuted ? Outcome.FAIL : isBlind ? Outcome.INCONCLUSIVE : Outcome.PASS;
+    OptionalDouble seconds =
+        Found.of(new WritesOut(Duration.ofSeconds(20)).judge(evidence)).value();
     var found = new TreeMap<String, Found>();
-    Judgement.of(
-            ScenarioReader.read(folder.resolve("crash.yaml"), new Problems()).orElseThrow(),
-            evidence)
-        .verdicts()
-        .forEach(verdict ->
-            found.put(verdict.promise(), new Found(Outcome.PASS, Found.of(verdict).value())));
+    found.put("writes-out", new Found(outcome, seconds));
+    found.put("leaders-at-once", new Found(Outcome.PASS, OptionalDouble.of(1)));
+    var distribution = new Distribution(isRefuted ? 0.01 : 20, seconds.orElseThrow(), List.of());
     RunDescription described = evidence.run();
     return new Certification(
-        Certification.SCHEMA,
+        1,
         "Crashes",
         Instant.parse("2026-12-22T08:00:00Z"),
         Instant.parse("2026-12-22T08:01:00Z"),
         validUntil,
-        List.of(new Objective(writesOut, 0.5, 0.5, 1, 0, 1, 0, 0, result, Optional.empty())),
+        List.of(
+            new Objective(
+                writesOut,
+                0.5,
+                0.5,
+                1,
+                0,
+                1,
+                isRefuted ? 1 : 0,
+                isBlind ? 1 : 0,
+                result,
+                isBlind ? Optional.empty() : Optional.of(distribution))),
         List.of(new InEveryTrial(leaders, 1, 0, 0, Result.SHOWN)),
         List.of(
             new TrialRecord(
                 "crash",
                 7,
                 0,
-                Outcome.PASS,
+                outcome,
                 found,
                 "",
                 Optional.of(
-                    new KeptEvidence("evidence/7", new RunFolder(run).sha256().orElseThrow())))),
+                    new KeptEvidence(
+                        "evidence/crash-7", new RunFolder(run).sha256().orElseThrow())),
+                Optional.empty())),
         new Tested(
             described.world(),
             described.agent() + ":2/0.5/0.75",
@@ -122,7 +140,8 @@ class VerifyCommandTest {
             List.of(TestedFile.of(FileKind.SCENARIO, "crash.yaml", SCENARIO))),
         described.machine(),
         Optional.empty(),
-        List.of("Anything about disks."));
+        List.of("Anything about disks."),
+        Optional.empty());
   }
 
   private Path certificate(Result result, Instant validUntil) {
@@ -311,7 +330,7 @@ class VerifyCommandTest {
     Certification good = certification(Result.SHOWN, LATER);
     TrialRecord trial = good.trials().getFirst();
     var found = new TreeMap<>(trial.promises());
-    found.put("leaders-at-once", new Found(Outcome.FAIL, OptionalDouble.empty()));
+    found.put("leaders-at-once", new Found(Outcome.PASS, OptionalDouble.of(0)));
     var certification =
         new Certification(
             good.schema(),
@@ -321,16 +340,21 @@ class VerifyCommandTest {
             good.validUntil(),
             good.objectives(),
             good.inEveryTrial(),
-            List.of(new TrialRecord(trial.scenario(), 7, 0, Outcome.PASS, found, "", trial.kept())),
+            List.of(
+                new TrialRecord(
+                    trial.scenario(), 7, 0, Outcome.PASS, found, "", trial.kept(), trial.safety())),
             good.tested(),
             good.machine(),
             good.instrument(),
-            good.notShown());
+            good.notShown(),
+            good.plan());
     Called called = verify(SignedCertificate.of(certification, key).write(folder, "other"));
     assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(called.output())
         .contains(
-            "contradicts  " + run + ": leaders-at-once is held with 1.0, certified was broken")
+            "contradicts  "
+                + run
+                + ": leaders-at-once is held with 1.0, certified was held with 0.0")
         .endsWith("Genuine, but its evidence says something else now.\n");
   }
 }

@@ -1,0 +1,105 @@
+package dev.ordeal.certificate;
+
+import dev.ordeal.certificate.Certification.Promise;
+import dev.ordeal.certificate.Certification.TrialRecord;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * A test of the assumption behind every confidence: that trials do not depend on each other. It
+ * uses Spearman's rank correlation of each measured value with the next one. For independent trials
+ * that is about normally distributed, with a variance of 1 / (pairs - 1). The test is one-sided,
+ * since it is a positive correlation that makes a confidence too high.
+ *
+ * @param subject the promise and its scenario
+ * @param pairs the number of pairs of successive values
+ * @param correlation empty if there are too few pairs, or the values do not vary
+ */
+public record Independence(String subject, int pairs, OptionalDouble correlation) {
+  /** With fewer pairs the normal distribution is a poor approximation. */
+  private static final int MIN_PAIRS = 10;
+
+  /** The 95 % quantile of the standard normal distribution. */
+  private static final double NORMAL_95 = 1.645;
+
+  /** A test for each objective that has a distribution. */
+  public static List<Independence> of(Certification certification) {
+    return certification.objectives().stream()
+        .filter(objective -> objective.distribution().isPresent())
+        .map(objective -> of(objective.promise(), certification.trials()))
+        .toList();
+  }
+
+  static Independence of(Promise promise, List<TrialRecord> trials) {
+    return of(promise.name() + " in " + promise.scenario(), promise.valuesIn(trials));
+  }
+
+  /**
+   * @param values in the order of their trials
+   */
+  static Independence of(String subject, double[] values) {
+    int pairs = Math.max(0, values.length - 1);
+    if (pairs < MIN_PAIRS) {
+      return new Independence(subject, pairs, OptionalDouble.empty());
+    }
+    double[] earlier = centeredRanks(Arrays.copyOfRange(values, 0, pairs));
+    double[] later = centeredRanks(Arrays.copyOfRange(values, 1, pairs + 1));
+    double scale = Math.sqrt(product(earlier, earlier) * product(later, later));
+    return new Independence(
+        subject,
+        pairs,
+        scale == 0 ? OptionalDouble.empty() : OptionalDouble.of(product(earlier, later) / scale));
+  }
+
+  /** Equal values share the mean of their ranks. */
+  private static double[] centeredRanks(double[] values) {
+    var counts = new TreeMap<Double, Integer>();
+    Arrays.stream(values).forEach(value -> counts.merge(value, 1, Integer::sum));
+    var ranks = new TreeMap<Double, Double>();
+    int below = 0;
+    for (Map.Entry<Double, Integer> equal : counts.entrySet()) {
+      ranks.put(equal.getKey(), below + (equal.getValue() - values.length) / 2.0);
+      below += equal.getValue();
+    }
+    return Arrays.stream(values).map(value -> Objects.requireNonNull(ranks.get(value))).toArray();
+  }
+
+  private static double product(double[] one, double[] other) {
+    return IntStream.range(0, one.length).mapToDouble(i -> one[i] * other[i]).sum();
+  }
+
+  /** The correlation that independent trials exceed in 5 % of certifications. */
+  private double limit() {
+    return NORMAL_95 / Math.sqrt(pairs - 1);
+  }
+
+  /** Whether successive trials are more alike than chance explains. */
+  public boolean isRejected() {
+    return correlation.isPresent() && correlation.getAsDouble() > limit();
+  }
+
+  public String text() {
+    if (correlation.isEmpty()) {
+      return "not tested for %s: %s"
+          .formatted(
+              subject,
+              pairs < MIN_PAIRS
+                  ? "that needs %s measured values".formatted(MIN_PAIRS + 1)
+                  : "the values do not vary");
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s for %s: successive trials have a rank correlation of %.2f (upper limit at the 5 %% level: %.2f)%s",
+        isRejected() ? "rejected" : "not rejected",
+        subject,
+        correlation.getAsDouble(),
+        limit(),
+        isRejected() ? ", so the confidence may be lower than stated" : "");
+  }
+}

@@ -1,0 +1,201 @@
+package dev.ordeal.certificate;
+
+import dev.ordeal.certificate.Certification.FileKind;
+import dev.ordeal.certificate.Certification.Plan;
+import dev.ordeal.certificate.Certification.Tested;
+import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedYaml;
+import dev.ordeal.yaml.Problems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What was tested, in words. It is read from the signed texts of the tested files, which
+ * certificates of every version have.
+ */
+public final class TestedSetup {
+  private static final String NOT_RECORDED = "not recorded";
+
+  /** The end of the name of the file with the effective environment of a scenario. */
+  public static final String CONFIGURATION = "-configuration.json";
+
+  private final Certification certification;
+  private final Tested tested;
+
+  public TestedSetup(Certification certification) {
+    this.certification = certification;
+    this.tested = certification.tested();
+  }
+
+  private Stream<TestedFile> scenarios() {
+    return tested.files().stream().filter(file -> file.kind() == FileKind.SCENARIO);
+  }
+
+  private static String name(TestedFile scenario) {
+    return scenario.path().replaceFirst(".*/", "").replaceFirst("\\.ya?ml$", "");
+  }
+
+  private static Optional<LocatedNode> at(TestedFile file, String path) {
+    return LocatedYaml.read(file.path(), file.text(), new Problems())
+        .flatMap(root -> root.at(path));
+  }
+
+  /** {@code node} on one line, in YAML's flow style. */
+  private static String flow(LocatedNode node) {
+    return switch (node) {
+      case LocatedNode.Scalar scalar -> scalar.text().strip();
+      case LocatedNode.Sequence list ->
+          list.items().stream().map(TestedSetup::flow).collect(Collectors.joining(", ", "[", "]"));
+      case LocatedNode.Mapping mapping ->
+          mapping.entries().isEmpty() ? "{}" : "{ " + entries(mapping) + " }";
+    };
+  }
+
+  private static String entries(LocatedNode.Mapping mapping) {
+    return mapping.entries().stream()
+        .map(entry -> entry.key().text() + ": " + flow(entry.value()))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** The titles of the scenarios, which describe the faults better than the names of the files. */
+  String faults() {
+    return scenarios()
+        .map(file -> at(file, "scenario").map(TestedSetup::flow).orElse(file.path()))
+        .collect(Collectors.joining("; "));
+  }
+
+  /** {@code writes: 100/s, reads: 50/s}, for each scenario if they differ. */
+  public String load() {
+    return byScenario(scenario ->
+        at(scenario, "workload")
+            .map(load -> load instanceof LocatedNode.Mapping rates ? entries(rates) : flow(load))
+            .orElse(NOT_RECORDED));
+  }
+
+  /** The promises of the scenarios that were not judged, because the objective has others. */
+  public String replacedPromises() {
+    return byScenario(scenario -> {
+      if (!(at(scenario, "promises").orElse(null) instanceof LocatedNode.Mapping own)) {
+        return NOT_RECORDED;
+      }
+      List<String> certified =
+          certification.promises().stream()
+              .map(promise -> promise.name() + " " + promise.terms())
+              .toList();
+      List<String> replaced =
+          own.entries().stream()
+              .map(promise -> promise.key().text() + " " + flow(promise.value()))
+              .filter(promise -> !certified.contains(promise))
+              .toList();
+      return replaced.isEmpty() ? "none" : String.join(", ", replaced);
+    });
+  }
+
+  private String byScenario(Function<TestedFile, String> text) {
+    List<String> texts = scenarios().map(text).distinct().toList();
+    return texts.size() <= 1
+        ? texts.stream().findFirst().orElse(NOT_RECORDED)
+        : scenarios()
+            .map(file -> "in " + name(file) + ": " + text.apply(file))
+            .collect(Collectors.joining("; "));
+  }
+
+  private List<JsonNode> environments() {
+    List<JsonNode> environments = new ArrayList<>();
+    for (TestedFile file : tested.files()) {
+      if (file.kind() == FileKind.CONFIGURATION && file.path().endsWith(CONFIGURATION)) {
+        try {
+          environments.add(StoredJson.LINES.readTree(file.text()));
+        } catch (JacksonException notJson) {
+          // A file of the user's with a similar name.
+        }
+      }
+    }
+    return environments;
+  }
+
+  /** {@code three-nodes: 3 nodes, asynchronous replication, 3 store members}. */
+  public String environment() {
+    return environments().stream()
+        .filter(plan -> plan.has("nodes"))
+        .findFirst()
+        .map(plan ->
+            "%s: %s nodes, %s, %s store members"
+                .formatted(
+                    plan.path("name").asString(""),
+                    plan.path("nodes").size(),
+                    replication(plan.path("replication")),
+                    plan.at("/store/members").size()))
+        .orElse(NOT_RECORDED);
+  }
+
+  private static String replication(JsonNode replication) {
+    String mode = replication.path("mode").asString("unknown").toLowerCase(Locale.ROOT);
+    int standbys = replication.path("synchronousStandbys").asInt(0);
+    return (mode.equals("strict") ? "strict synchronous" : mode)
+        + " replication"
+        + (standbys == 0
+            ? ""
+            : " to %s %s".formatted(standbys, standbys == 1 ? "standby" : "standbys"));
+  }
+
+  private boolean isReference() {
+    return tested.agent().startsWith("reference");
+  }
+
+  /** Whether single nodes ran another agent, from the start or after a step. */
+  private boolean hasOtherAgent() {
+    String other = isReference() ? "\"PATRONI\"" : "\"REFERENCE\"";
+    return environments().stream().anyMatch(plan -> plan.path("agent").toString().contains(other));
+  }
+
+  /** The name of the agent for readers who do not know its short one. */
+  public String agent() {
+    String reference = "Ordeal's reference agent";
+    return "%s (%s)%s"
+        .formatted(
+            isReference() ? reference : "Patroni",
+            tested.agent(),
+            hasOtherAgent()
+                ? ", and on some nodes " + (isReference() ? "Patroni" : reference)
+                : "");
+  }
+
+  public String world() {
+    return tested.isSimulated()
+        ? "a simulation, without real servers"
+        : "containers, with real servers";
+  }
+
+  /** The versions of what ran. The reference agent's image contains Patroni, which did not. */
+  String versions() {
+    boolean ranPatroni = !isReference() || hasOtherAgent();
+    return tested.versions().entrySet().stream()
+        .filter(version -> !version.getKey().startsWith(Statement.IMAGE))
+        .filter(version -> ranPatroni || !version.getKey().equals("patroni"))
+        .map(version -> version.getKey() + " " + version.getValue())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** What the signer declared about earlier certifications of the same objective. */
+  public String attempts() {
+    return certification
+        .plan()
+        .flatMap(Plan::earlierAttempts)
+        .map(earlier ->
+            earlier.isEmpty()
+                ? "the signer declared no earlier attempt"
+                : "this is attempt %s; before it: %s"
+                    .formatted(earlier.size() + 1, String.join("; ", earlier)))
+        .orElse(NOT_RECORDED);
+  }
+}

@@ -1,0 +1,117 @@
+package dev.ordeal.certify;
+
+import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.Certification.Distribution;
+import dev.ordeal.certificate.Certification.InEveryTrial;
+import dev.ordeal.certificate.Certification.Promise;
+import dev.ordeal.certificate.Certification.Result;
+import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.evidence.UnreadableEvidence;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.DoubleStream;
+
+/**
+ * The results that follow from a plan and its trials. A certificate gets its results here when it
+ * is signed, and again when it is verified.
+ */
+public record Derivation(
+    List<Certification.Objective> objectives, List<InEveryTrial> inEveryTrial) {
+  public Derivation {
+    objectives = List.copyOf(objectives);
+    inEveryTrial = List.copyOf(inEveryTrial);
+  }
+
+  /** The unit of the figure that is compared with the bound of a promise. */
+  interface Units {
+    String of(String scenario, PlannedPromise promise);
+  }
+
+  /**
+   * @param planFile the source of the plan, for messages
+   * @param placeOfTrial the file, line and column of a trial by its number, counted from 1
+   * @throws UnreadableEvidence when plan or trials contradict themselves or each other
+   */
+  static Derivation of(
+      CertificationState.Content content,
+      Units units,
+      Path planFile,
+      IntFunction<String> placeOfTrial) {
+    CertificationPlan plan = content.plan();
+    PlanConsistency.contradiction(plan)
+        .ifPresent(what -> {
+          throw contradiction(planFile + ":1:1", what);
+        });
+    var consistency = new TrialConsistency(plan, units);
+    for (int i = 0; i < content.trials().size(); i++) {
+      Optional<String> what = consistency.contradiction(content.trials().get(i));
+      if (what.isPresent()) {
+        throw contradiction(placeOfTrial.apply(i + 1), what.get());
+      }
+    }
+    var progress = new Progress(plan, content.trials());
+    List<TrialRecord> trials = content.trials().stream().map(StoredTrial::trial).toList();
+    List<Certification.Objective> objectives = new ArrayList<>();
+    List<InEveryTrial> inEveryTrial = new ArrayList<>();
+    for (String scenario : plan.scenarios()) {
+      for (PlannedPromise planned : plan.promises()) {
+        var promise =
+            new Promise(
+                scenario,
+                planned.name(),
+                planned.terms(),
+                planned.bound(),
+                units.of(scenario, planned));
+        TrialCount count = progress.count(scenario, planned);
+        Result result = progress.result(scenario, planned);
+        if (planned.share().isPresent()) {
+          double share = planned.share().get();
+          objectives.add(
+              new Certification.Objective(
+                  promise,
+                  share,
+                  plan.confidence(),
+                  plan.trials(),
+                  planned.plan().missesAllowed(),
+                  count.played(),
+                  count.misses(),
+                  count.inconclusive(),
+                  result,
+                  distribution(promise, share, plan.confidence(), trials)));
+        } else {
+          inEveryTrial.add(
+              new InEveryTrial(
+                  promise, count.played(), count.misses(), count.inconclusive(), result));
+        }
+      }
+    }
+    return new Derivation(objectives, inEveryTrial);
+  }
+
+  static UnreadableEvidence contradiction(String place, String what) {
+    return new UnreadableEvidence(place + ": the data is inconsistent: " + what);
+  }
+
+  private static Optional<Distribution> distribution(
+      Promise promise, double share, double confidence, List<TrialRecord> trials) {
+    double[] values = promise.valuesIn(trials);
+    Arrays.sort(values);
+    return FigureBounds.first(promise.terms(), promise.unit())
+        .filter(_ -> values.length > 0)
+        .map(bound ->
+            new Distribution(
+                bound,
+                values[values.length - 1],
+                DoubleStream.concat(
+                        DoubleStream.of(share),
+                        DoubleStream.of(0.5, 0.9, 0.95, 0.99)
+                            .filter(usual -> Math.abs(usual - share) > 1e-9))
+                    .sorted()
+                    .mapToObj(each -> Quantiles.of(values, each, confidence))
+                    .toList()));
+  }
+}

@@ -1,0 +1,144 @@
+package dev.ordeal.certify;
+
+import dev.ordeal.certificate.Certification.Found;
+import dev.ordeal.certificate.Certification.KeptEvidence;
+import dev.ordeal.certificate.Certification.Safety;
+import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.Sha256;
+import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.trials.StoredVerdict;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The run folders that a certification has kept, as a source for its certificate. */
+public final class KeptRuns {
+  private KeptRuns() {}
+
+  /**
+   * Lost writes and split brain in the trial of a run folder. What was seen in an attempt that was
+   * cut off counts too: playing the trial again must not hide it.
+   */
+  static Safety safety(Path run) {
+    Safety last = safetyOfAttempt(run);
+    Safety first = safetyOfAttempt(run.resolveSibling(run.getFileName() + UnrecordedTrial.ASIDE));
+    return withViolations(last, first);
+  }
+
+  private static Safety withViolations(Safety safety, Safety other) {
+    return new Safety(
+        withViolation(safety.lostWrites(), other.lostWrites()),
+        withViolation(safety.leaders(), other.leaders()));
+  }
+
+  private static Found withViolation(Found found, Found other) {
+    return other.outcome() == Outcome.FAIL
+        ? new Found(
+            Outcome.FAIL, DoubleStream.concat(found.value().stream(), other.value().stream()).max())
+        : found;
+  }
+
+  private static Safety safetyOfAttempt(Path run) {
+    try {
+      return Safety.of(new RunFolder(run).read());
+    } catch (UnreadableEvidence noEvidence) {
+      return Safety.UNKNOWN;
+    }
+  }
+
+  /**
+   * Why a kept run is not the one that was recorded; empty if it is.
+   *
+   * @param sha256 the recorded hash of its checksums
+   */
+  public static List<String> changes(RunFolder run, String sha256) {
+    Optional<String> found = run.sha256();
+    return found.equals(Optional.of(sha256))
+        ? run.changesOfAllFiles()
+        : List.of(
+            "%s:1:1: its SHA256SUMS was changed: its hash is %s, the trial was recorded with %s"
+                .formatted(
+                    run.path(), found.map(Sha256::brief).orElse("none"), Sha256.brief(sha256)));
+  }
+
+  /**
+   * The content to be signed, with the lost writes and split brain that the kept runs in {@code
+   * folder} show. Trials of older releases have recorded none.
+   *
+   * @throws UnreadableEvidence when a kept run was changed, or has other verdicts than its trial
+   */
+  public static CertificationState.Content checked(
+      CertificationState.Content content, Path folder) {
+    List<StoredTrial> trials = new ArrayList<>();
+    for (StoredTrial stored : content.trials()) {
+      Optional<KeptEvidence> kept =
+          stored.trial().kept().filter(each -> Files.isDirectory(folder.resolve(each.path())));
+      String place = folder.resolve(CertificationState.TRIALS) + ":" + (trials.size() + 1) + ":1";
+      trials.add(
+          kept.map(
+                  each -> stored.with(checked(content.plan(), stored.trial(), each, folder, place)))
+              .orElse(stored));
+    }
+    return new CertificationState.Content(content.plan(), trials);
+  }
+
+  private static TrialRecord checked(
+      CertificationPlan plan, TrialRecord trial, KeptEvidence kept, Path folder, String place) {
+    var run = new RunFolder(folder.resolve(kept.path()));
+    List<String> changes = changes(run, kept.sha256());
+    if (!changes.isEmpty()) {
+      throw new UnreadableEvidence(changes.getFirst());
+    }
+    if (Files.isRegularFile(run.description())) {
+      String world =
+          StoredJson.read(
+                  run.description(), JsonMapper.shared(), RunDescription.class, Event.SCHEMA)
+              .world();
+      if (!world.equals(plan.world())) {
+        throw Derivation.contradiction(
+            place,
+            "the world of %s is %s, that of the plan %s"
+                .formatted(run.path(), world, plan.world()));
+      }
+    }
+    for (Verdict verdict : recordedVerdicts(run)) {
+      Found found = trial.promises().get(verdict.promise());
+      if (found != null
+          && (found.outcome() != verdict.outcome()
+              || found.value().stream()
+                  .anyMatch(value ->
+                      verdict.figures().stream().noneMatch(figure -> figure.value() == value)))) {
+        throw Derivation.contradiction(
+            place,
+            "%s is not as in %s"
+                .formatted(verdict.promise(), run.path().resolve(RunFolder.VERDICT)));
+      }
+    }
+    return completed(trial, run.path());
+  }
+
+  /** The trial with the lost writes and split brain that its run shows and its record lacks. */
+  public static TrialRecord completed(TrialRecord trial, Path run) {
+    Safety evaluated = safety(run);
+    return trial.with(
+        trial.safety().map(recorded -> withViolations(recorded, evaluated)).orElse(evaluated));
+  }
+
+  /** The verdicts that a run got at its end; none if it has no {@code verdict.json}. */
+  public static List<Verdict> recordedVerdicts(RunFolder run) {
+    Path file = run.path().resolve(RunFolder.VERDICT);
+    return Files.isRegularFile(file)
+        ? StoredJson.read(file, JsonMapper.shared(), StoredVerdict.class, 1).verdicts()
+        : List.of();
+  }
+}

@@ -1,0 +1,157 @@
+package dev.ordeal.certify;
+
+import dev.ordeal.certificate.CertificateText;
+import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.Certification.Distribution;
+import dev.ordeal.certificate.Certification.InEveryTrial;
+import dev.ordeal.certificate.Certification.Plan;
+import dev.ordeal.certificate.Certification.Promise;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The plan and the results of a signed certificate, computed again from its trials. A signature
+ * only says who made the claims; this says that they follow from the data.
+ *
+ * @param derived equal to the signed results, except that the limits of quantiles are always
+ *     one-sided
+ */
+public record SignedResults(CertificationPlan plan, Derivation derived) {
+  /**
+   * Derives the results of {@code signed}, and compares them with those that it states.
+   *
+   * @param file the certificate, for messages
+   * @throws UnreadableEvidence when the certificate contradicts itself
+   */
+  public static SignedResults of(Certification signed, Path file) {
+    String place = file + ":1:1";
+    if (signed.objectives().isEmpty()) {
+      throw Derivation.contradiction(place, "it plans no valid trials");
+    }
+    CertificationPlan plan = plan(signed);
+    List<StoredTrial> trials =
+        signed.trials().stream()
+            .map(trial ->
+                new StoredTrial(
+                    trial,
+                    trial.storyHeld(),
+                    new TreeMap<>(),
+                    signed.started(),
+                    0,
+                    false,
+                    Optional.empty()))
+            .toList();
+    List<Promise> promises = signed.promises();
+    Derivation derived =
+        Derivation.of(
+            new CertificationState.Content(plan, trials),
+            (scenario, planned) ->
+                promises.stream()
+                    .filter(each ->
+                        each.scenario().equals(scenario) && each.name().equals(planned.name()))
+                    .map(Promise::unit)
+                    .findFirst()
+                    .orElse("1"),
+            file,
+            _ -> place);
+    difference(signed, derived)
+        .ifPresent(what -> {
+          throw Derivation.contradiction(place, what);
+        });
+    return new SignedResults(plan, derived);
+  }
+
+  /** All scenarios have the same promises, so those of the first one stand for all. */
+  private static CertificationPlan plan(Certification signed) {
+    Certification.Objective first = signed.objectives().getFirst();
+    String scenario = first.promise().scenario();
+    List<PlannedPromise> promises =
+        Stream.concat(
+                signed.objectives().stream()
+                    .filter(each -> each.promise().scenario().equals(scenario))
+                    .map(each -> planned(each.promise(), Optional.of(each.share()), first)),
+                signed.inEveryTrial().stream()
+                    .filter(each -> each.promise().scenario().equals(scenario))
+                    .map(each -> planned(each.promise(), Optional.empty(), first)))
+            .toList();
+    return new CertificationPlan(
+        "",
+        signed.name(),
+        signed.started(),
+        Duration.between(signed.ended(), signed.validUntil()),
+        signed.tested().world(),
+        signed.tested().agent(),
+        signed.firstSeed(),
+        first.trialsPlanned(),
+        first.confidence(),
+        CertificationPlan.inconclusiveLimit(promises),
+        promises,
+        signed.promises().stream().map(Promise::scenario).distinct().toList(),
+        signed.tested().files(),
+        Shard.ALL,
+        Optional.empty(),
+        signed.plan().flatMap(Plan::earlierAttempts));
+  }
+
+  /** A promise without possible limits is reported by {@link PlanConsistency}. */
+  private static PlannedPromise planned(
+      Promise promise, Optional<Double> share, Certification.Objective first) {
+    SamplingPlan limits =
+        PlanConsistency.limits(share, first.confidence(), first.trialsPlanned())
+            .orElse(SamplingPlan.everyTrial(first.trialsPlanned()));
+    return new PlannedPromise(promise.name(), promise.terms(), promise.bound(), share, limits);
+  }
+
+  private static Optional<String> difference(Certification signed, Derivation derived) {
+    if (signed.objectives().size() != derived.objectives().size()
+        || signed.inEveryTrial().size() != derived.inEveryTrial().size()) {
+      return Optional.of("its scenarios do not all have the same promises");
+    }
+    for (int i = 0; i < signed.objectives().size(); i++) {
+      Certification.Objective stated = signed.objectives().get(i);
+      Certification.Objective computed = derived.objectives().get(i);
+      boolean isSame =
+          signed.schema() == 1
+              ? withoutQuantiles(stated).equals(withoutQuantiles(computed))
+              : stated.equals(computed);
+      if (!isSame) {
+        return Optional.of(
+            "what it states of %s does not follow from its trials, which give: %s (%s)"
+                .formatted(
+                    stated.promise().name(),
+                    CertificateText.result(computed.result()),
+                    CertificateText.counts(computed)));
+      }
+    }
+    for (int i = 0; i < signed.inEveryTrial().size(); i++) {
+      InEveryTrial computed = derived.inEveryTrial().get(i);
+      if (!computed.equals(signed.inEveryTrial().get(i))) {
+        return Optional.of(
+            "what it states of %s does not follow from its trials, which give: %s"
+                .formatted(computed.promise().name(), CertificateText.result(computed.result())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Certificates of version 1 have two-sided limits. */
+  private static Certification.Objective withoutQuantiles(Certification.Objective objective) {
+    return new Certification.Objective(
+        objective.promise(),
+        objective.share(),
+        objective.confidence(),
+        objective.trialsPlanned(),
+        objective.missesAllowed(),
+        objective.trialsPlayed(),
+        objective.misses(),
+        objective.inconclusive(),
+        objective.result(),
+        objective
+            .distribution()
+            .map(found -> new Distribution(found.bound(), found.greatest(), List.of())));
+  }
+}

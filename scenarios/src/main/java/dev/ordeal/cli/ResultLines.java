@@ -1,0 +1,56 @@
+package dev.ordeal.cli;
+
+import dev.ordeal.certificate.CertificateText;
+import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Independence;
+import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certificate.TestedSetup;
+import java.io.PrintWriter;
+import java.util.List;
+
+/**
+ * The results of a certification on the terminal, with what must be known next to them. {@code
+ * certify}, {@code merge} and {@code verify} print the same lines.
+ */
+final class ResultLines {
+  private final PrintWriter out;
+
+  ResultLines(PrintWriter out) {
+    this.out = out;
+  }
+
+  /**
+   * @param objectives those of {@code certification}, as they follow from its trials
+   * @param trials those of {@code certification}, with what their kept runs add
+   */
+  void print(
+      Certification certification,
+      List<Certification.Objective> objectives,
+      List<TrialRecord> trials) {
+    String world = certification.tested().isSimulated() ? " (in simulation)" : "";
+    for (Certification.Objective objective : objectives) {
+      line(
+          CertificateText.result(objective.result()), CertificateText.objective(objective) + world);
+      line("", CertificateText.counts(objective));
+    }
+    certification
+        .inEveryTrial()
+        .forEach(promise ->
+            line(
+                CertificateText.result(promise.result()),
+                CertificateText.inEveryTrial(promise) + world));
+    SafetyFinding.of(certification, trials)
+        .forEach(finding -> line(finding.name(), finding.text()));
+    CertificateText.gaps(certification).ifPresent(gaps -> line("left out", gaps));
+    line("replaced", new TestedSetup(certification).replacedPromises());
+    objectives.stream()
+        .flatMap(objective -> CertificateText.upperLimit(objective).stream())
+        .forEach(limit -> line("upper limit", limit));
+    Independence.of(certification).forEach(test -> line("independence", test.text()));
+  }
+
+  void line(String label, String text) {
+    out.printf("%-13s%s%n", label, TerminalText.line(text));
+  }
+}

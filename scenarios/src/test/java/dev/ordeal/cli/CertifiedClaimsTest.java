@@ -1,0 +1,252 @@
+package dev.ordeal.cli;
+
+import static dev.ordeal.cli.CertifiedSample.change;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.SignedCertificate;
+import dev.ordeal.certificate.SigningKey;
+import dev.ordeal.certificate.StoredCertificate;
+import dev.ordeal.evidence.StoredJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code certify} and {@code verify} state beside a result, and what they refuse. */
+class CertifiedClaimsTest {
+  private static final String LOSS =
+      "\\d+ acknowledged writes were lost in 5 of 5 trials, up to \\d+ in one \\(the objective does not forbid it\\)";
+  private static final String REPLACED =
+      "writes-out { at-most: 30s }, acknowledged-writes-lost { exactly: 0 }";
+
+  @TempDir Path folder;
+  private CertifiedSample sample;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    sample = CertifiedSample.in(folder);
+  }
+
+  private Called verifyNew(Path certificate) {
+    return CertifiedSample.verify(certificate, folder.resolve("new.pub"));
+  }
+
+  private static void assertRefused(Called called, String... words) {
+    assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
+    assertThat(called.error()).hasLineCount(1).contains(words);
+  }
+
+  @Test
+  void a_loss_that_the_objective_does_not_forbid_is_stated_and_changes_no_exit_code()
+      throws IOException {
+    change(folder.resolve("goal.yaml"), "6.5s", "20s");
+    change(folder.resolve("goal.yaml"), "misses-allowed: 1", "");
+    Path state = folder.resolve("fresh");
+    Called certified = sample.certify(state);
+    Path alone = Files.copy(state.resolve("certificate.html"), folder.resolve("alone.html"));
+    String loss = LOSS.replace("5 of 5", "3 of 3");
+    for (Called called : List.of(certified, verifyNew(alone))) {
+      assertThat(called.exitCode()).as(called.error()).isZero();
+      assertThat(called.output())
+          .containsPattern("lost writes  " + loss)
+          .contains("split brain  none in 3 trials", "replaced     " + REPLACED, "(in simulation)");
+    }
+    String page = Files.readString(alone);
+    assertThat(page.substring(page.indexOf("<header>"), page.indexOf("What was promised")))
+        .containsPattern(loss)
+        .contains(REPLACED, "shown in simulation");
+    assertThat(page.substring(0, page.indexOf("</header>")))
+        .contains("shop: 3 nodes, asynchronous replication", "writes: 20/s");
+
+    change(folder.resolve("shop.yaml"), "fall: 2", "fall: 3");
+    assertThat(verifyNew(state.resolve("certificate.html")).output())
+        .as("an environment that is named, outside the working directory")
+        .contains("shop.yaml:1:1: it was changed since");
+  }
+
+  @Test
+  void a_released_certificate_keeps_its_result_and_its_kept_runs_show_the_loss() {
+    Called called = sample.verify();
+    assertThat(called.exitCode()).as(called.error()).isZero();
+    assertThat(called.output())
+        .contains("shown        cut: writes-out at most 6.5 s", "replaced     " + REPLACED)
+        .containsPattern(LOSS)
+        .contains(
+            "agent        Ordeal's reference agent (reference:5/1/2)",
+            "environment  shop: 3 nodes, asynchronous replication",
+            "attempts     not recorded")
+        .endsWith("Genuine and in date.\n");
+  }
+
+  @Test
+  void without_its_runs_the_loss_of_a_released_certificate_is_not_recorded() throws IOException {
+    Files.move(sample.state().resolve("evidence"), folder.resolve("elsewhere"));
+    Called called = sample.verify();
+    assertThat(called.exitCode()).isZero();
+    assertThat(called.output())
+        .contains("lost writes  not recorded\n", "split brain  not recorded\n");
+  }
+
+  @Test
+  void a_released_folder_is_signed_again_with_the_same_result() {
+    Called called = sample.certify(sample.state());
+    assertThat(called.exitCode()).as(called.error()).isZero();
+    assertThat(called.output()).containsPattern(LOSS).doesNotContain("trials left");
+    Called verified = verifyNew(sample.state().resolve("certificate.html"));
+    assertThat(verified.exitCode()).as(verified.error()).isZero();
+    assertThat(verified.output()).doesNotContain("not compared");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "power-loss, 2026-12-22-power-loss, 0, lost writes  not recorded",
+    "power-loss, 2026-12-22-power-loss, 0, 'in 99 % of trials (one-sided, confidence 95 %)'",
+    "server-crash, 2026-12-23, 0, lost writes  none in 59 trials",
+    "switchover, 2026-12-23, 0, independence rejected for writes-out in switchover-under-load: successive trials have a rank correlation of 0.63",
+    "patroni-power-loss, 2026-12-22-patroni, 0, independence not rejected",
+    "patroni-power-loss-within-5s, 2026-12-22-patroni, 1, split brain  not recorded"
+  })
+  void the_shipped_certificates_keep_their_results(
+      String name, String key, int exitCode, String line) {
+    Path shipped = Path.of(System.getProperty("ordeal.home"), "reports/certificates");
+    Called called =
+        CertifiedSample.verify(shipped.resolve(name + ".html"), shipped.resolve(key + ".pub"));
+    assertThat(called.exitCode()).as(called.error() + called.output()).isEqualTo(exitCode);
+    assertThat(called.output()).contains(line);
+  }
+
+  @Test
+  void a_changed_or_deleted_configuration_file_puts_it_out_of_date() throws IOException {
+    Path patroni = folder.resolve("patroni.yml");
+    change(patroni, "ttl: 5", "ttl: 60");
+    Called changed = sample.verify();
+    assertThat(changed.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(changed.output()).contains("patroni.yml:1:1: it was changed since");
+    Files.delete(patroni);
+    Called deleted = sample.verify();
+    assertThat(deleted.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(deleted.output()).contains("patroni.yml:1:1: it is missing");
+    Files.delete(folder.resolve("shop.yaml"));
+    assertThat(sample.verify().output())
+        .contains("not here, so not compared: shop.yaml, patroni.yml");
+  }
+
+  @Test
+  void a_deleted_run_is_named() throws IOException {
+    Files.move(sample.run(4), folder.resolve("elsewhere"));
+    Called called = sample.verify();
+    assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(called.output())
+        .contains("missing      " + sample.run(4), "not recorded in 1 of 5 trials")
+        .endsWith("some of its evidence is missing.\n");
+  }
+
+  @Test
+  void a_repeated_trial_is_not_signed() throws IOException {
+    Path file = sample.state().resolve("trials.jsonl");
+    List<String> lines = new ArrayList<>(Files.readAllLines(file));
+    lines.set(3, lines.get(2));
+    Files.write(file, lines);
+    assertRefused(sample.certify(sample.state()), file + ":4:1: ", "seed 3 is recorded twice");
+    assertRefused(Called.with("show", sample.state().toString()), "seed 3 is recorded twice");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "trials.jsonl|FAIL|PASS|trials.jsonl:4:1: |is recorded as held with 6.581 s",
+        "trials.jsonl|\"seed\":5|\"seed\":6|trials.jsonl:5:1: |seed 6 was not planned",
+        "trials.jsonl|5.518413705|1.5|trials.jsonl:2:1: |writes-out is not as in ",
+        "certification.json|\"missesAllowed\" : 1|\"missesAllowed\" : 2|certification.json:1:1: |but share and confidence give 5 trials (shown with up to 1 missed",
+        "certification.json|at most 6.5 s|at most 1 s|certification.json:1:1: |does not mean at most 1 s",
+        "certification.json|PT2160H|PT9999H|certification.json:1:1: |the time for which it is valid"
+      })
+  void an_edited_folder_is_neither_signed_nor_merged(
+      String name, String from, String to, String place, String words) throws IOException {
+    change(sample.state().resolve(name), from, to);
+    Files.delete(sample.state().resolve("certificate.html"));
+    assertRefused(sample.certify(sample.state()), place, words);
+    assertRefused(Called.with("merge", sample.state().toString()), place);
+    assertThat(sample.state().resolve("certificate.html")).doesNotExist();
+  }
+
+  /** Older releases signed such data. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "\"FAIL\"|\"PASS\"|is recorded as held with 6.581 s",
+        "\"seed\":4|\"seed\":3|seed 3 is recorded twice",
+        "\"missesAllowed\":1|\"missesAllowed\":2|1 missed, 0 inconclusive, 1 allowed",
+        "\"misses\":1|\"misses\":0|does not follow from its trials",
+        "\"SHOWN\"|\"REFUTED\"|which give: shown",
+        "\"trialsPlanned\":5|\"trialsPlanned\":6|goal.yaml in the number of trials",
+        "\"share\":0.5,\"confidence\"|\"share\":0.99,\"confidence\"|5 trials cannot show writes-out"
+      })
+  void a_signature_does_not_make_inconsistent_data_genuine(String from, String to, String words) {
+    String json =
+        StoredJson.LINES.writeValueAsString(
+            StoredCertificate.read(sample.state().resolve("certificate.json")).certification());
+    assertThat(json).contains(from);
+    Certification edited = StoredJson.LINES.readValue(json.replace(from, to), Certification.class);
+    Path page =
+        SignedCertificate.of(edited, SigningKey.at(folder.resolve("new.pem")))
+            .write(folder, "edited");
+    Called called = verifyNew(page);
+    assertRefused(called, page + ":1:1: the data is inconsistent: ", words);
+    assertThat(called.output()).isEmpty();
+  }
+
+  /** With one miss allowed, four trials of five decide the result. */
+  @Test
+  void a_trial_that_was_left_out_is_stated() throws IOException {
+    Path file = sample.state().resolve("trials.jsonl");
+    List<String> lines = new ArrayList<>(Files.readAllLines(file));
+    lines.remove(3);
+    Files.write(file, lines);
+    assertThat(sample.certify(sample.state()).output())
+        .contains("4 of 5 planned trials", "left out     1 of the planned trials");
+    assertThat(sample.state().resolve("certificate.html")).content().contains("<dt>left out</dt>");
+  }
+
+  @Test
+  void simulated_trials_are_not_merged_as_real_ones() throws IOException {
+    change(sample.state().resolve("certification.json"), "\"simulated\"", "\"containers\"");
+    assertRefused(
+        Called.with("merge", sample.state().toString()),
+        "is simulated, that of the plan containers");
+  }
+
+  @Test
+  void a_loss_that_the_data_denies_is_taken_from_the_kept_runs() throws IOException {
+    String held = "{\"outcome\":\"PASS\",\"value\":%s}";
+    String denial =
+        ",\"safety\":{\"lostWrites\":"
+            + held.formatted(0)
+            + ",\"leaders\":"
+            + held.formatted(1)
+            + "},\"kept\":";
+    String json =
+        StoredJson.LINES.writeValueAsString(
+            StoredCertificate.read(sample.state().resolve("certificate.json")).certification());
+    Certification edited =
+        StoredJson.LINES.readValue(json.replace(",\"kept\":", denial), Certification.class);
+    Called verified =
+        verifyNew(
+            SignedCertificate.of(edited, SigningKey.at(folder.resolve("new.pem")))
+                .write(sample.state(), "edited"));
+    assertThat(verified.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(verified.output()).containsPattern(LOSS).contains("it shows more lost writes");
+
+    change(sample.state().resolve("trials.jsonl"), ",\"kept\":", denial);
+    assertThat(sample.certify(sample.state()).output()).containsPattern(LOSS);
+  }
+}
