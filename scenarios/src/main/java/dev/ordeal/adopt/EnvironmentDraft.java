@@ -152,10 +152,9 @@ final class EnvironmentDraft {
       unknown.add(
           "the superuser's password: `compose.logins.superuser` has postgres with an empty one");
     }
-    Login known = superuser.orElse(new Login("postgres", "''", false));
+    Login known = superuser.orElse(new Login("postgres", "''"));
     login(text, "superuser", known);
-    found.put(
-        "login", known.user() + ", password: " + (known.copied() ? "copied" : known.password()));
+    found.put("login", known.user() + ", password: " + known.password());
     if (patroni) {
       Login.restApi(node, settings.settings(), folder)
           .ifPresent(login -> login(text, "rest-api", login));
@@ -168,10 +167,6 @@ final class EnvironmentDraft {
         2,
         whose,
         "{ user: %s, password: %s }".formatted(quoted(login.user()), flow(login.password())));
-    if (login.copied()) {
-      unknown.add(
-          "a file or variable with the password of " + login.user() + " alone, so it is copied");
-    }
   }
 
   /** Braces would begin a mapping within one. */

@@ -7,10 +7,9 @@ import java.util.Optional;
 /**
  * A user, and where the password stands.
  *
- * @param password in the syntax of environment files
- * @param copied whether it is the password itself, because no file or variable has it alone
+ * @param password a reference in the syntax of environment files, never the password itself
  */
-record Login(String user, String password, boolean copied) {
+record Login(String user, String password) {
   private static final String IN_FILE = "_FILE";
 
   /** The names of the variables of an image: the user's and those of the password, best first. */
@@ -51,12 +50,12 @@ record Login(String user, String password, boolean copied) {
       String user = service.variable(names.user()).orElse(names.usualUser());
       for (String password : names.passwords()) {
         if (service.variable(password).isPresent()) {
-          return Optional.of(new Login(user, "${" + password + "}", false));
+          return Optional.of(new Login(user, "${" + password + "}"));
         }
         Optional<Path> file = service.variable(password + IN_FILE).flatMap(service::onThisMachine);
         if (file.isPresent()) {
           String path = EnvironmentText.quoted(EnvironmentText.path(folder, file.get()));
-          return Optional.of(new Login(user, "{ file: " + path + " }", false));
+          return Optional.of(new Login(user, "{ file: " + path + " }"));
         }
       }
     }
@@ -68,18 +67,15 @@ record Login(String user, String password, boolean copied) {
     String key = group + ".password";
     return settings
         .get(key)
-        .map(password -> {
+        .map(_ -> {
           String user = settings.get(group + ".username").orElse(usualUser);
-          return settings
-              .file()
-              .map(file ->
-                  new Login(
-                      user,
-                      "{ file: %s, key: %s }"
-                          .formatted(
-                              EnvironmentText.quoted(EnvironmentText.path(folder, file)), key),
-                      false))
-              .orElseGet(() -> new Login(user, EnvironmentText.quoted(password), true));
+          String source =
+              settings
+                  .file()
+                  .map(
+                      file -> "file: " + EnvironmentText.quoted(EnvironmentText.path(folder, file)))
+                  .orElse("variable: " + PatroniSettings.CONFIGURATION);
+          return new Login(user, "{ %s, key: %s }".formatted(source, key));
         });
   }
 }

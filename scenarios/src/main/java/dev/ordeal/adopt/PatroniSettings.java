@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  * Spilo's own variables count too.
  */
 final class PatroniSettings {
+  /** The variable that takes the place of the file. */
+  static final String CONFIGURATION = "PATRONI_CONFIGURATION";
+
   private static final Pattern PORT = Pattern.compile(":(\\d{1,5})\\s*$");
 
   private final ComposeService node;
@@ -26,7 +29,7 @@ final class PatroniSettings {
 
   static PatroniSettings of(ComposeService node) {
     Settings settings =
-        node.variable("PATRONI_CONFIGURATION")
+        node.variable(CONFIGURATION)
             .map(Settings::of)
             .orElseGet(() ->
                 file(node)

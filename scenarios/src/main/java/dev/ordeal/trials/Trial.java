@@ -5,6 +5,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.ScenarioEngine;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
+import dev.ordeal.environment.plan.KeptPasswords;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
@@ -70,6 +71,7 @@ public final class Trial {
   private void keepEnvironmentFile() {
     EnvironmentLibrary.besideFile(file)
         .sourceWithSettings(scenario.basedOn())
+        .map(KeptPasswords::removedFrom)
         .ifPresent(text -> {
           Path kept = KeptEnvironment.file(folder, description);
           try {

@@ -117,6 +117,46 @@ class AdoptIT {
         .contains(new DatabaseLogin("postgres", "postgres", "pa$word"));
   }
 
+  private Optional<String> password(String reference, Problems problems) throws IOException {
+    Files.writeString(
+        folder.resolve("docker-compose.yml"),
+        """
+        services:
+          node1: { image: patroni, environment: { PATRONI_CONFIGURATION: "su: { password: a$$b }" } }
+        """);
+    Path environment =
+        Files.writeString(
+            folder.resolve("environment.yaml"),
+            "compose: { file: docker-compose.yml, logins: { clients: { user: app, password: %s } } }"
+                .formatted(reference));
+    return EnvironmentReader.read(environment, problems)
+        .map(plan -> plan.compose().orElseThrow().logins().clients().password());
+  }
+
+  @Test
+  void a_password_may_stand_only_in_the_file_with_variables() throws IOException {
+    Files.writeString(folder.resolve(".env"), "APP_PASSWORD='a$b$$ #=c'\nNONE=\n");
+    var problems = new Problems();
+
+    assertThat(password("'${APP_PASSWORD}'", problems)).contains("a$b$$ #=c");
+    assertThat(password("'${NONE}'", problems)).contains("");
+    assertThat(password("'${NOT_SET}'", problems)).isEmpty();
+    assertThat(problems.inOrder()).singleElement().asString().contains("has no variable `NOT_SET`");
+  }
+
+  @Test
+  void a_password_may_stand_in_a_variable_that_holds_yaml() throws IOException {
+    var problems = new Problems();
+
+    assertThat(password("{ variable: PATRONI_CONFIGURATION, key: su.password }", problems))
+        .contains("a$b");
+    assertThat(password("{ variable: PATRONI_CONFIGURATION, key: other }", problems)).isEmpty();
+    assertThat(problems.inOrder())
+        .singleElement()
+        .asString()
+        .contains("`PATRONI_CONFIGURATION` has no value `other`");
+  }
+
   @Test
   void what_compose_refuses_is_reported_with_its_place() throws IOException {
     Path file = folder.resolve("docker-compose.yml");

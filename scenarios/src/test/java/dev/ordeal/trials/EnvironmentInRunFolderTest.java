@@ -2,6 +2,7 @@ package dev.ordeal.trials;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
@@ -47,7 +48,9 @@ class EnvironmentInRunFolderTest {
     Path run = folder.resolve("run-" + environment.replaceAll("\\W", ""));
     Scenario scenario = scenario(file);
     var world = RealWorld.of(1);
-    var simulated = new SimulatedEnvironment(scenario.plan(), world, Set.of());
+    // The trial is not played, so any environment will do.
+    var plan = EnvironmentReader.read("any", "any.yaml", "nodes: 2", new Problems()).orElseThrow();
+    var simulated = new SimulatedEnvironment(plan, world, Set.of());
     assertThat(new Trial(scenario, file, 1, world, simulated, run, List.of())).isNotNull();
     return run;
   }
@@ -77,6 +80,28 @@ class EnvironmentInRunFolderTest {
     assertThat(KeptEnvironment.isFoundBy(Optional.of(scenario(own)), description)).isFalse();
     assertThat(RepeatCommand.ofRun(description, own))
         .contains(" --environment " + run.resolve("environments/tiny.yaml"));
+  }
+
+  /** Release 4c10f369 wrote a password of {@code PATRONI_CONFIGURATION} into the file. */
+  @Test
+  void a_released_adopted_file_is_read_whole_and_kept_without_its_password() throws IOException {
+    Path released =
+        Path.of(
+            System.getProperty("ordeal.home"),
+            "scenarios/src/test/resources/formats/adopted-environment-1/environment.yaml");
+
+    Path kept = beginRun(released.toString()).resolve("environments/environment.yaml");
+
+    var original = scenario(folder.resolve("own.yaml")).plan();
+    var compose = original.compose().orElseThrow();
+    assertThat(compose.logins().clients().password()).isEqualTo("made-up-owner");
+    assertThat(compose.members()).containsOnlyKeys("east", "west", "store", "door");
+    assertThat(compose.keyPrefix()).contains("/service/shop/");
+    assertThat(kept).content().doesNotContain("made-up-owner");
+    assertThat(EnvironmentReader.read(kept, new Problems()).orElseThrow())
+        .usingRecursiveComparison()
+        .ignoringFieldsMatchingRegexes("compose.*(file|password)")
+        .isEqualTo(original);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.ordeal.environment.compose;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ public final class ComposeCommand {
     List<String> call = new ArrayList<>(words);
     call.addAll(List.of("version", "--short"));
     try {
-      Answer answer = run(call);
+      Answer answer = run(call, "");
       return answer.code() == 0 && !answer.out().strip().matches("v?1\\..*");
     } catch (IOException missing) {
       return false;
@@ -64,19 +65,20 @@ public final class ComposeCommand {
   /**
    * Runs Compose to its end.
    *
+   * @param input its standard input; so short that writing it does not block
    * @throws ComposeFailed if there is none, it fails, or it takes longer than a minute
    */
-  static Answer call(List<String> arguments) throws ComposeFailed {
+  static Answer call(List<String> arguments, String input) throws ComposeFailed {
     List<String> call = new ArrayList<>(find());
     call.addAll(arguments);
     try {
-      return run(call);
+      return run(call, input);
     } catch (IOException e) {
       throw new ComposeFailed("cannot run " + call.getFirst() + ": " + e.getMessage());
     }
   }
 
-  private static Answer run(List<String> call) throws IOException, ComposeFailed {
+  private static Answer run(List<String> call, String input) throws IOException, ComposeFailed {
     Path out = Files.createTempFile("ordeal-compose-", ".out");
     Path err = Files.createTempFile("ordeal-compose-", ".err");
     // Ctrl-C may end this process meanwhile.
@@ -85,7 +87,9 @@ public final class ComposeCommand {
     try {
       Process process =
           new ProcessBuilder(call).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
-      process.getOutputStream().close();
+      try (OutputStream in = process.getOutputStream()) {
+        in.write(input.getBytes(StandardCharsets.UTF_8));
+      }
       if (!process.waitFor(LONGEST_CALL_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new ComposeFailed(

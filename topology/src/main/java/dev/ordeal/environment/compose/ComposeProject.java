@@ -4,14 +4,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A compose file with what decides how Compose reads it.
@@ -23,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record ComposeProject(Path file, List<String> profiles, Optional<Path> variables) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final String PROBE = "probe";
   private static final Pattern LOGGED =
       Pattern.compile("level=(\\w+) msg=(\"(?:\\\\.|[^\"\\\\])*\"|\\S+)");
 
@@ -37,9 +37,13 @@ public record ComposeProject(Path file, List<String> profiles, Optional<Path> va
    * @throws ComposeFailed if Compose refuses the project or is not there
    */
   public Model read() throws ComposeFailed {
-    List<String> arguments = new ArrayList<>(arguments());
+    return config(arguments(), "");
+  }
+
+  private static Model config(List<String> project, String input) throws ComposeFailed {
+    List<String> arguments = new ArrayList<>(project);
     arguments.addAll(List.of("config", "--format", "json"));
-    ComposeCommand.Answer answer = ComposeCommand.call(arguments);
+    ComposeCommand.Answer answer = ComposeCommand.call(arguments, input);
     if (answer.code() != 0) {
       throw new ComposeFailed(reason(answer.err()));
     }
@@ -51,27 +55,22 @@ public record ComposeProject(Path file, List<String> profiles, Optional<Path> va
   }
 
   /**
-   * The variables that Compose puts into the file: those of this process, and of {@code .env} or
-   * {@link #variables}.
+   * The value that Compose would put into the file for a variable: that of this process, else of
+   * {@code .env} or {@link #variables}. Empty if it is not set.
    *
-   * @throws ComposeFailed if Compose refuses the project or is not there
+   * <p>Compose resolves it in a project that has nothing else, since {@code config --environment}
+   * is missing in older versions, and ambiguous for values of several lines.
+   *
+   * @throws ComposeFailed if Compose refuses the file with the variables or is not there
    */
-  public SortedMap<String, String> variablesOfCompose() throws ComposeFailed {
-    List<String> arguments = new ArrayList<>(arguments());
-    arguments.addAll(List.of("config", "--environment"));
-    ComposeCommand.Answer answer = ComposeCommand.call(arguments);
-    if (answer.code() != 0) {
-      throw new ComposeFailed(reason(answer.err()));
-    }
-    SortedMap<String, String> variables = new TreeMap<>();
-    answer
-        .out()
-        .lines()
-        .filter(line -> line.indexOf('=') > 0)
-        .forEach(line ->
-            variables.put(
-                line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
-    return variables;
+  public Optional<String> variable(String name) throws ComposeFailed {
+    ObjectNode probe = JSON.createObjectNode().put("name", PROBE);
+    ObjectNode service = probe.putObject("services").putObject(PROBE).put("image", PROBE);
+    service.putArray("environment").add(name);
+    String folder = file.toAbsolutePath().resolveSibling("").toString();
+    List<String> arguments = new ArrayList<>(List.of("--project-directory", folder, "--file", "-"));
+    variables.ifPresent(path -> arguments.addAll(List.of("--env-file", path.toString())));
+    return config(arguments, probe.toString()).variable(List.of(), name);
   }
 
   /** The arguments that name this project; a command of Compose follows them. */

@@ -37,7 +37,12 @@ final class PasswordReader {
   Optional<String> read(PasswordSource source) {
     return switch (source) {
       case PasswordSource.Plain plain -> Optional.of(plain.text());
-      case PasswordSource.Variable variable -> variable(variable);
+      case PasswordSource.Variable variable ->
+          variable(variable)
+              .flatMap(text ->
+                  variable.key().isEmpty()
+                      ? Optional.of(text)
+                      : underKey(text, variable.key().get(), variable.name(), variable.position()));
       case PasswordSource.InFile inFile -> inFile(inFile);
     };
   }
@@ -54,7 +59,7 @@ final class PasswordReader {
       }
       Optional<String> value = known.variable(members, variable.name());
       if (value.isEmpty()) {
-        value = Optional.ofNullable(project.variablesOfCompose().get(variable.name()));
+        value = project.variable(variable.name());
       }
       return value.isPresent()
           ? value
@@ -83,14 +88,26 @@ final class PasswordReader {
     if (source.key().isEmpty()) {
       return text.map(String::strip);
     }
-    Optional<LocatedNode> node =
-        text.flatMap(found -> LocatedYaml.read(file.toString(), found, problems))
-            .flatMap(root -> root.at(source.key().get()));
+    return text.flatMap(
+        found -> underKey(found, source.key().get(), source.file(), source.position()));
+  }
+
+  /** The parser's own messages are not passed on: they may quote the password. */
+  private Optional<String> underKey(String yaml, String key, String name, Position reference) {
+    var syntax = new Problems();
+    Optional<LocatedNode> root = LocatedYaml.read(name, yaml, syntax);
+    if (root.isEmpty() || !syntax.isEmpty()) {
+      int line =
+          syntax.inOrder().stream().findFirst().map(first -> first.position().line()).orElse(1);
+      return problems.none(
+          reference, "`%s` is not valid YAML in its line %d".formatted(name, line), "");
+    }
+    Optional<LocatedNode> node = root.get().at(key);
     return node.isPresent() && node.get() instanceof LocatedNode.Scalar scalar
         ? Optional.of(scalar.text())
         : problems.none(
-            source.position(),
-            "`" + source.file() + "` has no value `" + source.key().get() + "`",
+            reference,
+            "`" + name + "` has no value `" + key + "`",
             "the keys above it with dots in between");
   }
 }

@@ -21,8 +21,12 @@ sealed interface PasswordSource {
   /** The password itself. */
   record Plain(Position position, String text) implements PasswordSource {}
 
-  /** {@code ${NAME}}: a variable of the compose project. */
-  record Variable(Position position, String name) implements PasswordSource {}
+  /**
+   * A variable of the compose project: {@code ${NAME}}.
+   *
+   * @param key its key, if the variable holds YAML, as {@code PATRONI_CONFIGURATION} does
+   */
+  record Variable(Position position, String name, Optional<String> key) implements PasswordSource {}
 
   /**
    * A file with the password.
@@ -35,16 +39,27 @@ sealed interface PasswordSource {
   Pattern REFERENCE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
 
   Field<String> FILE = Field.required("file", Scalars.TEXT, "Its path from this file's folder.");
+  Field<String> VARIABLE =
+      Field.required(
+          "variable",
+          Scalars.TEXT.that(
+              name -> REFERENCE.matcher("${" + name + "}").matches(),
+              "not the name of a variable",
+              "such as PATRONI_CONFIGURATION"),
+          "A variable of the compose project, such as PATRONI_CONFIGURATION.");
   Field<String> KEY =
       Field.optional(
           "key",
           Scalars.TEXT,
-          "Its key in a YAML file, such as postgresql.authentication.superuser.password.");
+          "Its key in YAML text, such as postgresql.authentication.superuser.password.");
 
   Shape<PasswordSource> SHAPE =
       Shapes.either(
           node -> node instanceof LocatedNode.Mapping,
-          Form.of("`password`", FILE, KEY).map(PasswordSource::inFile),
+          Shapes.either(
+              node -> node.at(VARIABLE.name()).isPresent(),
+              Form.of("`password`", VARIABLE, KEY).map(PasswordSource::inVariable),
+              Form.of("`password`", FILE, KEY).map(PasswordSource::inFile)),
           Scalars.scalar(
                   "a password", Shape.schema("type", List.of("string", "number")), "", Optional::of)
               .located()
@@ -54,10 +69,14 @@ sealed interface PasswordSource {
     return new InFile(values.position(), values.need(FILE), values.get(KEY));
   }
 
+  private static PasswordSource inVariable(Values values) {
+    return new Variable(values.position(), values.need(VARIABLE), values.get(KEY));
+  }
+
   private static PasswordSource of(Located<String> text) {
     Matcher reference = REFERENCE.matcher(text.value());
     return reference.matches()
-        ? new Variable(text.position(), reference.group(1))
+        ? new Variable(text.position(), reference.group(1), Optional.empty())
         : new Plain(text.position(), text.value());
   }
 }

@@ -1,0 +1,2 @@
+# Stands in for the project: the environment file only needs it to exist.
+services: {}
