@@ -1,5 +1,6 @@
 package dev.ordeal.adopt;
 
+import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
@@ -28,7 +29,7 @@ public record Adoption(String text, SequencedMap<String, String> found, List<Str
 
   /**
    * Recognises the members of {@code project}; starts nothing. Empty, with the problems noted, if
-   * no copy of it can be judged.
+   * no copy of it can be judged. Adds notes on what a copy leaves out.
    *
    * @param name the compose file as the user gave it, for problems
    * @param folder the folder of the environment file, from which its paths lead
@@ -53,10 +54,12 @@ public record Adoption(String text, SequencedMap<String, String> found, List<Str
       Path folder,
       Problems problems) {
     int before = problems.size();
-    List<ComposeService> services = ComposeService.all(model.root());
+    List<ComposeService> services =
+        ComposeService.all(model.root(), ProjectFolder.of(project.file()));
     Members members = Members.of(services);
-    new ProjectRules(model.root(), new ComposePlaces(project.file(), name), problems)
-        .check(services, members);
+    var places = new ComposePlaces(project.file(), name);
+    new ProjectRules(model.root(), places, problems).check(services, members);
+    new AllowedProject(model.root()).report(places).forEach(problems::note);
     return problems.size() > before
         ? Optional.empty()
         : Optional.of(new EnvironmentDraft(project, model, services, members, folder).adoption());

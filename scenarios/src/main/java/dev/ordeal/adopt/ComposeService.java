@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  * @param files what is mounted from this machine, with the paths in the container
  * @param built the folder from which the image is built; empty if it is not
  * @param ports the ports that it exposes or publishes, as in the container
+ * @param project where configuration files are searched
  */
 record ComposeService(
     String name,
@@ -32,7 +33,10 @@ record ComposeService(
     List<MountedFile> files,
     Optional<Path> built,
     List<Integer> ports,
-    JsonNode json) {
+    JsonNode json,
+    ProjectFolder project) {
+  private static final List<String> USUAL_NAMES =
+      List.of("patroni.yml", "patroni.yaml", "haproxy.cfg");
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s;&|()\"'`]+");
   private static final int MOST_LEVELS = 4;
   private static final long LARGEST_CONFIGURATION = 1 << 20;
@@ -48,13 +52,14 @@ record ComposeService(
   record MountedFile(Path source, String target) {}
 
   /** All services, in the order of the model. */
-  static List<ComposeService> all(JsonNode model) {
+  static List<ComposeService> all(JsonNode model, ProjectFolder project) {
     return model.path("services").properties().stream()
-        .map(service -> of(service.getKey(), service.getValue(), model))
+        .map(service -> of(service.getKey(), service.getValue(), model, project))
         .toList();
   }
 
-  private static ComposeService of(String name, JsonNode json, JsonNode model) {
+  private static ComposeService of(
+      String name, JsonNode json, JsonNode model, ProjectFolder project) {
     List<String> words = new ArrayList<>(texts(json.path("entrypoint")));
     words.addAll(texts(json.path("command")));
     SortedMap<String, String> environment = new TreeMap<>();
@@ -82,7 +87,8 @@ record ComposeService(
         files(json, model),
         context,
         ports(json),
-        json);
+        json,
+        project);
   }
 
   private static List<String> texts(JsonNode list) {
@@ -165,16 +171,40 @@ record ComposeService(
     List<Path> found = new ArrayList<>();
     for (MountedFile file : files) {
       if (Files.isDirectory(file.source())) {
-        found.addAll(below(file.source(), name));
+        found.addAll(inFolder(file.source(), namedBelow(file.target()), name));
       } else if (Files.isRegularFile(file.source())
           && (matches(name, file.source()) || matches(name, Path.of(file.target())))) {
         found.add(file.source());
       }
     }
     if (found.isEmpty()) {
-      built.filter(Files::isDirectory).ifPresent(folder -> found.addAll(below(folder, name)));
+      built
+          .filter(Files::isDirectory)
+          .ifPresent(folder -> found.addAll(inFolder(folder, List.of(), name)));
     }
     return found;
+  }
+
+  /** The paths below a folder of the container that the command line names, from that folder. */
+  private List<String> namedBelow(String target) {
+    String prefix = target.endsWith("/") ? target : target + "/";
+    return words.stream()
+        .flatMap(BETWEEN_WORDS::splitAsStream)
+        .filter(word -> word.startsWith(prefix))
+        .map(word -> word.substring(prefix.length()).replaceFirst("^/+", ""))
+        .toList();
+  }
+
+  /** A folder outside the project is not listed: only {@code named} and usual names are tried. */
+  private List<Path> inFolder(Path folder, List<String> named, Pattern name) {
+    if (project.contains(folder)) {
+      return below(folder, name);
+    }
+    return Stream.concat(named.stream(), USUAL_NAMES.stream())
+        .map(folder::resolve)
+        .filter(file -> matches(name, file) && Files.isRegularFile(file))
+        .distinct()
+        .toList();
   }
 
   private static boolean matches(Pattern name, Path file) {

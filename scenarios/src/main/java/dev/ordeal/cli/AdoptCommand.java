@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Writes an environment file for your own compose file.",
-      "Says which service it takes for what, and what it could not tell. Changes nothing of yours:"
-          + " runs start a copy."
+      "Says which service it takes for what, what it could not tell, and what a copy"
+          + " leaves out. Runs start such a copy, never your project."
     })
 final class AdoptCommand implements Callable<Integer> {
   private static final String FIRST_SCENARIO = "primary-loses-power";
@@ -100,6 +100,7 @@ final class AdoptCommand implements Callable<Integer> {
         adoption.flatMap(found ->
             EnvironmentReader.read(
                 EnvironmentReader.nameOf(target), target.toString(), found.text(), problems));
+    List<String> notes = problems.notes();
     if (start && problems.isEmpty()) {
       CopyRequirements.check(plan.stream().toList(), problems);
     }
@@ -111,6 +112,7 @@ final class AdoptCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     adoption.get().found().forEach((part, words) -> print(out, part, words));
     adoption.get().unknown().forEach(words -> print(out, "not found", words));
+    notes.forEach(words -> print(out, "note", TerminalText.note(words)));
     print(out, "wrote", target.toString());
     if (start) {
       startCopy(plan.get(), out);

@@ -18,6 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Compose projects of the shapes that people use become environments; others are refused. */
 class AdoptionTest {
+  private static final ProjectFolder ANYWHERE = new ProjectFolder(Path.of("/project"));
+
   @TempDir Path folder;
 
   /** {@code -Dadopt.apply=true} writes the expected file. */
@@ -126,7 +128,7 @@ class AdoptionTest {
 
   private static ComposeService service(String json) {
     String model = "{\"services\": {\"one\": " + json + "}}";
-    return ComposeService.all(JsonMapper.builder().build().readTree(model)).getFirst();
+    return ComposeService.all(JsonMapper.builder().build().readTree(model), ANYWHERE).getFirst();
   }
 
   @ParameterizedTest
@@ -176,6 +178,70 @@ class AdoptionTest {
         .contains("a copy cannot have the address 198.18.9.9: the network `lan` is external");
   }
 
+  private Adoption adopt(String node, String proxy, Problems problems) throws IOException {
+    Path file = write("shop/compose/docker-compose.yml", "services:\n  a:\n    privileged: true\n");
+    String model =
+        "{'services': {'a': {'image': 'patroni'%1$s}, 'b': {'image': 'patroni'%1$s}, 'p': {'image': 'haproxy'%2$s}}}"
+            .formatted(node, proxy);
+    return AdoptedProject.adopt(model.replace('\'', '"'), file, problems).orElseThrow();
+  }
+
+  private Path write(String path, String text) throws IOException {
+    Path file = folder.resolve(path);
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, text);
+  }
+
+  private String proxyThatMounts(String path, String command) throws IOException {
+    String proxy =
+        ", 'command': ['%s'], 'volumes': [{'type': 'bind', 'source': '%s', 'target': '/conf'}]"
+            .formatted(command, folder.resolve(path));
+    return adopt("", proxy, new Problems()).found().getOrDefault("proxy", "");
+  }
+
+  @Test
+  void only_folders_of_the_project_are_searched() throws IOException {
+    String listener = "listen primary\n  bind :6001\n  server a a:5432\n";
+    write("other/deep/haproxy.cfg", listener);
+    write("shop/proxy/deep/haproxy.cfg", listener);
+    write("shop/.git", "gitdir: elsewhere");
+    Files.createSymbolicLink(folder.resolve("shop/link"), folder);
+
+    assertThat(proxyThatMounts("shop/proxy", "haproxy")).contains("6001");
+    assertThat(proxyThatMounts("other", "haproxy")).contains("writes 5000");
+    assertThat(proxyThatMounts("shop/link/other", "haproxy")).contains("writes 5000");
+    assertThat(proxyThatMounts("other", "haproxy -f /conf/deep/haproxy.cfg"))
+        .as("named")
+        .contains("6001");
+    assertThat(proxyThatMounts("other/deep", "haproxy")).as("the usual name").contains("6001");
+  }
+
+  @Test
+  void it_says_what_a_copy_leaves_out() throws IOException {
+    var problems = new Problems();
+
+    adopt(", 'privileged': true", "", problems);
+
+    assertThat(problems.notes())
+        .containsExactly(
+            "docker-compose.yml:3:5: `privileged` of services a, b is not copied: it gives access to this machine");
+  }
+
+  @Test
+  void passwords_in_the_variable_with_the_configuration_are_not_copied() throws IOException {
+    String node =
+        ", 'environment': {'PATRONI_CONFIGURATION': '{restapi: {authentication: {password: sesame}},"
+            + " postgresql: {authentication: {superuser: {password: horse}}}}'}";
+
+    Adoption adoption = adopt(node, "", new Problems());
+
+    assertThat(adoption.toString()).doesNotContain("horse", "sesame");
+    assertThat(adoption.text())
+        .contains(
+            "{ variable: PATRONI_CONFIGURATION, key: postgresql.authentication.superuser.password }",
+            "{ variable: PATRONI_CONFIGURATION, key: restapi.authentication.password }");
+  }
+
   @Test
   void members_have_names_that_ordeal_takes() {
     Members members =
@@ -190,7 +256,8 @@ class AdoptionTest {
     return ComposeService.all(
             JsonMapper.builder()
                 .build()
-                .readTree("{\"services\": {\"" + name + "\": {\"image\": \"patroni\"}}}"))
+                .readTree("{\"services\": {\"" + name + "\": {\"image\": \"patroni\"}}}"),
+            ANYWHERE)
         .getFirst();
   }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of a user's compose project: the same services, images and configuration under a name of
- * Ordeal's own, without a way out. Nothing but the copy is ever contacted.
+ * Ordeal's own, as far as the allow-list permits, and behind a firewall.
  *
  * <p>Limits beyond those of {@link dev.ordeal.containers.ContainerEnvironment}: connections to
  * ports that the plan does not name, and to services that are no members, bypass the links; IPv6
@@ -166,17 +166,12 @@ public final class ComposeEnvironment implements Environment {
   /** Only lines since the environment was last prepared, as for Ordeal's own. */
   @Override
   public void collectLogs(Path folder) {
-    ContainerEngine engine = ContainerEngine.connect();
     try {
       Files.createDirectories(folder);
     } catch (IOException e) {
       throw new EnvironmentFailed("cannot make " + folder, e);
     }
-    Parallel.forEach(
-        List.copyOf(running().containers().userContainers().entrySet()),
-        container ->
-            engine.log(
-                container.getValue(), preparedAt, folder.resolve(container.getKey() + ".log")));
+    running().containers().collectLogs(preparedAt, folder);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.ordeal.containers.compose;
 
-import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.util.ArrayList;
@@ -12,20 +11,24 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The compose project of a copy: the user's services, without anything that could touch what runs
- * beside it. Each member gets two helpers. One owns the member's network namespace, which thereby
- * outlives every restart, with its address and the rules that send connections through links. The
- * other shares a node's process namespace, so that single processes can be found and signalled
- * whatever the image contains.
+ * The compose project of a copy: what the allow-list leaves of the user's services, with the copy's
+ * own networks, volumes and images. A helper owns the network namespace of each service, which
+ * thereby outlives every restart, with its address, its firewall and the rules that send
+ * connections through links. Another shares a node's process namespace, so that single processes
+ * can be found and signalled whatever the image contains.
  */
 final class CopiedProject {
   static final String TOXIPROXY = "ordeal-toxiproxy";
+
+  /** The helper that takes the snapshots of {@link CopyInputs}. */
+  static final String INPUTS = "ordeal-inputs";
 
   /** The label of containers that are no service of the user's; its value says what they do. */
   static final String HELPER = "dev.ordeal.helper";
@@ -36,33 +39,25 @@ final class CopiedProject {
   private static final List<String> OF_NETWORK =
       List.of("hostname", "domainname", "dns", "dns_opt", "dns_search", "extra_hosts");
 
-  /** What would reach beyond the copy, or is replaced. */
-  private static final List<String> DROPPED =
-      List.of(
-          "container_name",
-          "ports",
-          "expose",
-          "networks",
-          "links",
-          "external_links",
-          "mac_address",
-          "profiles",
-          "logging",
-          "privileged",
-          "devices",
-          "device_cgroup_rules",
-          "gpus",
-          "cgroup_parent",
-          "cgroup",
-          "volumes_from",
-          "develop");
+  /** The names in these become aliases of the owner of the network namespace. */
+  private static final List<String> NAMES = List.of("networks", "links");
+
+  /**
+   * For programs that act on every container of an engine, or on the labels of an image. autoheal
+   * takes only this spelling.
+   */
+  private static final Map<String, String> OPT_OUTS =
+      Map.of(
+          "traefik.enable", "false",
+          "autoheal", "False",
+          "com.centurylinklabs.watchtower.enable", "false");
 
   private final EnvironmentPlan plan;
-  private final ComposePlan compose;
   private final JsonNode original;
   private final Settings settings;
   private final CopyAddresses addresses;
   private final CopyVolumes volumes;
+  private final CopyImages images;
   private final Map<String, NodeName> members = new TreeMap<>();
 
   /**
@@ -70,25 +65,27 @@ final class CopiedProject {
    * @param labels of everything in it
    * @param image Toxiproxy's
    * @param declaredVolumes the targets for which an image declares a volume
+   * @param hasImage whether the engine has an image
    */
   record Settings(
       String id,
       Map<String, String> labels,
       String image,
-      Function<String, List<String>> declaredVolumes) {}
+      Function<String, List<String>> declaredVolumes,
+      Predicate<String> hasImage) {}
 
-  /**
-   * @param original what Compose says that the file means
-   */
   CopiedProject(
-      EnvironmentPlan plan, JsonNode original, Settings settings, CopyAddresses addresses) {
+      EnvironmentPlan plan, AllowedProject allowed, Settings settings, CopyAddresses addresses) {
     this.plan = plan;
-    this.compose = plan.compose().orElseThrow();
-    this.original = original;
+    this.original = allowed.model();
     this.settings = settings;
     this.addresses = addresses;
     this.volumes = new CopyVolumes(original);
-    compose.members().forEach((name, member) -> members.put(member.service(), new NodeName(name)));
+    this.images = new CopyImages(original, settings.hasImage());
+    plan.compose()
+        .orElseThrow()
+        .members()
+        .forEach((name, member) -> members.put(member.service(), new NodeName(name)));
   }
 
   CopyVolumes volumes() {
@@ -100,9 +97,27 @@ final class CopiedProject {
     return id + "-" + member;
   }
 
-  /** The service that owns the network namespace of a member. */
-  static String network(NodeName member) {
-    return "ordeal-network-" + member;
+  /** The service that owns the network namespace of a service. */
+  private String network(String service) {
+    NodeName member = members.get(service);
+    return member == null ? "ordeal-side-network-" + service : "ordeal-network-" + member;
+  }
+
+  private String networkSuffix(String service) {
+    NodeName member = members.get(service);
+    return member == null ? "side-network-" + service : member + "-network";
+  }
+
+  /** The services with a network namespace of their own. */
+  private List<String> connected() {
+    return original.path("services").propertyNames().stream()
+        .filter(service -> !original.path("services").path(service).has("network_mode"))
+        .toList();
+  }
+
+  /** The names of the containers that own the network namespaces of the user's services. */
+  List<String> networkOwners() {
+    return connected().stream().map(each -> settings.id() + "-" + networkSuffix(each)).toList();
   }
 
   /** The service that shares the process namespace of a node. */
@@ -113,29 +128,24 @@ final class CopiedProject {
   /** The services that have to run before those of the user. */
   List<String> foundation() {
     List<String> services = new ArrayList<>(List.of(TOXIPROXY));
-    members.values().forEach(member -> services.add(network(member)));
+    connected().forEach(service -> services.add(network(service)));
+    if (!volumes.inputs().isEmpty()) {
+      services.add(INPUTS);
+    }
     return services;
   }
 
-  /**
-   * The project as Compose reads it.
-   *
-   * @throws EnvironmentFailed when a service shares a namespace with the machine
-   */
+  /** The project as Compose reads it. */
   ObjectNode model() {
     ObjectNode root = JSON.objectNode().put("name", settings.id());
     ObjectNode services = root.putObject("services");
-    original
-        .path("services")
-        .properties()
-        .forEach(each -> {
-          refuseSharing(each.getKey(), each.getValue());
-          services.set(each.getKey(), service(each.getKey(), (ObjectNode) each.getValue()));
-        });
-    members.forEach((service, member) ->
-        services.set(
-            network(member),
-            networkOwner(service, member, original.path("services").path(service))));
+    for (var each : original.path("services").properties()) {
+      services.set(each.getKey(), service(each.getKey(), (ObjectNode) each.getValue()));
+    }
+    connected().forEach(service -> services.set(network(service), networkOwner(service)));
+    if (!volumes.inputs().isEmpty()) {
+      services.set(INPUTS, inputsHelper());
+    }
     for (NodeName node : plan.nodes()) {
       services.set(processes(node), processHelper(node));
     }
@@ -146,14 +156,27 @@ final class CopiedProject {
         .keySet()
         .forEach(network -> networks.set(network, external(networkName(settings.id(), network))));
     ObjectNode all = root.putObject("volumes");
-    volumes.names().forEach(volume -> all.set(volume, external(settings.id() + "-" + volume)));
-    volumes.keptVolumes().forEach((volume, name) -> all.set(volume, external(name)));
+    ownVolumes().forEach(volume -> all.set(volume, external(settings.id() + "-" + volume)));
+    volumes
+        .inputs()
+        .usersVolumes()
+        .forEach((volume, inFile) ->
+            all.set(
+                volume,
+                external(original.path("volumes").path(inFile).path("name").asString(inFile))));
     for (String kind : List.of("configs", "secrets")) {
       if (original.has(kind)) {
         root.set(kind, original.path(kind).deepCopy());
       }
     }
     return root;
+  }
+
+  /** The names of all volumes that {@link #model} needs created, without the copy's prefix. */
+  List<String> ownVolumes() {
+    List<String> names = new ArrayList<>(volumes.names());
+    names.addAll(volumes.inputs().names());
+    return names;
   }
 
   /** The engine's name of a network of the file in the copy {@code id}. */
@@ -165,69 +188,51 @@ final class CopiedProject {
     return JSON.objectNode().put("name", name).put("external", true);
   }
 
-  private void refuseSharing(String service, JsonNode definition) {
-    for (String namespace : List.of("network_mode", "pid", "ipc", "uts", "userns_mode")) {
-      String value = definition.path(namespace).asString("");
-      if (value.equals("host") || value.startsWith("container:")) {
-        throw new EnvironmentFailed(
-            "%s: service '%s' has `%s: %s`, so that a copy of it would reach what runs beside it"
-                .formatted(compose.file(), service, namespace, value));
-      }
-    }
-  }
-
   private ObjectNode service(String name, ObjectNode definition) {
     ObjectNode copy = definition.deepCopy();
-    copy.remove(DROPPED);
+    copy.remove(NAMES);
     addOwn(copy, suffix(name));
-    String image = image(original, name, definition);
-    copy.put("image", image);
+    images.assign(name, copy);
     ArrayNode mounts =
-        volumes.of(name, definition.path("volumes"), settings.declaredVolumes().apply(image));
+        volumes.of(
+            name, definition.path("volumes"), settings.declaredVolumes().apply(images.of(name)));
     copy.remove("volumes");
     if (!mounts.isEmpty()) {
       copy.set("volumes", mounts);
     }
-    NodeName member = members.get(name);
-    if (member != null) {
+    if (definition.has("network_mode")) {
+      joinOwner(copy);
+    } else {
       copy.remove(OF_NETWORK);
       withoutNetworkSysctls(copy);
-      copy.put("network_mode", "service:" + network(member));
-    } else if (!definition.has("network_mode")) {
-      copy.set("networks", networks(addresses.ofService(name), aliases(name, definition)));
-    } else {
-      joinOwner(copy);
+      copy.put("network_mode", "service:" + network(name));
     }
     return copy;
   }
 
-  /**
-   * A service that is built has an image of the original project's, which is used if it is there.
-   */
-  static String image(JsonNode original, String name, JsonNode definition) {
-    return definition
-        .path("image")
-        .asString(original.path("name").asString("compose") + "-" + name);
-  }
-
   private String suffix(String service) {
     NodeName member = members.get(service);
-    return member == null ? service : member.value();
+    if (member != null) {
+      return member.value();
+    }
+    boolean taken =
+        service.equals("toxiproxy")
+            || members.values().stream().anyMatch(each -> each.value().equals(service));
+    return taken ? "side-" + service : service;
   }
 
-  /** A service that shares a member's network shares it with the member's helper. */
+  /** A service that shares another's network shares it with the other's helper. */
   private void joinOwner(ObjectNode copy) {
-    String mode = copy.path("network_mode").asString("");
-    NodeName member =
-        mode.startsWith("service:") ? members.get(mode.substring("service:".length())) : null;
-    if (member != null) {
-      copy.put("network_mode", "service:" + network(member));
+    String other = copy.path("network_mode").asString("").replaceFirst("^service:", "");
+    if (!copy.path("network_mode").asString("").equals("none") && connected().contains(other)) {
+      copy.put("network_mode", "service:" + network(other));
     }
   }
 
   private void addOwn(ObjectNode service, String suffix) {
     service.put("container_name", settings.id() + "-" + suffix);
     ObjectNode labels = service.withObjectProperty("labels");
+    OPT_OUTS.forEach(labels::put);
     settings.labels().forEach(labels::put);
     // A process that writes to a full log would block until the engine has read it.
     ObjectNode logging = service.putObject("logging").put("driver", "json-file");
@@ -247,8 +252,18 @@ final class CopiedProject {
     service.put("stop_grace_period", "0s");
   }
 
-  private ObjectNode networkOwner(String service, NodeName member, JsonNode definition) {
-    ObjectNode owner = helper(member + "-network", "network");
+  private ObjectNode inputsHelper() {
+    ObjectNode helper = helper(INPUTS, "inputs").put("network_mode", "none");
+    sleepForever(helper);
+    // Under SELinux it could otherwise read only what was relabelled for it.
+    helper.putArray("security_opt").add("label=disable");
+    helper.set("volumes", volumes.inputs().mounts());
+    return helper;
+  }
+
+  private ObjectNode networkOwner(String service) {
+    JsonNode definition = original.path("services").path(service);
+    ObjectNode owner = helper(networkSuffix(service), "network");
     sleepForever(owner);
     owner.putArray("cap_add").add("NET_ADMIN");
     for (String each : OF_NETWORK) {
@@ -335,8 +350,7 @@ final class CopiedProject {
       ArrayNode mounts = toxiproxy.putArray("volumes");
       // A volume in memory is lost when no running container mounts it.
       for (String volume : volumes.names()) {
-        ObjectNode mount = mounts.addObject().put("type", "volume").put("source", volume);
-        mount.put("target", "/volumes/" + volume).putObject("volume").put("nocopy", true);
+        mounts.add(CopyInputs.unfilled(volume, "/volumes/" + volume));
       }
     }
     return toxiproxy;

@@ -9,16 +9,19 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
-import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,12 +43,14 @@ final class CopyContainers {
   private final ContainerEngine engine;
   private final ComposePlan compose;
   private final String id;
+  private final int diskMegabytes;
   private final Map<String, OwnNetwork> networks = new LinkedHashMap<>();
   private final List<DataVolume> volumes = new ArrayList<>();
   private final CopyAddresses addresses;
   private final CopiedProject project;
   private final ComposeUp up;
   private final StartWatch watch;
+  private final PasswordMask mask;
 
   /**
    * Creates networks and volumes; the containers are created when they start.
@@ -63,19 +68,22 @@ final class CopyContainers {
     this.engine = engine;
     this.compose = plan.compose().orElseThrow();
     this.id = id;
-    JsonNode model = read(compose);
+    this.diskMegabytes = plan.diskMegabytes();
+    AllowedProject allowed = allowed(read(compose));
+    JsonNode model = allowed.model();
     var resources = new CopyResources(engine, compose, model);
-    requireResources(model, resources);
-    watch = new StartWatch(engine, id, new EndedServices(compose, model), unwanted);
+    mask = new PasswordMask(compose, model);
+    watch = new StartWatch(engine, id, new EndedServices(compose, model), mask, unwanted);
     Map<String, String> labels = ContainerEngine.labels(id);
     try {
       addresses = new CopyAddresses(plan, model, createNetworks(model, labels));
-      var settings = new CopiedProject.Settings(id, labels, image, resources::declaredVolumes);
-      project = new CopiedProject(plan, model, settings, addresses);
+      var settings =
+          new CopiedProject.Settings(
+              id, labels, image, resources::declaredVolumes, resources::hasImage);
+      project = new CopiedProject(plan, allowed, settings, addresses);
       up = ComposeUp.of(compose, id, project.model(), watch::check);
-      for (String volume : project.volumes().names()) {
-        volumes.add(
-            DataVolume.createForAnyImage(engine, id + "-" + volume, plan.diskMegabytes(), labels));
+      for (String volume : project.ownVolumes()) {
+        volumes.add(DataVolume.createForAnyImage(engine, id + "-" + volume, diskMegabytes, labels));
       }
     } catch (RuntimeException e) {
       remove();
@@ -94,13 +102,14 @@ final class CopyContainers {
   }
 
   /** Again, as tests and scenarios without {@code --environment} come here directly. */
-  private void requireResources(JsonNode model, CopyResources resources) {
+  private AllowedProject allowed(JsonNode original) {
     var problems = new Problems();
-    new CopyRequirements(model, ComposePlaces.in(compose.file()), problems).check(resources);
+    AllowedProject allowed = CopyRequirements.check(engine, compose, original, problems);
     if (!problems.isEmpty()) {
       throw new EnvironmentFailed(
           problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")));
     }
+    return allowed;
   }
 
   private SortedMap<String, Ipv4Range> createNetworks(JsonNode model, Map<String, String> labels) {
@@ -188,26 +197,43 @@ final class CopyContainers {
     return watch.explained(failure);
   }
 
-  /** Starts Toxiproxy and what owns the members' networks; the members must not run yet. */
+  /**
+   * Starts Toxiproxy and the owners of the network namespaces, closes those, and takes the
+   * snapshots of what is only read. No service of the user's may run yet.
+   */
   void startFoundation(Duration limit) {
     up.start(limit, project.foundation());
+    String firewall =
+        CopyFirewall.table(networks.values().stream().map(OwnNetwork::range).toList());
+    Parallel.forEach(project.networkOwners(), owner -> load(owner, firewall));
+    project
+        .volumes()
+        .inputs()
+        .fill(
+            container(new NodeName(CopiedProject.INPUTS)),
+            diskMegabytes,
+            compose.members().values().stream()
+                .map(ComposePlan.Member::service)
+                .collect(Collectors.toSet()));
   }
 
   /** Sends the members' connections through the links, which have to listen. */
   void redirect() {
-    load(toxiproxy(), addresses.linksInEveryNetwork());
+    load(toxiproxy().id(), addresses.linksInEveryNetwork());
     Parallel.forEach(
         List.copyOf(compose.members().keySet()),
         member ->
-            load(networkOwner(member), addresses.redirects(member) + addresses.arrivals(member)));
+            load(
+                networkOwner(member).id(),
+                addresses.redirects(member) + addresses.arrivals(member)));
   }
 
-  private static void load(MemberContainer owner, String table) {
-    ExecAnswer answer = owner.exec("root", CALL_LIMIT, "nft", table);
+  private void load(String owner, String table) {
+    ExecAnswer answer = engine.exec(owner, "root", CALL_LIMIT, "nft", table);
     if (!answer.ok()) {
       throw new EnvironmentFailed(
-          "connections cannot be sent through links in %s: %s"
-              .formatted(owner.name(), answer.words().lines().findFirst().orElse("")));
+          "the packet filter cannot be set up in %s: %s"
+              .formatted(owner, answer.words().lines().findFirst().orElse("")));
     }
   }
 
@@ -235,13 +261,35 @@ final class CopyContainers {
     }
   }
 
-  /** Whether it has a network of its own that members use. */
+  /** Whether it holds a network namespace or snapshots that the services use. */
   private static boolean isFoundation(Container container) {
-    return "network".equals(container.getLabels().get(CopiedProject.HELPER));
+    String purpose = container.getLabels().get(CopiedProject.HELPER);
+    return "network".equals(purpose) || "inputs".equals(purpose);
+  }
+
+  /** Writes the logs of the user's services since {@code since}, without passwords. */
+  void collectLogs(Instant since, Path folder) {
+    Parallel.forEach(
+        List.copyOf(userContainers().entrySet()),
+        each -> collectLog(each.getValue(), since, folder.resolve(each.getKey() + ".log")));
+  }
+
+  private void collectLog(String container, Instant since, Path file) {
+    try {
+      Path unmasked = Files.createTempFile("ordeal-", "-" + file.getFileName());
+      try {
+        engine.log(container, since, unmasked);
+        mask.copy(unmasked, file);
+      } finally {
+        Files.delete(unmasked);
+      }
+    } catch (IOException e) {
+      throw new EnvironmentFailed("cannot write " + file, e);
+    }
   }
 
   /** The containers of the user's services, by the names of their logs. */
-  Map<String, String> userContainers() {
+  private Map<String, String> userContainers() {
     Map<String, String> containers = new TreeMap<>();
     for (Container container : all()) {
       if (!container.getLabels().containsKey(CopiedProject.HELPER)) {

@@ -2,6 +2,7 @@ package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
@@ -11,10 +12,11 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -33,8 +35,9 @@ public final class CopyRequirements {
   }
 
   /**
-   * Notes what is missing for copies of {@code plans}, with its place in their compose files. Pulls
-   * missing images, but starts nothing. Other plans have no such requirements.
+   * Notes what is missing for copies of {@code plans}, with its place in their compose files. Adds
+   * notes on what the copies leave out. Pulls missing images, but starts nothing. Other plans have
+   * no such requirements.
    *
    * @throws dev.ordeal.environment.EnvironmentFailed when no engine answers
    */
@@ -50,11 +53,47 @@ public final class CopyRequirements {
     try {
       JsonNode model =
           new ComposeProject(compose.file(), compose.profiles(), compose.variables()).read().root();
-      new CopyRequirements(model, places, problems)
-          .check(new CopyResources(ContainerEngine.connect(), compose, model));
+      check(ContainerEngine.connect(), compose, model, problems)
+          .report(places)
+          .forEach(problems::note);
     } catch (ComposeFailed e) {
       Position start = places.of();
       problems.add(new Position(start.file(), e.line(), 1), String.valueOf(e.getMessage()), "");
+    }
+  }
+
+  /**
+   * Notes why there can be no copy of {@code compose}, and returns what a copy gets of it.
+   *
+   * @param original what Compose says that the file means
+   */
+  static AllowedProject check(
+      ContainerEngine engine, ComposePlan compose, JsonNode original, Problems problems) {
+    var allowed = new AllowedProject(original);
+    var requirements =
+        new CopyRequirements(allowed.model(), ComposePlaces.in(compose.file()), problems);
+    requirements.checkMembers(
+        compose.members().values().stream().map(ComposePlan.Member::service).toList(), original);
+    requirements.check(new CopyResources(engine, compose, allowed.model()));
+    return allowed;
+  }
+
+  /** Members need addresses of their own, between which connections can be cut. */
+  void checkMembers(List<String> members, JsonNode original) {
+    for (String service : members) {
+      String mode = original.path("services").path(service).path("network_mode").asString("");
+      if (!model.path("services").has(service)) {
+        problems.add(
+            places.of("services", service),
+            "the project has no container for the member `" + service + "`",
+            "correct `compose.services` or `compose.profiles` in the environment file");
+      } else if (mode.matches("host|none|.*:.*")) {
+        problems.add(
+            places.of("services", service, "network_mode"),
+            "`network_mode: %s` of `%s` leaves a copy no addresses of its own"
+                .formatted(mode, service),
+            "a network of the project");
+      }
     }
   }
 
@@ -69,9 +108,11 @@ public final class CopyRequirements {
         .ifPresent(compose -> {
           try {
             JsonNode model =
-                new ComposeProject(compose.file(), compose.profiles(), compose.variables())
-                    .read()
-                    .root();
+                new AllowedProject(
+                        new ComposeProject(compose.file(), compose.profiles(), compose.variables())
+                            .read()
+                            .root())
+                    .model();
             new CopyRequirements(model, ComposePlaces.in(compose.file()), problems)
                 .checkDisks(
                     compose.members().entrySet().stream()
@@ -100,13 +141,14 @@ public final class CopyRequirements {
   /** Only the running server tells where its data are; without any volume they are in none. */
   private boolean mayHaveDisk(String service, Resources engine) {
     JsonNode definition = model.path("services").path(service);
-    String image = CopiedProject.image(model, service, definition);
-    if (!engine.hasImage(image) && (definition.has("build") || engine.pull(service).isPresent())) {
+    var images = new CopyImages(model, engine::hasImage);
+    String image = images.of(service);
+    if (!engine.hasImage(image) && (images.isBuilt(service) || engine.pull(service).isPresent())) {
       return true;
     }
     var volumes = new CopyVolumes(model);
     volumes.of(service, definition.path("volumes"), engine.declaredVolumes(image));
-    return !volumes.names().isEmpty();
+    return volumes.hasVolume(service);
   }
 
   void check(Resources engine) {
@@ -115,22 +157,29 @@ public final class CopyRequirements {
         checkSubnet(network, engine.networks());
       }
     }
-    Map<String, String> services = new LinkedHashMap<>();
-    model
-        .path("services")
-        .properties()
-        .forEach(service -> {
-          // One that is built is built by Compose.
-          if (!service.getValue().has("build")) {
-            services.putIfAbsent(
-                CopiedProject.image(model, service.getKey(), service.getValue()), service.getKey());
-          }
-        });
-    services.forEach((image, service) -> {
-      if (!engine.hasImage(image)) {
-        checkPull(engine, image, service);
+    var images = new CopyImages(model, engine::hasImage);
+    Set<String> seen = new HashSet<>();
+    for (var service : model.path("services").properties()) {
+      String name = service.getKey();
+      String image = images.of(name);
+      if (images.isBuilt(name) && !service.getValue().has("build")) {
+        continue;
       }
-    });
+      if (seen.add(image) && !engine.hasImage(image)) {
+        if (!images.isBuilt(name)) {
+          checkPull(engine, image, name);
+        } else if (isPulledBeforeBuilding(service.getValue())
+            && !engine.hasImage(CopyImages.inProject(model, name))) {
+          // If this fails, the image is built.
+          engine.pull(name);
+        }
+      }
+    }
+  }
+
+  /** As Compose does. */
+  private static boolean isPulledBeforeBuilding(JsonNode service) {
+    return service.has("image") && !service.path("pull_policy").asString("").matches("never|build");
   }
 
   private void checkPull(Resources engine, String image, String service) {

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the container engine has for a copy of {@code compose}. */
 record CopyResources(ContainerEngine engine, ComposePlan compose, JsonNode model)
@@ -31,8 +33,10 @@ record CopyResources(ContainerEngine engine, ComposePlan compose, JsonNode model
   @Override
   public Optional<String> pull(String service) {
     try {
-      ComposeUp.of(compose, model.path("name").asString("ordeal"), model, () -> {})
-          .pull(PULL_LIMIT, service);
+      ObjectNode project = JsonNodeFactory.instance.objectNode();
+      ObjectNode definition = (ObjectNode) model.path("services").path(service).deepCopy();
+      project.putObject("services").set(service, definition.retain("image", "platform"));
+      ComposeUp.of(compose, "ordeal", project, () -> {}).pull(PULL_LIMIT, service);
       return Optional.empty();
     } catch (EnvironmentFailed e) {
       return Optional.of(String.valueOf(e.getMessage()));

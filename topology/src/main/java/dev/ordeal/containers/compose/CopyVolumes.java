@@ -1,6 +1,6 @@
 package dev.ordeal.containers.compose;
 
-import java.nio.file.Files;
+import dev.ordeal.environment.compose.MountSource;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,18 +13,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the mounts of a user's project become in its copy. Read-only ones stay. A single file stays
- * too, but read-only: it is configuration, and must not change. Everything else that can be written
- * is an empty volume of the copy's own, shared where the original was. Sockets are left out: the
- * engine's own would give a container power over everything that runs.
+ * What the mounts of a user's project become in its copy. A single file stays, but read-only. A
+ * folder or volume that is only read becomes a snapshot ({@link CopyInputs}). Everything else is an
+ * empty volume of the copy's own, shared where the original was.
  */
 final class CopyVolumes {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final JsonNode model;
 
-  /** The user's volumes that only serve to be read, by name in the file. */
-  private final Map<String, String> kept = new TreeMap<>();
+  private final CopyInputs inputs = new CopyInputs();
 
   /** The name of the copy's volume by what the user's project mounts. */
   private final Map<String, String> volumes = new LinkedHashMap<>();
@@ -33,7 +31,7 @@ final class CopyVolumes {
   private final Map<String, Map<String, String>> mounted = new TreeMap<>();
 
   /**
-   * @param model what Compose says that the file means
+   * @param model what the allow-list leaves of the project
    */
   CopyVolumes(JsonNode model) {
     this.model = model;
@@ -48,7 +46,7 @@ final class CopyVolumes {
   ArrayNode of(String service, JsonNode mounts, List<String> declared) {
     ArrayNode copied = JSON.arrayNode();
     for (JsonNode mount : mounts) {
-      copy(service, mount).ifPresent(copied::add);
+      copied.add(copy(service, mount));
     }
     for (String target : declared) {
       if (mounts.valueStream().noneMatch(mount -> target.equals(mount.path("target").asString()))) {
@@ -58,33 +56,52 @@ final class CopyVolumes {
     return copied;
   }
 
-  private Optional<ObjectNode> copy(String service, JsonNode mount) {
-    String type = mount.path("type").asString("");
+  private ObjectNode copy(String service, JsonNode mount) {
     String source = mount.path("source").asString("");
     String target = mount.path("target").asString("");
     boolean readOnly = mount.path("read_only").asBoolean(false);
+    String type = mount.path("type").asString("");
     if (type.equals("bind")) {
-      Path path = Path.of(source);
-      boolean special =
-          Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
-      if (special) {
-        return Optional.empty();
-      }
-      if (readOnly || Files.isRegularFile(path)) {
-        return Optional.of(((ObjectNode) mount.deepCopy()).put("read_only", true));
-      }
-      return Optional.of(own(service, "bind:" + source, target));
+      return copyBind(service, source, target, readOnly);
     }
-    if (type.equals("volume") && readOnly && !isWritten(source)) {
-      kept.put(source, model.path("volumes").path(source).path("name").asString(source));
-      return Optional.of((ObjectNode) mount.deepCopy());
+    if (!type.equals("volume")) {
+      return (ObjectNode) mount.deepCopy();
     }
-    if (type.equals("volume")) {
-      String key = source.isEmpty() ? service + ":" + target : "volume:" + source;
-      ObjectNode volume = own(service, key, target);
-      return Optional.of(readOnly ? volume.put("read_only", true) : volume);
+    if (readOnly && !source.isEmpty() && !isWritten(source)) {
+      return ((ObjectNode) mount.deepCopy()).put("source", inputs.volume(service, source));
     }
-    return Optional.of((ObjectNode) mount.deepCopy());
+    String key = source.isEmpty() ? service + ":" + target : "volume:" + source;
+    ObjectNode volume = own(service, key, target);
+    return readOnly ? volume.put("read_only", true) : volume;
+  }
+
+  private ObjectNode copyBind(String service, String source, String target, boolean readOnly) {
+    MountSource kind = MountSource.of(source);
+    if (kind == MountSource.FILE) {
+      return readOnlyBind(source, target);
+    }
+    if (!readOnly) {
+      return own(service, "bind:" + source, target);
+    }
+    if (kind == MountSource.UNKNOWN) {
+      inputs.requireFile(service, source);
+      return readOnlyBind(source, target);
+    }
+    String volume =
+        kind == MountSource.FOLDER ? inputs.folder(service, source) : named("bind:" + source);
+    return CopyInputs.unfilled(volume, target).put("read_only", true);
+  }
+
+  /** The engine refuses it if the source is missing, instead of creating that. */
+  static ObjectNode readOnlyBind(String source, String target) {
+    ObjectNode mount = JSON.objectNode().put("type", "bind").put("source", source);
+    mount.put("target", target).put("read_only", true);
+    mount.putObject("bind").put("create_host_path", false);
+    return mount;
+  }
+
+  static ObjectNode volume(String volume, String target) {
+    return JSON.objectNode().put("type", "volume").put("source", volume).put("target", target);
   }
 
   /** Whether any service may write into a volume of the file. */
@@ -99,17 +116,25 @@ final class CopyVolumes {
   }
 
   private ObjectNode own(String service, String key, String target) {
-    String volume = volumes.computeIfAbsent(key, _ -> "volume" + (volumes.size() + 1));
+    String volume = named(key);
     mounted.computeIfAbsent(service, _ -> new TreeMap<>()).put(target, volume);
-    return JSON.objectNode().put("type", "volume").put("source", volume).put("target", target);
+    return volume(volume, target);
   }
 
-  /** The names in the engine of the user's volumes that are only read, by name in the file. */
-  Map<String, String> keptVolumes() {
-    return kept;
+  private String named(String key) {
+    return volumes.computeIfAbsent(key, _ -> "volume" + (volumes.size() + 1));
   }
 
-  /** The names of the volumes, without the prefix of the copy. */
+  CopyInputs inputs() {
+    return inputs;
+  }
+
+  /** Whether {@code service} has a volume that it could write its data into. */
+  boolean hasVolume(String service) {
+    return mounted.containsKey(service);
+  }
+
+  /** The names of the volumes that begin empty, without the prefix of the copy. */
   List<String> names() {
     return List.copyOf(volumes.values());
   }

@@ -30,6 +30,7 @@ final class StartWatch {
   private final ContainerEngine engine;
   private final String id;
   private final EndedServices services;
+  private final PasswordMask mask;
   private final BooleanSupplier unwanted;
   private long last = System.nanoTime();
 
@@ -37,10 +38,16 @@ final class StartWatch {
    * @param id the name of the copy
    * @param unwanted whether the start was given up
    */
-  StartWatch(ContainerEngine engine, String id, EndedServices services, BooleanSupplier unwanted) {
+  StartWatch(
+      ContainerEngine engine,
+      String id,
+      EndedServices services,
+      PasswordMask mask,
+      BooleanSupplier unwanted) {
     this.engine = engine;
     this.id = id;
     this.services = services;
+    this.mask = mask;
     this.unwanted = unwanted;
   }
 
@@ -69,7 +76,7 @@ final class StartWatch {
     }
     return new EnvironmentFailed(
         "the copy did not start: "
-            + failure.getMessage()
+            + mask.apply(String.valueOf(failure.getMessage()))
             + services.suspects(ended()).stream()
                 .map(service -> "\n" + words(service))
                 .collect(Collectors.joining()),
@@ -147,6 +154,7 @@ final class StartWatch {
     return text.toString(StandardCharsets.UTF_8)
         .lines()
         .map(String::strip)
+        .map(mask::apply)
         .filter(line -> !line.isEmpty())
         .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "…" : line)
         .toList();

@@ -5,6 +5,7 @@ import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -83,7 +84,7 @@ public final class ComposeFiles {
     if (source.startsWith(around)) {
       try (Stream<Path> inside = Files.walk(source, DEPTH)) {
         inside.filter(Files::isRegularFile).limit(MOST_FILES).forEach(this::add);
-      } catch (IOException unreadable) {
+      } catch (IOException | UncheckedIOException unreadable) {
         // Whoever may not read it cannot say what is in it.
       }
     }

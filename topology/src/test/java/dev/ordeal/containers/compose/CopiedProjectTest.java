@@ -1,9 +1,9 @@
 package dev.ordeal.containers.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.containers.addresses.Ipv4Range;
+import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -51,8 +53,11 @@ class CopiedProjectTest {
             "ordeal-shop-1",
             Map.of("dev.ordeal", "ordeal-shop-1"),
             "toxiproxy",
-            image -> image.equals("patroni3:1") ? List.of("/data") : List.of());
-    return new CopiedProject(PLAN, original, settings, new CopyAddresses(PLAN, original, ranges));
+            image -> image.equals("patroni3:1") ? List.of("/data") : List.of(),
+            image -> !image.startsWith("missing"));
+    var allowed = new AllowedProject(original);
+    return new CopiedProject(
+        PLAN, allowed, settings, new CopyAddresses(PLAN, allowed.model(), ranges));
   }
 
   @Test
@@ -132,10 +137,107 @@ class CopiedProjectTest {
         .toList();
   }
 
+  private void add(String service, String json) {
+    ((ObjectNode) original.path("services"))
+        .withObjectProperty(service)
+        .setAll(
+            (ObjectNode)
+                JsonMapper.shared()
+                    .readTree(json.replace('\'', '"').replace("FOLDER", folder.toString())));
+  }
+
   @Test
-  void a_service_that_shares_the_machine_s_network_or_processes_is_refused() {
-    service("haproxy").put("network_mode", "host");
-    assertThatThrownBy(() -> project().model())
-        .hasMessageStartingWith("docker-compose.yml: service 'haproxy' has `network_mode: host`");
+  void an_image_that_is_built_gets_no_name_of_the_user() {
+    add(
+        "patroni1",
+        "{'image': 'db:1', 'pull_policy': 'build', 'build': {'context': '/a', 'tags': ['db:2']}}");
+    add("patroni2", "{'image': 'db:1'}");
+    add(
+        "patroni3",
+        "{'image': 'missing:1', 'build': {'context': '/b', 'additional_contexts': {'base': 'service:haproxy'}}}");
+    add("haproxy", "{'pull_policy': 'always', 'build': {'context': '/c'}}");
+
+    JsonNode services = project().model().path("services");
+
+    assertThat(services.valueStream().filter(each -> each.has("build")))
+        .hasSize(2)
+        .allMatch(each -> each.path("image").asString().startsWith("ordeal-copy/"))
+        .noneMatch(each -> each.path("build").has("tags"));
+    assertThat(services.at("/patroni2/image")).isEqualTo(services.at("/patroni1/image"));
+    assertThat(services.at("/haproxy/image").asString()).isEqualTo("haproxy:1");
+    assertThat(services.at("/haproxy/pull_policy").asString()).isEqualTo("never");
+    assertThat(services.at("/patroni3/build/additional_contexts/base").asString())
+        .isEqualTo("docker-image://haproxy:1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"office", "bridge", "host", "container:db"})
+  void a_side_service_stays_in_a_namespace_that_gets_the_firewall(String mode) {
+    add("backup", "{'image': 'backup:1', 'network_mode': '" + mode + "'}");
+    add("sidecar", "{'image': 'backup:1', 'network_mode': 'service:backup'}");
+
+    CopiedProject project = project();
+    JsonNode services = project.model().path("services");
+
+    String owner = "ordeal-side-network-backup";
+    assertThat(services.at("/backup/network_mode").asString()).isEqualTo("service:" + owner);
+    assertThat(services.at("/sidecar/network_mode").asString()).isEqualTo("service:" + owner);
+    assertThat(services.path(owner).path("networks").propertyNames()).containsExactly("default");
+    assertThat(project.foundation()).contains(owner);
+    assertThat(project.networkOwners())
+        .contains(services.path(owner).path("container_name").asString());
+  }
+
+  @Test
+  void a_toxiproxy_of_the_user_runs_beside_that_of_the_copy() {
+    add("toxiproxy", "{'image': 'toxiproxy:2'}");
+
+    assertThat(project().model().findValuesAsString("container_name")).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void programs_that_watch_the_engine_are_told_to_ignore_every_container() {
+    add(
+        "haproxy",
+        "{'labels': {'traefik.enable': 'true', 'autoheal': 'true', 'caddy': 'db.example'}}");
+
+    assertThat(project().model().path("services").valueStream())
+        .allSatisfy(each -> {
+          assertThat(each.at("/labels/traefik.enable").asString()).isEqualTo("false");
+          assertThat(each.at("/labels/autoheal").asString()).isEqualTo("False");
+          assertThat(each.path("labels").has("caddy")).isFalse();
+        });
+  }
+
+  @Test
+  void no_service_of_the_user_mounts_a_folder_or_volume_of_the_user() {
+    original.putObject("volumes").putObject("sockets").put("name", "shop_sockets");
+    add(
+        "haproxy",
+        """
+        {'volumes': [
+          {'type': 'bind', 'source': 'FOLDER', 'target': '/conf', 'read_only': true},
+          {'type': 'volume', 'source': 'sockets', 'target': '/sockets', 'read_only': true},
+          {'type': 'bind', 'source': '/', 'target': '/host', 'read_only': true},
+          {'type': 'bind', 'source': 'FOLDER/missing', 'target': '/key', 'read_only': true,
+           'bind': {'create_host_path': true}}]}
+        """);
+
+    JsonNode copy = project().model();
+
+    assertThat(mounts(copy.at("/services/haproxy")))
+        .containsExactly(
+            "volume input1 /conf true",
+            "volume input2 /sockets true",
+            "volume volume1 /host true",
+            "volume volume2 /key true");
+    assertThat(mounts(copy.at("/services/ordeal-inputs")))
+        .containsExactly(
+            "bind " + folder + " /from/input1 true",
+            "volume input1 /to/input1 false",
+            "volume input2-original /from/input2 true",
+            "volume input2 /to/input2 false");
+    assertThat(copy.at("/volumes/input2-original/name").asString()).isEqualTo("shop_sockets");
+    assertThat(copy.findValuesAsString("create_host_path")).containsOnly("false");
   }
 }

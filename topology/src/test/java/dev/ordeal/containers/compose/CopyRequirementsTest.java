@@ -167,6 +167,40 @@ class CopyRequirementsTest {
   }
 
   @Test
+  void an_image_that_another_service_builds_is_not_demanded() throws IOException {
+    String built = MODEL.replace("\"db2\": {", "\"db2\": {\"build\": {\"context\": \"db\"}, ");
+
+    assertThat(problems(built, List.of(), Optional.of("denied"), Map.of())).isEmpty();
+    assertThat(pulled).as("tried first, as Compose does").containsExactly("db2");
+  }
+
+  @Test
+  void an_image_of_the_user_is_not_pulled_again() throws IOException {
+    String always =
+        MODEL
+            .replace("\"db2\": {", "\"db2\": {\"pull_policy\": \"build\", \"build\": {}, ")
+            .replace("\"db1\": {", "\"db1\": {\"build\": {}, ");
+
+    assertThat(problems(always, List.of("team/patroni:4"), Optional.empty(), Map.of())).isEmpty();
+    assertThat(pulled).isEmpty();
+  }
+
+  @Test
+  void a_member_in_the_network_of_the_machine_or_without_a_service_is_refused() throws IOException {
+    String host = MODEL.replace("\"db2\": {", "\"db2\": {\"network_mode\": \"host\", ");
+    var problems = new Problems();
+
+    requirements(host, problems)
+        .checkMembers(List.of("db1", "db2", "db3"), JsonMapper.shared().readTree(host));
+
+    assertThat(problems.inOrder())
+        .extracting(problem -> problem.position() + ": " + problem.wrong())
+        .containsExactly(
+            "compose.yml:1:1: the project has no container for the member `db3`",
+            "compose.yml:5:3: `network_mode: host` of `db2` leaves a copy no addresses of its own");
+  }
+
+  @Test
   void fixed_addresses_need_a_subnet() throws IOException {
     String without = MODEL.replace("{\"subnet\": \"198.18.200.0/24\"}", "");
 

@@ -4,19 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.Images;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A start that cannot succeed, or is no longer wanted, ends long before its time limit. */
+/**
+ * A start that cannot succeed, or is no longer wanted, ends long before its time limit. What has
+ * started does not reach what the user has.
+ */
 @Tag("container")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class CopyStartIT {
@@ -41,6 +55,22 @@ class CopyStartIT {
         haproxy: *part
         job: { <<: *part, entrypoint: [ "true" ] }
       """;
+
+  /** A service that is no member, with what would reach beyond the copy. */
+  private static final String SIDE_SERVICE =
+      """
+        side:
+          <<: *part
+          image: %s
+          build: .
+          pull_policy: build
+          network_mode: bridge
+          environment: { APP_PASSWORD: open-sesame }
+          entrypoint: [ sh, -c, "echo $$APP_PASSWORD; exec sleep infinity" ]
+          volumes: [ "./conf:/conf:ro", "./keys/missing:/key:ro" ]
+      """;
+
+  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   @TempDir private Path folder;
 
@@ -59,12 +89,96 @@ class CopyStartIT {
 
   @Test
   void a_member_that_ends_is_named_with_its_last_words() throws IOException {
-    try (Environment copy = copy("echo no such setting; exit 3")) {
+    try (Environment copy = copy("echo password=sesame; echo no such setting; exit 3")) {
       assertThatThrownBy(copy::start)
           .isInstanceOf(EnvironmentFailed.class)
           .hasMessageContaining("`patroni2` ended with exit code 3")
-          .hasMessageEndingWith("\n  no such setting");
+          .hasMessageEndingWith("\n  password=********\n  no such setting");
     }
+  }
+
+  @Test
+  void a_copy_reaches_and_changes_nothing_of_the_user() throws Exception {
+    ContainerEngine engine = ContainerEngine.connect();
+    String base = Images.configured().toxiproxy();
+    String tag = "ordeal-test/users-image:latest";
+    Files.writeString(folder.resolve("Dockerfile"), "FROM " + base + "\nLABEL autoheal=true\n");
+    Path conf = Files.createDirectory(folder.resolve("conf"));
+    Files.setPosixFilePermissions(
+        Files.writeString(conf.resolve("file"), "text"),
+        PosixFilePermissions.fromString("rwxrw-r--"));
+    Path file = folder.resolve("docker-compose.yml");
+    Files.writeString(
+        file, COMPOSE.formatted(base, "sleep infinity") + SIDE_SERVICE.formatted(tag));
+    Set<String> images = new HashSet<>(Set.of(tag));
+    engine.client().tagImageCmd(base, "ordeal-test/users-image", "latest").exec();
+    try (var socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        var server = new ServerSocket(0);
+        Environment copy = Environments.of(ComposePlans.demo(file), RealWorld.of(1))) {
+      socket.bind(UnixDomainSocketAddress.of(conf.resolve("socket")));
+      var started = CompletableFuture.supplyAsync(() -> catchThrowable(copy::start));
+      String id = awaitRunning(copy, started, "side", "patroni1");
+      var side = engine.client().inspectContainerCmd(id + "-side").exec().getConfig();
+      images.add(side.getImage());
+
+      assertThat(imageId(tag)).isEqualTo(imageId(base)).isNotEqualTo(imageId(side.getImage()));
+      assertThat(side.getLabels()).containsEntry("autoheal", "False");
+      assertThat(folder.resolve("keys")).doesNotExist();
+      assertThat(shell(id + "-side", "stat -c '%n %a %s' /conf/*").output())
+          .isEqualTo("/conf/file 764 4\n");
+      copy.collectLogs(folder.resolve("logs"));
+      assertThat(folder.resolve("logs/side.log")).content().endsWith(" ********\n");
+      onlyTheFirewallHidesThisMachine(id, server.getLocalPort());
+
+      copy.abandonStart();
+      assertThat(started.get()).hasMessageContaining("interrupted");
+    } finally {
+      images.forEach(image -> engine.client().removeImageCmd(image).exec());
+    }
+  }
+
+  private static void onlyTheFirewallHidesThisMachine(String id, int port) {
+    var network =
+        ContainerEngine.connect()
+            .client()
+            .inspectNetworkCmd()
+            .withNetworkId(id + "-default")
+            .exec();
+    String gateway = network.getIpam().getConfig().getFirst().getGateway();
+    String connect = "timeout %d bash -c ': >/dev/tcp/%s/%d'";
+    for (String service : List.of("side", "patroni1")) {
+      assertThat(
+              shell(id + "-" + service, connect.formatted(10, "ordeal-toxiproxy", 8474)).exitCode())
+          .as(service + " reaches the copy")
+          .isZero();
+      assertThat(shell(id + "-" + service, connect.formatted(1, gateway, port)).exitCode())
+          .as(service + " times out")
+          .isEqualTo(124);
+    }
+    shell(id + "-side-network-side", "nft delete table inet ordeal_firewall");
+    assertThat(shell(id + "-side", connect.formatted(10, gateway, port)).exitCode()).isZero();
+  }
+
+  /** The name of the copy, once these services run. */
+  private static String awaitRunning(
+      Environment copy, CompletableFuture<Throwable> start, String... services) {
+    return Awaitility.await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofMillis(500))
+        .failFast(() -> assertThat(start).isNotDone())
+        .ignoreExceptionsMatching(
+            e -> e instanceof IllegalStateException || e instanceof DockerException)
+        .until(
+            () -> copy.access().name(),
+            id -> Stream.of(services).allMatch(each -> shell(id + "-" + each, "true").ok()));
+  }
+
+  private static ExecAnswer shell(String container, String command) {
+    return ContainerEngine.connect().exec(container, "root", LIMIT, "bash", "-c", command);
+  }
+
+  private static String imageId(String image) {
+    return ContainerEngine.connect().client().inspectImageCmd(image).exec().getId();
   }
 
   @Test

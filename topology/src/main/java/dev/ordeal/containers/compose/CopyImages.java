@@ -1,0 +1,95 @@
+package dev.ordeal.containers.compose;
+
+import dev.ordeal.evidence.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The images of a copy. Those of the user are only run. What has to be built gets a name of
+ * Ordeal's own, which stays the same for the next run.
+ */
+final class CopyImages {
+  private static final String SERVICE = "service:";
+  private static final int HASH_DIGITS = 12;
+
+  private final JsonNode model;
+
+  /** The names under which images are built, by their names in the project. */
+  private final Map<String, String> built = new HashMap<>();
+
+  /**
+   * @param exists whether the engine has an image
+   */
+  CopyImages(JsonNode model, Predicate<String> exists) {
+    this.model = model;
+    for (var service : model.path("services").properties()) {
+      JsonNode definition = service.getValue();
+      String image = inProject(model, service.getKey());
+      if (definition.has("build") && (isAlwaysBuilt(definition) || !exists.test(image))) {
+        built.putIfAbsent(image, ownName(service.getKey(), definition));
+      }
+    }
+  }
+
+  /** The name that the project itself has for the image of a service. */
+  static String inProject(JsonNode model, String service) {
+    return model
+        .path("services")
+        .path(service)
+        .path("image")
+        .asString(model.path("name").asString("compose") + "-" + service);
+  }
+
+  static boolean isAlwaysBuilt(JsonNode definition) {
+    return definition.path("pull_policy").asString("").equals("build");
+  }
+
+  /** Differs between projects, since the context of a build is an absolute path. */
+  private static String ownName(String service, JsonNode definition) {
+    String recipe = definition.path("build").toString() + definition.path("platform");
+    return "ordeal-copy/%s:%s"
+        .formatted(
+            ("service-" + service)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-")
+                .replaceFirst("-$", ""),
+            Sha256.of(recipe.getBytes(StandardCharsets.UTF_8)).substring(0, HASH_DIGITS));
+  }
+
+  /** Whether the copy builds the image of a service, for it or for another. */
+  boolean isBuilt(String service) {
+    return built.containsKey(inProject(model, service));
+  }
+
+  /** The image that the copy runs for a service. */
+  String of(String service) {
+    String image = inProject(model, service);
+    return built.getOrDefault(image, image);
+  }
+
+  /** Sets the image in the copy of a service, so that Compose changes no tag of the user's. */
+  void assign(String service, ObjectNode copy) {
+    copy.put("image", of(service));
+    if (!isBuilt(service)) {
+      copy.remove("build");
+    }
+    if (!copy.has("build") || !isAlwaysBuilt(copy)) {
+      // Missing images were pulled before; Compose builds a missing one under this policy too.
+      copy.put("pull_policy", "never");
+    }
+    if (copy.path("build").path("additional_contexts") instanceof ObjectNode contexts) {
+      for (var context : contexts.deepCopy().properties()) {
+        String source = context.getValue().asString("");
+        if (source.startsWith(SERVICE) && !isBuilt(source.substring(SERVICE.length()))) {
+          contexts.put(
+              context.getKey(), "docker-image://" + of(source.substring(SERVICE.length())));
+        }
+      }
+    }
+  }
+}

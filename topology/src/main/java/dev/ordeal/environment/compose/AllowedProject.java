@@ -1,0 +1,95 @@
+package dev.ordeal.environment.compose;
+
+import dev.ordeal.environment.compose.Rule.Place;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The part of a compose project that {@link AllowList} permits, and a report on the rest. */
+public final class AllowedProject {
+  private final List<Omission> omissions = new ArrayList<>();
+  private final JsonNode model;
+
+  /**
+   * @param original what Compose says that the file means
+   */
+  public AllowedProject(JsonNode original) {
+    var top = new Place(List.of(), omissions);
+    JsonNode containers = withoutProviders(original, top);
+    model = AllowList.PROJECT.apply(containers, top).orElseThrow();
+    for (var entry : model.path("services").properties()) {
+      if (entry.getValue() instanceof ObjectNode service) {
+        Place place = top.below("services").below(entry.getKey());
+        MountSources.restrict(service, model, place);
+        if (relabels(containers.path("services").path(entry.getKey()))) {
+          service.withArrayProperty("security_opt").add("label=disable");
+        }
+      }
+    }
+  }
+
+  /** A service with a provider is no container: Compose runs a program on this machine for it. */
+  private static JsonNode withoutProviders(JsonNode original, Place top) {
+    JsonNode model = original.deepCopy();
+    for (var entry : original.path("services").properties()) {
+      String name = entry.getKey();
+      if (entry.getValue().hasNonNull("provider")) {
+        top.below("services")
+            .below(name)
+            .below("provider")
+            .omit("", "it runs a program on this machine; the copy lacks the whole service");
+        ((ObjectNode) model.path("services")).remove(name);
+        for (JsonNode other : model.path("services")) {
+          if (other.path("depends_on") instanceof ObjectNode needed) {
+            needed.remove(name);
+          }
+        }
+      }
+    }
+    return model;
+  }
+
+  /** A private label would lock the user's own containers out of their files. */
+  private static boolean relabels(JsonNode service) {
+    return service.path("volumes").valueStream().anyMatch(each -> each.path("bind").has("selinux"));
+  }
+
+  /** In the form of Compose's model. */
+  public JsonNode model() {
+    return model;
+  }
+
+  /**
+   * A line for each setting that the copy lacks, with the services that have it and the first of
+   * its places.
+   */
+  public List<String> report(ComposePlaces places) {
+    Map<List<String>, List<Omission>> alike = new LinkedHashMap<>();
+    for (Omission each : omissions) {
+      alike
+          .computeIfAbsent(
+              List.of(each.kindOfOwner(), each.setting(), each.reason()), _ -> new ArrayList<>())
+          .add(each);
+    }
+    return alike.values().stream().map(group -> line(group, places)).toList();
+  }
+
+  private static String line(List<Omission> group, ComposePlaces places) {
+    Omission first = group.getFirst();
+    List<String> owners = group.stream().map(Omission::owner).distinct().toList();
+    String whose =
+        first.owner().isEmpty()
+            ? ""
+            : owners.stream()
+                .collect(
+                    Collectors.joining(
+                        ", ", " of " + first.kindOfOwner() + (owners.size() > 1 ? "s " : " "), ""));
+    return "%s: `%s`%s is not copied: %s"
+        .formatted(
+            places.of(first.keys().toArray(String[]::new)), first.setting(), whose, first.reason());
+  }
+}
