@@ -14,6 +14,7 @@ import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.ServerSocket;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -24,6 +25,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -67,9 +69,11 @@ class CopyStartIT {
           network_mode: bridge
           environment: { APP_PASSWORD: open-sesame }
           entrypoint: [ sh, -c, "echo $$APP_PASSWORD; exec sleep infinity" ]
-          volumes: [ "./conf:/conf:ro", "./keys/missing:/key:ro" ]
+          volumes: [ "./conf:/conf:ro", "./keys/missing:/key:ro", "./large:/large:ro", "users:/opt:ro" ]
+      volumes: { users: { external: true, name: ordeal-test-users-volume } }
       """;
 
+  private static final String USERS_VOLUME = "ordeal-test-users-volume";
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   @TempDir private Path folder;
@@ -110,6 +114,17 @@ class CopyStartIT {
     Path file = folder.resolve("docker-compose.yml");
     Files.writeString(
         file, COMPOSE.formatted(base, "sleep infinity") + SIDE_SERVICE.formatted(tag));
+    Path large = Files.createDirectory(folder.resolve("large")).resolve("sparse");
+    try (var sparse = new RandomAccessFile(large.toFile(), "rw")) {
+      sparse.setLength(2L << 30);
+    }
+    // A volume that stands for a folder of this machine.
+    engine
+        .client()
+        .createVolumeCmd()
+        .withName(USERS_VOLUME)
+        .withDriverOpts(Map.of("type", "none", "o", "bind", "device", conf.toString()))
+        .exec();
     Set<String> images = new HashSet<>(Set.of(tag));
     engine.client().tagImageCmd(base, "ordeal-test/users-image", "latest").exec();
     try (var socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -124,8 +139,9 @@ class CopyStartIT {
       assertThat(imageId(tag)).isEqualTo(imageId(base)).isNotEqualTo(imageId(side.getImage()));
       assertThat(side.getLabels()).containsEntry("autoheal", "False");
       assertThat(folder.resolve("keys")).doesNotExist();
-      assertThat(shell(id + "-side", "stat -c '%n %a %s' /conf/*").output())
-          .isEqualTo("/conf/file 764 4\n");
+      assertThat(shell(id + "-side", "stat -c '%n %a %s' /conf/* /opt/* /large/*").output())
+          .as("no socket, and nothing of a folder that is too large")
+          .isEqualTo("/conf/file 764 4\n/opt/file 764 4\n");
       copy.collectLogs(folder.resolve("logs"));
       assertThat(folder.resolve("logs/side.log")).content().endsWith(" ********\n");
       onlyTheFirewallHidesThisMachine(id, server.getLocalPort());
@@ -134,6 +150,7 @@ class CopyStartIT {
       assertThat(started.get()).hasMessageContaining("interrupted");
     } finally {
       images.forEach(image -> engine.client().removeImageCmd(image).exec());
+      engine.client().removeVolumeCmd(USERS_VOLUME).exec();
     }
   }
 
