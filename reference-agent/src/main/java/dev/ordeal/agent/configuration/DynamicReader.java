@@ -11,22 +11,21 @@ import dev.ordeal.agent.policy.DynamicSettings.Timing;
 import dev.ordeal.agent.policy.SynchronousMode;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Determines the effective settings of this node: defaults, overridden by the key {@code config},
  * overridden by what the local configuration may override (contract, sections 1.1 and 1.4). Pure.
- * An invalid value falls back to its default, with a warning.
+ * An invalid value is replaced by the previous one or the default, with a warning.
  */
 public final class DynamicReader {
   private static final DynamicSettings DEFAULTS = DynamicSettings.DEFAULTS;
@@ -39,12 +38,6 @@ public final class DynamicReader {
           "standby_mode",
           "trigger_file",
           "promote_trigger_file");
-
-  /** The keys of the permanent slots, old ones first. */
-  private static final List<String> SLOTS =
-      List.of("permanent_replication_slots", "permanent_slots", "slots");
-
-  private static final Pattern SLOT_NAME = Pattern.compile("[a-z0-9_]{1,63}");
 
   private final Section root;
   private final Section postgresql;
@@ -100,24 +93,36 @@ public final class DynamicReader {
       LocalConfiguration local,
       boolean foreignMembers,
       KnownParameters known) {
+    Map<String, Object> written = SlotsReader.withBareSlots(configKey);
     var problems = new Problems();
-    Reading asWritten = read(configKey, local, foreignMembers, known, problems);
+    Reading asWritten = read(written, local, foreignMembers, known, List.of(), problems);
     if (problems.isEmpty()) {
-      return asWritten;
+      return new Reading(asWritten.settings(), asWritten.warnings(), configKey);
     }
-    Map<String, Object> mended = LenientValues.mapOf(configKey);
+    Map<String, Object> previous = SlotsReader.withBareSlots(before);
+    Map<String, Object> corrected = LenientValues.mapOf(written);
+    List<Map<String, Object>> protectedSlots = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
-    for (Problem problem : problems.inOrder()) {
-      boolean held = PathValues.copy(before, mended, problem.position().file());
-      warnings.add(
-          problem.wrong()
-              + "; "
-              + problem.meant()
-              + (held ? ", what held before stays" : ", the default is used"));
+    for (Problem problem : problems.inOrder().stream().distinct().toList()) {
+      String path = problem.position().file();
+      Optional<Map<String, Object>> slots = SlotsReader.affectedBy(path);
+      String result;
+      if (PathValues.copy(previous, corrected, path)) {
+        result = "what held before stays";
+      } else if (slots.isPresent()) {
+        protectedSlots.add(slots.get());
+        result =
+            slots.get().isEmpty()
+                ? "no slot is dropped"
+                : "the slot is neither created nor dropped";
+      } else {
+        result = "the default is used";
+      }
+      warnings.add(problem.wrong() + "; " + problem.meant() + ", " + result);
     }
-    Reading reading = read(mended, local, foreignMembers, known, new Problems());
+    Reading reading = read(corrected, local, foreignMembers, known, protectedSlots, new Problems());
     warnings.addAll(reading.warnings());
-    return new Reading(reading.settings(), warnings, mended);
+    return new Reading(reading.settings(), warnings, corrected);
   }
 
   private static Reading read(
@@ -125,6 +130,7 @@ public final class DynamicReader {
       LocalConfiguration local,
       boolean foreignMembers,
       KnownParameters known,
+      List<Map<String, Object>> protectedSlots,
       Problems problems) {
     Map<String, Object> values = LenientValues.mapOf(configKey);
     Section written = Section.of(PathValues.document(values), problems).section("postgresql");
@@ -132,23 +138,16 @@ public final class DynamicReader {
     written.section("recovery_conf");
     Map<String, Object> merged = EffectivePostgresql.merged(configKey, local);
     values.put("postgresql", merged);
-    SLOTS.forEach(name -> keepBareSlots(configKey.get(name), name, values));
     Section root = Section.of(PathValues.document(values), problems);
-    var reader = new DynamicReader(root, root.section("postgresql"), merged, known);
-    return new Reading(reader.settings(foreignMembers), reader.warnings, configKey);
+    Section postgresql = root.section("postgresql");
+    // Only checked here, so that an invalid command or method keeps its previous value too.
+    PostgresqlSection.of(postgresql, Path.of("/"));
+    var reader = new DynamicReader(root, postgresql, merged, known);
+    return new Reading(reader.settings(foreignMembers, protectedSlots), reader.warnings, configKey);
   }
 
-  /** A slot given by its name only is a physical one. */
-  private static void keepBareSlots(
-      @Nullable Object written, String name, Map<String, Object> values) {
-    if (written instanceof Map<?, ?> slots) {
-      Map<String, Object> all = LenientValues.mapOf(slots);
-      slots.keySet().forEach(slot -> all.putIfAbsent(String.valueOf(slot), Map.of()));
-      values.put(name, all);
-    }
-  }
-
-  private DynamicSettings settings(boolean foreignMembers) {
+  private DynamicSettings settings(
+      boolean foreignMembers, List<Map<String, Object>> protectedSlots) {
     Timing timing = timing(foreignMembers);
     Optional<StandbyCluster> standbyCluster = standbyCluster();
     SortedMap<String, String> written = EffectivePostgresql.parameters(merged, warnings);
@@ -164,8 +163,8 @@ public final class DynamicReader {
         root.truth("pause", DEFAULTS.paused()),
         new Slots(
             postgresql.truth("use_slots", DEFAULTS.slots().used()),
-            permanentSlots(),
-            ignoreSlots(),
+            SlotsReader.permanent(root, warnings),
+            Stream.concat(SlotsReader.ignored(root).stream(), protectedSlots.stream()).toList(),
             root.seconds("member_slots_ttl").orElse(DEFAULTS.slots().memberTtl())),
         new Rewind(
             postgresql.truth("use_pg_rewind", DEFAULTS.rewind().used()),
@@ -224,51 +223,6 @@ public final class DynamicReader {
       return SynchronousMode.QUORUM;
     }
     return root.truth("synchronous_mode", false) ? SynchronousMode.ON : SynchronousMode.OFF;
-  }
-
-  private Map<String, Map<String, Object>> permanentSlots() {
-    Map<String, Map<String, Object>> slots = new LinkedHashMap<>();
-    Section written =
-        SLOTS.stream()
-            .map(root::section)
-            .filter(section -> !section.isEmpty())
-            .findFirst()
-            .orElse(root.section("slots"));
-    for (String name : written.values().keySet()) {
-      Map<String, Object> slot = written.section(name).values();
-      slot.putIfAbsent("type", "physical");
-      if (!SLOT_NAME.matcher(name).matches()) {
-        warnings.add(
-            "`" + written.pathOf(name) + "` is left out; no slot can be called `" + name + "`");
-        continue;
-      }
-      boolean logical = LenientValues.text(slot.getOrDefault("type", "")).equals("logical");
-      if (logical && !(slot.containsKey("database") && slot.containsKey("plugin"))) {
-        warnings.add(
-            "`" + written.pathOf(name) + "` is left out; a logical slot needs database and plugin");
-      } else {
-        slots.put(name, slot);
-      }
-    }
-    return slots;
-  }
-
-  private List<Map<String, Object>> ignoreSlots() {
-    List<Map<String, Object>> matchers = new ArrayList<>();
-    Object written = root.value("ignore_slots").orElse(List.of());
-    if (written instanceof List<?> list) {
-      for (Object each : list) {
-        Map<String, Object> matcher = LenientValues.mapOf(each);
-        if (matcher.isEmpty()) {
-          root.wrong("ignore_slots", "expected matchers of name, type, database, plugin");
-        } else {
-          matchers.add(matcher);
-        }
-      }
-    } else {
-      root.wrong("ignore_slots", "expected a list of matchers");
-    }
-    return matchers;
   }
 
   private Optional<StandbyCluster> standbyCluster() {

@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 
 /**
- * Decodes the values in etcd (contract, section 2). As in Patroni, invalid values count as absent.
- * Pure.
+ * Decodes the values in etcd. As in Patroni, invalid values count as absent, except that of {@code
+ * sync}. Pure.
  */
 final class StoreDecoding {
   private static final Pattern TIMELINE = Pattern.compile("[0-9]{1,9}");
@@ -221,6 +221,14 @@ final class StoreDecoding {
 
   private static SyncState sync(Entry entry) {
     Optional<Map<String, Object>> value = Json.object(entry.value());
+    boolean emptied = entry.value().isBlank() || entry.value().strip().equals("null");
+    boolean readable =
+        value
+            .filter(each -> each.get("quorum") == null || number(each, "quorum").isPresent())
+            .isPresent();
+    if (!readable && !emptied) {
+      return SyncState.unreadable(entry.modRevision());
+    }
     Set<String> standbys = new TreeSet<>();
     value
         .flatMap(each -> text(each, "sync_standby"))

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -24,6 +25,14 @@ public record SyncState(
   public static SyncState of(
       String leader, Collection<String> standbys, int quorum, long revision) {
     return new SyncState(Optional.of(leader), new TreeSet<>(standbys), quorum, revision);
+  }
+
+  /**
+   * A key that exists but cannot be read. Its leader is no member, so no member is known to have
+   * every acknowledged write until the present leader has overwritten it.
+   */
+  public static SyncState unreadable(long revision) {
+    return of("", List.of(), 0, revision);
   }
 
   public boolean exists() {

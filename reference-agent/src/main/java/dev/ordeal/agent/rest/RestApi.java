@@ -197,10 +197,10 @@ public final class RestApi {
         request,
         patch -> {
           StoreView view = dcs.read();
-          if (view.configuration().revision() == 0) {
+          if (view.configuration().value().isEmpty()) {
             return RestResponse.error(503);
           }
-          Map<String, Object> before = view.configuration().value().orElse(Map.of());
+          Map<String, Object> before = view.configuration().value().get();
           Map<String, Object> after = ConfigPatch.apply(before, patch);
           if (!after.equals(before)
               && !dcs.replaceConfiguration(after, view.configuration().revision())) {

@@ -115,9 +115,7 @@ class DynamicReaderTest {
         + " to 9223372036854775807",
     "synchronous_node_count, 0, "
         + "`synchronous_node_count` is `0`; expected a whole number from 1 to 1000",
-    "primary_start_timeout, -1, `primary_start_timeout` is `-1`; expected seconds",
-    "ignore_slots, name, `ignore_slots` is `name`; expected a list of matchers",
-    "slots, name, `slots` is `name`; expected keys with values"
+    "primary_start_timeout, -1, `primary_start_timeout` is `-1`; expected seconds"
   })
   void a_bad_value_falls_back_with_a_warning(String key, String value, String warning) {
     DynamicReader.Reading reading = read(Map.of(key, value));
@@ -213,15 +211,6 @@ class DynamicReaderTest {
   }
 
   @Test
-  void a_logical_slot_needs_database_and_plugin() {
-    DynamicReader.Reading reading =
-        read(Map.of("slots", Map.of("a", Map.of("type", "logical", "database", "orders"))));
-    assertThat(reading.settings().slots().permanent()).isEmpty();
-    assertThat(reading.warnings())
-        .containsExactly("`slots.a` is left out; a logical slot needs database and plugin");
-  }
-
-  @Test
   void a_standby_cluster_needs_a_host_or_an_archive_to_follow() {
     assertThat(
             settings(Map.of("standby_cluster", Map.of("primary_slot_name", "x"))).standbyCluster())
@@ -263,5 +252,13 @@ class DynamicReaderTest {
 
   private static Map<String, Object> config(String key, Object value) {
     return Map.of("postgresql", Map.of(key, value));
+  }
+
+  @Test
+  void a_standby_cluster_sets_the_recovery_parameters_of_its_servers() {
+    Map<String, Object> cluster =
+        Map.of("host", "far", "archive_cleanup_command", "clean", "recovery_min_apply_delay", "1h");
+    assertThat(settings(Map.of("standby_cluster", cluster)).postgresql().recoveryParameters())
+        .isEqualTo(Map.of("archive_cleanup_command", "clean", "recovery_min_apply_delay", "1h"));
   }
 }

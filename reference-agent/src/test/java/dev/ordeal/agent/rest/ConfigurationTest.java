@@ -45,6 +45,26 @@ class ConfigurationTest {
     assertThat(rest.dcs.written).isEmpty();
   }
 
+  /** The result would hold nothing but the patch: no slots, no synchronous mode. */
+  @Test
+  void an_unreadable_configuration_is_not_patched() throws IOException {
+    StoreView empty = StoreView.EMPTY;
+    rest.dcs.view =
+        new StoreView(
+            empty.leader(),
+            empty.members(),
+            new StoreView.Configuration(Optional.empty(), 9),
+            empty.initialize(),
+            empty.failover(),
+            empty.timelines(),
+            empty.released(),
+            empty.status(),
+            empty.sync(),
+            empty.failsafe());
+    assertThat(rest.send("PATCH", "/config", "{\"ttl\":20}").code()).isEqualTo(503);
+    assertThat(rest.dcs.written).isEmpty();
+  }
+
   @Test
   void a_patch_returns_the_whole_configuration() throws IOException {
     Wire answer = rest.send("PATCH", "/config", "{\"ttl\":20,\"pause\":true,\"loop_wait\":null}");
