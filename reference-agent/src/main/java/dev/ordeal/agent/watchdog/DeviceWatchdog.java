@@ -86,7 +86,7 @@ public final class DeviceWatchdog implements Watchdog {
 
   private Device openDevice() throws IOException {
     Device opened =
-        section.testing() ? new TestingDevice(section.device()) : opener.open(section.device());
+        section.testing() ? TestingDevice.open(section.device()) : opener.open(section.device());
     try {
       Duration timeout = opened.setTimeout(section.timeout(timeToLive));
       if (timeout.compareTo(timeToLive) > 0) {

@@ -1,16 +1,36 @@
 package dev.ordeal.agent.watchdog;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
-/** The driver {@code testing}: writes to a file what a device would receive. */
-record TestingDevice(Path path) implements Device {
+/**
+ * The driver {@code testing}: writes to a file or named pipe what a device would receive, in
+ * Patroni's format. The file stays open while armed: a close without {@code V} means a crash.
+ */
+final class TestingDevice implements Device {
+  private final OutputStream file;
+
+  private TestingDevice(OutputStream file) {
+    this.file = file;
+  }
+
+  static Device open(Path path) throws IOException {
+    if (!Files.exists(path)) {
+      throw new NoSuchFileException(path.toString());
+    }
+    // Not a channel, which an interrupt of the writing task would close.
+    return new TestingDevice(new FileOutputStream(path.toFile(), true));
+  }
+
   @Override
   public Duration setTimeout(Duration timeout) throws IOException {
-    write("timeout=" + timeout.toSeconds() + "\n");
+    write("Ctimeout=" + timeout.toSeconds() + "\n");
     return timeout;
   }
 
@@ -21,10 +41,12 @@ record TestingDevice(Path path) implements Device {
 
   @Override
   public void disarm() throws IOException {
-    write("V\n");
+    try (file) {
+      write("V");
+    }
   }
 
   private void write(String text) throws IOException {
-    Files.writeString(path, text, StandardOpenOption.APPEND);
+    file.write(text.getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -179,15 +179,18 @@ final class DeviceWatchdogTest {
   }
 
   @Test
-  void the_testing_driver_writes_what_a_device_would_receive() {
+  void the_testing_driver_writes_what_a_device_would_receive() throws IOException {
     var watchdog =
         new DeviceWatchdog(
             world, new WatchdogSection(Mode.REQUIRED, device(), Optional.empty(), true), log);
     watchdog.useTiming(TTL, LOOP);
     assertThat(watchdog.activate()).isTrue();
     watchdog.feed(world.monotonic());
+    // Only a file that stays open follows the rename. The reader of a pipe takes a close without
+    // "V" for a crash of the agent.
+    Path renamed = Files.move(device(), folder.resolve("renamed"));
     watchdog.feed(world.monotonic());
     watchdog.disable();
-    assertThat(device()).hasContent("timeout=15\n11V");
+    assertThat(Files.readString(renamed)).isEqualTo("Ctimeout=15\n11V");
   }
 }
