@@ -210,4 +210,26 @@ final class FailoverTest {
           assertThat(environment.probes().server(leader, SECOND).timeline()).contains(1);
         });
   }
+
+  @Test
+  void a_member_that_does_not_answer_during_an_election_is_logged_once() {
+    SimulationTestSupport.run(
+        "three-nodes",
+        (world, environment) -> {
+          NodeName leader = SimulationTestSupport.leader(environment);
+          List<NodeName> others = SimulationTestSupport.others(environment, leader);
+          SimulatedCluster cluster = ((SimulatedEnvironment) environment).running();
+          cluster.node(leader).kill();
+          // Later, so that its member key outlives the leader key.
+          world.sleep(SECOND.multipliedBy(3));
+          cluster.node(others.getFirst()).freezeAgent();
+          SimulationTestSupport.until(
+              world, Duration.ofSeconds(30), () -> SimulationTestSupport.writes(environment, 1));
+          assertThat(cluster.node(others.getLast()).log().lines())
+              .filteredOn(line -> line.contains("WARNING: no answer in time from the REST API"))
+              .singleElement()
+              .asString()
+              .contains(others.getFirst().value());
+        });
+  }
 }

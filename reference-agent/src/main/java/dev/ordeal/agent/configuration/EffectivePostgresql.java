@@ -42,7 +42,12 @@ public final class EffectivePostgresql {
     Map<String, Object> merged = merged(configKey, local);
     merged.put("pgpass", local.postgresql().logins().passwordFile().toString());
     Section section = section(merged, problems);
-    Optional<PostgresqlSection> read = PostgresqlSection.of(section, Path.of("/"));
+    List<String> ofStandbyCluster =
+        section(LenientValues.mapOf(configKey), new Problems())
+            .section("standby_cluster")
+            .lines("create_replica_methods");
+    Optional<PostgresqlSection> read =
+        PostgresqlSection.of(section, Path.of("/"), ofStandbyCluster);
     return problems.isEmpty() ? read.orElse(local.postgresql()) : local.postgresql();
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Section {@code postgresql}, except for the part in {@code DynamicSettings}. */
 public record PostgresqlSection(
@@ -71,7 +72,7 @@ public record PostgresqlSection(
    * How replicas are created.
    *
    * @param inOrder names, in the order in which they are tried
-   * @param custom the methods among them that are not {@code basebackup}
+   * @param custom the methods other than {@code basebackup}
    * @param baseBackupOptions arguments for {@code pg_basebackup}
    */
   public record ReplicaMethods(
@@ -134,6 +135,14 @@ public record PostgresqlSection(
    * @param home of the user, for the password file
    */
   static Optional<PostgresqlSection> of(Section section, Path home) {
+    return of(section, home, List.of());
+  }
+
+  /**
+   * @param otherMethods further replica methods that the section defines: those of a standby
+   *     cluster
+   */
+  static Optional<PostgresqlSection> of(Section section, Path home, List<String> otherMethods) {
     if (!section.has("listen")) {
       section.missing("listen", "host:port of the server");
     }
@@ -183,7 +192,10 @@ public record PostgresqlSection(
                 section.truth("use_unix_socket_repl", false),
                 section.text("krbsrvname")),
             new ReplicaMethods(
-                methods, customMethods(section, methods), baseBackupOptions(section)),
+                methods,
+                customMethods(
+                    section, Stream.concat(methods.stream(), otherMethods.stream()).toList()),
+                baseBackupOptions(section)),
             new Commands(
                 section.textsByName("callbacks"),
                 section.text("pre_promote"),

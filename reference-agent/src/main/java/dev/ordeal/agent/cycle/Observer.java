@@ -22,7 +22,9 @@ import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -67,6 +69,7 @@ final class Observer {
   private Moment serverAsked;
   private SilentSince silentSince = SilentSince.NOT;
   private long demotionsBefore;
+  private List<String> silentPeers = List.of();
 
   Observer(
       AgentParts parts,
@@ -174,10 +177,22 @@ final class Observer {
       Optional<String> former =
           store.leader().isEmpty() ? agentState.memory.lastLeader().name() : Optional.empty();
       var answers = parts.peers().ask(addresses, peerLimit(keeper.timing()), former);
+      reportSilent(answers.values());
       return observation(settings, server, lease, busy, answers, false, WalFit.CONTINUES);
     }
+    silentPeers = List.of();
     return observation(
         settings, server, lease, busy, new TreeMap<>(), failsafe(seen), walFit.fit(seen));
+  }
+
+  /** Logs the members that a decision has to do without, when they change. */
+  private void reportSilent(Collection<PeerAnswer> answers) {
+    List<String> silent =
+        answers.stream().filter(answer -> !answer.reachable()).map(PeerAnswer::name).toList();
+    if (!silent.isEmpty() && !silent.equals(silentPeers)) {
+      parts.log().warning("no answer in time from the REST API of " + String.join(", ", silent));
+    }
+    silentPeers = silent;
   }
 
   /** An unreachable peer must not delay a cycle so long that the lease is no longer renewed. */

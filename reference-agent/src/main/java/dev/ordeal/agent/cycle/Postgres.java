@@ -218,4 +218,9 @@ public interface Postgres {
 
   /** Runs a callback of the contract: {@code on_role_change} and so on; returns at once. */
   void callback(String action, String role);
+
+  /** Runs a stop and a start that the callbacks report as one restart. */
+  default void asRestart(Runnable stopAndStart) {
+    stopAndStart.run();
+  }
 }

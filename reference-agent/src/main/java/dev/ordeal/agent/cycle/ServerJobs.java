@@ -239,12 +239,14 @@ final class ServerJobs {
   void restart(
       boolean primary, Optional<Upstream> upstream, Duration stopLimit, BooleanSupplier mayLead) {
     Postgres postgres = parts.postgres();
-    postgres.stop(StopMode.FAST, stopLimit);
-    if (primary) {
-      startAsPrimary(mayLead);
-    } else {
-      removeFragments();
-      postgres.startAsReplica(upstream, START_LIMIT);
-    }
+    postgres.asRestart(() -> {
+      postgres.stop(StopMode.FAST, stopLimit);
+      if (primary) {
+        startAsPrimary(mayLead);
+      } else {
+        removeFragments();
+        postgres.startAsReplica(upstream, START_LIMIT);
+      }
+    });
   }
 }

@@ -9,9 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Starts the guardian process, updates its deadline and restarts it if it ends or hangs. */
 public final class GuardianProcess implements GuardianControl, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(GuardianProcess.class);
   private static final Duration MAX_CHECK_AGE = Duration.ofMillis(700);
 
   private final World world;
@@ -21,6 +24,7 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
   private final LeaseFile lease;
   private @Nullable Process process;
   private Moment started;
+  private boolean failing;
 
   /**
    * @param file the file shared with the guardian; local and outside the data directory
@@ -86,7 +90,14 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
       started = world.monotonic();
+      failing = false;
     } catch (IOException e) {
+      if (!failing) {
+        LOG.error(
+            "cannot start the guardian; nothing stops the server if this agent hangs: {}",
+            e.getMessage());
+      }
+      failing = true;
       process = null;
     }
   }

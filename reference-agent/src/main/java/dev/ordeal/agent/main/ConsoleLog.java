@@ -2,35 +2,46 @@ package dev.ordeal.agent.main;
 
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.logging.AgentLogging;
-import org.slf4j.Logger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.spi.LocationAwareLogger;
 
-/** Writes the agent's messages to its log. */
+/** Writes the agent's messages to its log, with the file and line of the caller. */
 final class ConsoleLog implements AgentMessages {
-  private final Logger logger = LoggerFactory.getLogger("patroni");
+  private final LocationAwareLogger logger =
+      (LocationAwareLogger) LoggerFactory.getLogger("patroni");
 
   @Override
   public void info(String sentence) {
-    logger.info(sentence);
+    write(LocationAwareLogger.INFO_INT, null, sentence, null);
   }
 
   @Override
   public void warning(String sentence) {
-    logger.warn(sentence);
+    write(LocationAwareLogger.WARN_INT, null, sentence, null);
   }
 
   @Override
   public void error(String sentence) {
-    logger.error(sentence);
+    write(LocationAwareLogger.ERROR_INT, null, sentence, null);
   }
 
   /** Logs why the agent cannot continue. */
   void critical(String sentence) {
-    logger.error(AgentLogging.CRITICAL, sentence);
+    write(LocationAwareLogger.ERROR_INT, AgentLogging.CRITICAL, sentence, null);
   }
 
   @Override
   public void mistake(String what, RuntimeException mistake) {
-    logger.error("{} was broken off by a mistake in this agent", what, mistake);
+    write(
+        LocationAwareLogger.ERROR_INT,
+        null,
+        what + " was broken off by a mistake in this agent",
+        mistake);
+  }
+
+  private void write(int level, @Nullable Marker marker, String text, @Nullable Throwable cause) {
+    logger.log(marker, ConsoleLog.class.getName(), level, text, null, cause);
   }
 }

@@ -1,11 +1,14 @@
 package dev.ordeal.agent.main;
 
 import dev.ordeal.agent.configuration.DynamicReader;
+import dev.ordeal.agent.configuration.EffectivePostgresql;
 import dev.ordeal.agent.configuration.KnownParameters;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.cycle.SettingsReader;
 import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.postgres.ServerSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,7 @@ final class EffectiveSettings implements SettingsReader {
   private final Supplier<LocalConfiguration> local;
   private final Supplier<KnownParameters> known;
   private final Supplier<Optional<Map<String, Object>>> kept;
+  private final ServerSettings server;
   private final AgentMessages log;
   private Optional<Read> last = Optional.empty();
 
@@ -26,15 +30,18 @@ final class EffectiveSettings implements SettingsReader {
    * @param local the current local configuration
    * @param known the parameters that the installed server accepts
    * @param kept the dynamic configuration in effect when the agent last ended
+   * @param server kept up to date with the section {@code postgresql} of both configurations
    */
   EffectiveSettings(
       Supplier<LocalConfiguration> local,
       Supplier<KnownParameters> known,
       Supplier<Optional<Map<String, Object>>> kept,
+      ServerSettings server,
       AgentMessages log) {
     this.local = local;
     this.known = known;
     this.kept = kept;
+    this.server = server;
     this.log = log;
   }
 
@@ -49,19 +56,37 @@ final class EffectiveSettings implements SettingsReader {
     }
   }
 
-  private record Read(Input input, DynamicReader.Reading reading) {}
+  private record Read(Input input, DynamicReader.Reading reading, List<String> warnings) {}
 
   @Override
   public synchronized DynamicSettings read(
       Map<String, Object> configuration, boolean foreignMembers) {
     var input = new Input(configuration, foreignMembers, local.get(), known.get());
     if (last.filter(read -> read.input().equals(input)).isEmpty()) {
-      List<String> reported = last.map(read -> read.reading().warnings()).orElse(List.of());
+      List<String> reported = last.map(Read::warnings).orElse(List.of());
       DynamicReader.Reading reading = input.read(before(input));
-      reading.warnings().stream().filter(each -> !reported.contains(each)).forEach(log::warning);
-      last = Optional.of(new Read(input, reading));
+      List<String> warnings = new ArrayList<>(reading.warnings());
+      warnings.addAll(applyToServer(reading.configuration(), input.local()));
+      warnings.stream().filter(each -> !reported.contains(each)).forEach(log::warning);
+      last = Optional.of(new Read(input, reading, warnings));
     }
     return last.orElseThrow().reading().settings();
+  }
+
+  /** Applies a reloaded local configuration now, so that the reload itself already uses it. */
+  synchronized void reload() {
+    last.map(Read::input).ifPresent(input -> read(input.configuration(), input.foreignMembers()));
+  }
+
+  private List<String> applyToServer(Map<String, Object> configuration, LocalConfiguration file) {
+    return server
+        .use(Wiring.server(file, EffectivePostgresql.section(configuration, file)))
+        .stream()
+        .map(name ->
+            "postgresql: the change of "
+                + name
+                + " is not applied; it is read from the local configuration when the agent starts")
+        .toList();
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.etcd.EtcdAccess;
 import dev.ordeal.agent.etcd.EtcdDcs;
+import dev.ordeal.agent.guardian.GuardianFile;
 import dev.ordeal.agent.guardian.GuardianProcess;
 import dev.ordeal.agent.logging.AgentLogging;
 import dev.ordeal.agent.peers.HttpPeerCalls;
@@ -129,7 +130,11 @@ public final class Program {
     var installed = new InstalledServer(settings);
     var effective =
         new EffectiveSettings(
-            reloading::configuration, installed::parameters, postgres::keptConfiguration, log);
+            reloading::configuration,
+            installed::parameters,
+            postgres::keptConfiguration,
+            settings,
+            log);
     var calls = peerCalls(configuration.ctl());
     var peers = new RestPeers(world, group, calls);
     // Java's first connections to the server and the store are slow, so open them in parallel.
@@ -138,12 +143,15 @@ public final class Program {
     var guard =
         new GuardianProcess(
             world,
-            Path.of(
-                System.getProperty("java.io.tmpdir"),
-                "ordeal-agent-" + configuration.scope() + "-" + configuration.name() + ".lease"),
+            GuardianFile.in(
+                Path.of(System.getProperty("java.io.tmpdir")),
+                configuration.scope(),
+                configuration.name(),
+                settings.dataDirectory()),
             settings.dataDirectory(),
             GuardianJava.words());
     var watchdog = new DeviceWatchdog(world, configuration.watchdog(), log);
+    var addresses = new PublishedAddresses(configuration);
     var ended = new CountDownLatch(1);
     var code = new AtomicInteger(1);
     var agent =
@@ -152,7 +160,7 @@ public final class Program {
                 world,
                 HaPolicy.STANDARD,
                 identity,
-                Wiring.addresses(configuration),
+                addresses,
                 reloading::tags,
                 configuration.bootstrap().isPresent(),
                 settings.bootstrap().dcs(),
@@ -179,10 +187,14 @@ public final class Program {
       log.error("the REST API cannot listen: " + e.getMessage());
       System.exit(1);
     }
+    warmUp(group, calls, addresses);
     reloading.onChange(fresh -> {
+      effective.reload();
       watchdog.use(fresh.watchdog());
       rest.reload(Wiring.rest(fresh.restApi()));
+      addresses.use(fresh);
       calls.use(Wiring.credentials(fresh.ctl()), Wiring.towardsPeers(fresh.ctl()));
+      warmUp(group, calls, addresses);
       store.use(Wiring.etcd(fresh.etcd()));
     });
     onSignal("TERM", () -> end(code, 0, ended));
@@ -194,6 +206,10 @@ public final class Program {
     agent.stop();
     guard.close();
     System.exit(code.get());
+  }
+
+  private static void warmUp(TaskGroup group, HttpPeerCalls calls, Map<String, String> addresses) {
+    group.spawn("warm up TLS", () -> calls.warmUp(addresses.getOrDefault("api_url", "")));
   }
 
   private static HttpPeerCalls peerCalls(CtlSection section) {

@@ -17,6 +17,8 @@ import dev.ordeal.agent.rest.RestSettings;
 import dev.ordeal.agent.tls.ClientTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -114,15 +116,20 @@ final class Wiring {
   /** The addresses of this node in the member key. */
   static Map<String, String> addresses(LocalConfiguration configuration) {
     PostgresqlSection postgresql = configuration.postgresql();
+    String database = postgresql.logins().database();
     Map<String, String> addresses = new LinkedHashMap<>();
-    addresses.put("conn_url", url(postgresql.addresses().connect()));
+    addresses.put("conn_url", url(postgresql.addresses().connect(), database));
     addresses.put("api_url", rest(configuration.restApi()).apiUrl());
-    postgresql.addresses().proxy().ifPresent(address -> addresses.put("proxy_url", url(address)));
+    postgresql
+        .addresses()
+        .proxy()
+        .ifPresent(address -> addresses.put("proxy_url", url(address, database)));
     return addresses;
   }
 
-  private static String url(HostAndPort address) {
-    return "postgres://" + text(address) + "/postgres";
+  private static String url(HostAndPort address, String database) {
+    String path = URLEncoder.encode(database, StandardCharsets.UTF_8).replace("+", "%20");
+    return "postgres://" + text(address) + "/" + path;
   }
 
   private static String text(HostAndPort address) {

@@ -3,18 +3,23 @@ package dev.ordeal.agent.peers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Calls peers over HTTP with a new connection each time: calls are rare, and a kept connection may
@@ -22,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * HTTP, which would delay the agent's start.
  */
 public final class HttpPeerCalls implements PeerCalls {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpPeerCalls.class);
+  private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(30);
+
+  private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
   private volatile Access access;
 
   /** Credentials and TLS settings; replaced on a reload. */
@@ -58,12 +67,23 @@ public final class HttpPeerCalls implements PeerCalls {
     access = new Access(credentials, tls);
   }
 
+  /**
+   * Calls this agent's own REST API if it uses TLS. A JVM loads its TLS classes during the first
+   * handshake, as client and as server; on a busy machine that takes longer than an election waits
+   * for an answer.
+   */
+  public void warmUp(String ownAddress) {
+    if (ownAddress.startsWith("https:")) {
+      get(ownAddress, WARM_UP_LIMIT);
+    }
+  }
+
   @Override
   public Optional<Reply> get(String address, Duration limit) {
     try {
-      return Optional.of(answer(open(URI.create(address), limit)));
+      return answered(address, answer(open(URI.create(address), limit)));
     } catch (IOException | IllegalArgumentException e) {
-      return Optional.empty();
+      return failed(address, e);
     }
   }
 
@@ -78,10 +98,24 @@ public final class HttpPeerCalls implements PeerCalls {
       try (OutputStream body = call.getOutputStream()) {
         body.write(json.getBytes(StandardCharsets.UTF_8));
       }
-      return Optional.of(answer(call));
+      return answered(address, answer(call));
     } catch (IOException | IllegalArgumentException e) {
-      return Optional.empty();
+      return failed(address, e);
     }
+  }
+
+  private Optional<Reply> answered(String address, Reply reply) {
+    lastFailures.remove(address);
+    return Optional.of(reply);
+  }
+
+  /** Logs a failure unless it repeats the last one. A refusal only means that no agent runs. */
+  private Optional<Reply> failed(String address, Exception failure) {
+    String text = failure.toString();
+    if (!text.equals(lastFailures.put(address, text)) && !(failure instanceof ConnectException)) {
+      LOG.warn("request to {} failed: {}", address, text);
+    }
+    return Optional.empty();
   }
 
   private HttpURLConnection open(URI address, Duration limit) throws IOException {

@@ -51,8 +51,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     this.parts = ServerComponents.of(world, settings);
     this.work = parts.sessions().work();
     this.kept = new KeptConfiguration(settings.dataDirectory());
-    this.scripts =
-        new UserScripts(settings.commands().prePromote(), settings.commands().beforeStop());
+    this.scripts = new UserScripts(settings::commands);
     this.inspection = new ServerInspection(parts);
     this.reload = new ConfigurationReload(parts);
     this.logicalSlots = new LogicalSlotKeeping(parts, inspection);
@@ -251,7 +250,16 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void stop(StopMode mode, Duration limit) {
+    boolean wasRunning = parts.postmaster().isAlive();
     serverStop.stop(mode, limit);
+    if (wasRunning) {
+      callback("on_stop", parts.directory().hasStandbySignal() ? "replica" : "primary");
+    }
+  }
+
+  @Override
+  public void asRestart(Runnable stopAndStart) {
+    parts.callbacks().asRestart(stopAndStart);
   }
 
   @Override

@@ -10,23 +10,114 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Settings of the local server.
- *
- * @param scope the cluster's name, {@code cluster_name}
- * @param name of this member, its application_name
- * @param bootstrap how to create a new cluster
+ * Settings of the local server, shared by all operations on it. Some change while the agent runs
+ * (see {@link #use}), so read them when they are needed instead of keeping them.
  */
-public record ServerSettings(
-    String scope,
-    String name,
-    Path dataDirectory,
-    Programs programs,
-    Configuration configuration,
-    Address address,
-    Logins logins,
-    ReplicaMethods replicaMethods,
-    Commands commands,
-    BootstrapSection bootstrap) {
+public final class ServerSettings {
+  private final String scope;
+  private final String name;
+  private final Path dataDirectory;
+  private volatile Programs programs;
+  private volatile Configuration configuration;
+  private final Address address;
+  private volatile Logins logins;
+  private volatile ReplicaMethods replicaMethods;
+  private volatile Commands commands;
+  private final BootstrapSection bootstrap;
+
+  /**
+   * @param scope the cluster's name, {@code cluster_name}
+   * @param name of this member, its application_name
+   * @param bootstrap how to create a new cluster
+   */
+  public ServerSettings(
+      String scope,
+      String name,
+      Path dataDirectory,
+      Programs programs,
+      Configuration configuration,
+      Address address,
+      Logins logins,
+      ReplicaMethods replicaMethods,
+      Commands commands,
+      BootstrapSection bootstrap) {
+    this.scope = scope;
+    this.name = name;
+    this.dataDirectory = dataDirectory;
+    this.programs = programs;
+    this.configuration = configuration;
+    this.address = address;
+    this.logins = logins;
+    this.replicaMethods = replicaMethods;
+    this.commands = commands;
+    this.bootstrap = bootstrap;
+  }
+
+  /**
+   * Applies the commands, replica methods, logins, program names and {@code custom_conf} of {@code
+   * fresh}.
+   *
+   * @return the settings that differ but keep their values while the agent runs
+   */
+  public List<String> use(ServerSettings fresh) {
+    Map<String, Boolean> same = new TreeMap<>();
+    same.put("bin_dir", programs.folder.equals(fresh.programs.folder));
+    same.put("config_dir, config_base_name", configuration.file.equals(fresh.configuration.file));
+    same.put("data_dir", dataDirectory.equals(fresh.dataDirectory));
+    same.put("database", logins.database.equals(fresh.logins.database));
+    same.put("listen, use_unix_socket", address.equals(fresh.address));
+    Logins users = fresh.logins;
+    logins =
+        new Logins(users.superuser, users.replication, users.rewind, logins.database, users.pgpass);
+    programs = new Programs(programs.folder, fresh.programs.names);
+    configuration = new Configuration(configuration.file, fresh.configuration.original);
+    replicaMethods = fresh.replicaMethods;
+    commands = fresh.commands;
+    return same.entrySet().stream()
+        .filter(each -> !each.getValue())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  public String scope() {
+    return scope;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public Path dataDirectory() {
+    return dataDirectory;
+  }
+
+  public Programs programs() {
+    return programs;
+  }
+
+  public Configuration configuration() {
+    return configuration;
+  }
+
+  public Address address() {
+    return address;
+  }
+
+  public Logins logins() {
+    return logins;
+  }
+
+  public ReplicaMethods replicaMethods() {
+    return replicaMethods;
+  }
+
+  public Commands commands() {
+    return commands;
+  }
+
+  public BootstrapSection bootstrap() {
+    return bootstrap;
+  }
 
   /**
    * The server's programs.

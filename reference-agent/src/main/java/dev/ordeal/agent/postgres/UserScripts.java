@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,13 +20,11 @@ final class UserScripts {
   private static final Logger LOG = LoggerFactory.getLogger(UserScripts.class);
   private static final Duration LONG = Duration.ofHours(12);
 
-  private final Optional<String> prePromote;
-  private final Optional<String> beforeStop;
+  private final Supplier<ServerSettings.Commands> commands;
   private volatile Optional<Process> last = Optional.empty();
 
-  UserScripts(Optional<String> prePromote, Optional<String> beforeStop) {
-    this.prePromote = prePromote.filter(command -> !command.isBlank());
-    this.beforeStop = beforeStop.filter(command -> !command.isBlank());
+  UserScripts(Supplier<ServerSettings.Commands> commands) {
+    this.commands = commands;
   }
 
   /**
@@ -33,6 +32,7 @@ final class UserScripts {
    * cannot run.
    */
   void prePromote() {
+    Optional<String> prePromote = commands.get().prePromote().filter(line -> !line.isBlank());
     if (prePromote.isPresent()) {
       PostgresTool.Result result = run(ShellWords.of(prePromote.get()), LONG);
       if (!result.ok()) {
@@ -46,6 +46,7 @@ final class UserScripts {
    * of the time limit, and an immediate stop does not wait for it.
    */
   void beforeStop(StopMode mode, Duration limit) {
+    Optional<String> beforeStop = commands.get().beforeStop().filter(line -> !line.isBlank());
     if (beforeStop.isPresent()) {
       List<String> words = ShellWords.of(beforeStop.get());
       try {

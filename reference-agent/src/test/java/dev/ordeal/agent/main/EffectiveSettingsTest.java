@@ -2,8 +2,11 @@ package dev.ordeal.agent.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.KnownParameters;
+import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.configuration.ReadingLocal;
+import dev.ordeal.agent.postgres.ServerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,10 +24,12 @@ final class EffectiveSettingsTest {
           """);
 
   private final KeptLog log = new KeptLog();
+  private LocalConfiguration local = ReadingLocal.minimal();
+  private final ServerSettings server = Wiring.server(local, local.postgresql());
   private final EffectiveSettings settings = after(Map.of());
 
   private EffectiveSettings after(Map<String, Object> kept) {
-    return new EffectiveSettings(ReadingLocal::minimal, () -> KNOWN, () -> Optional.of(kept), log);
+    return new EffectiveSettings(() -> local, () -> KNOWN, () -> Optional.of(kept), server, log);
   }
 
   private static Map<String, Object> parameters(Object value) {
@@ -92,5 +97,72 @@ final class EffectiveSettingsTest {
     assertThat(log.messages())
         .contains(
             "`postgresql.parameters.max_connections` is `20`; accepted is 25 or more, 100 is used");
+  }
+
+  @Test
+  void commands_and_replica_methods_follow_the_key_config() {
+    Map<String, Object> section =
+        Map.of(
+            "callbacks", Map.of("on_restart", "note"),
+            "pre_promote", "fence",
+            "before_stop", "drain",
+            "create_replica_methods", List.of("restore"),
+            "restore", Map.of("command", "pgbackrest"));
+    settings.read(Map.of("postgresql", section), false);
+    assertThat(server.commands())
+        .isEqualTo(
+            new ServerSettings.Commands(
+                Map.of("on_restart", "note"), Optional.of("fence"), Optional.of("drain")));
+    assertThat(server.replicaMethods().inOrder()).containsExactly("restore");
+    assertThat(server.replicaMethods().custom()).containsOnlyKeys("restore");
+    settings.read(Map.of(), false);
+    assertThat(server.commands().callbacks()).isEmpty();
+    assertThat(server.replicaMethods().inOrder()).containsExactly("basebackup");
+    assertThat(messagesOfSection()).isEmpty();
+  }
+
+  /** An unknown method would be run as pg_basebackup. */
+  @Test
+  void the_methods_of_a_standby_cluster_need_not_be_among_those_for_replicas() {
+    settings.read(
+        Map.of(
+            "standby_cluster", Map.of("host", "far", "create_replica_methods", List.of("restore")),
+            "postgresql", Map.of("restore", Map.of("command", "pgbackrest"))),
+        false);
+    assertThat(server.replicaMethods().custom()).containsOnlyKeys("restore");
+    assertThat(server.replicaMethods().inOrder()).containsExactly("basebackup");
+  }
+
+  @Test
+  void an_invalid_value_does_not_remove_the_fencing_command() {
+    settings.read(Map.of("postgresql", Map.of("pre_promote", "fence")), false);
+    settings.read(
+        Map.of("postgresql", Map.of("pre_promote", List.of("fence"), "pg_ctl_timeout", "never")),
+        false);
+    assertThat(server.commands().prePromote()).contains("fence");
+    assertThat(messagesOfSection()).hasSize(2);
+  }
+
+  @Test
+  void a_reloaded_file_overrides_the_key_config_and_changes_the_logins() throws BadConfiguration {
+    settings.read(Map.of("postgresql", Map.of("callbacks", Map.of("on_stop", "dynamic"))), false);
+    local = WiringTest.local("callbacks: {on_stop: file}\nkrbsrvname: orders\npgpass: /run/pgpass");
+    settings.reload();
+    assertThat(server.commands().callbacks()).isEqualTo(Map.of("on_stop", "file"));
+    assertThat(server.logins().replication().connection()).containsEntry("krbsrvname", "orders");
+    assertThat(server.logins().pgpass()).hasToString("/run/pgpass");
+  }
+
+  @Test
+  void a_change_that_needs_a_restart_of_the_agent_is_logged_once() {
+    settings.read(Map.of("postgresql", Map.of("database", "app")), false);
+    settings.read(Map.of("postgresql", Map.of("database", "app"), "ttl", 40), false);
+    assertThat(server.logins().database()).isEqualTo("postgres");
+    assertThat(messagesOfSection()).singleElement().asString().contains("database is not applied");
+  }
+
+  /** Without those on the default parameters, most of which {@link #KNOWN} lacks. */
+  private List<String> messagesOfSection() {
+    return log.messages().stream().filter(each -> !each.contains("no such parameter")).toList();
   }
 }

@@ -14,6 +14,12 @@ import org.junit.jupiter.api.Test;
 
 final class WiringTest {
   private static ServerSettings server(String postgresql) throws BadConfiguration {
+    LocalConfiguration read = local(postgresql);
+    return Wiring.server(read, read.postgresql());
+  }
+
+  /** A configuration with these further lines in the section {@code postgresql}. */
+  static LocalConfiguration local(String postgresql) throws BadConfiguration {
     String file =
         """
         scope: orders
@@ -26,10 +32,8 @@ final class WiringTest {
           authentication: {replication: {username: replicator}}
         """
             + postgresql.indent(2);
-    LocalConfiguration read =
-        ConfigurationReader.read(
-            Optional.empty(), Map.of("HOME", "/home/dba", "PATRONI_CONFIGURATION", file));
-    return Wiring.server(read, read.postgresql());
+    return ConfigurationReader.read(
+        Optional.empty(), Map.of("HOME", "/home/dba", "PATRONI_CONFIGURATION", file));
   }
 
   @Test
@@ -59,5 +63,24 @@ final class WiringTest {
                 settings.logins().rewind()))
         .allSatisfy(
             user -> assertThat(user.connection()).containsEntry("krbsrvname", "postgres-orders"));
+  }
+
+  @Test
+  void the_published_addresses_name_the_configured_database() throws BadConfiguration {
+    assertThat(
+            Wiring.addresses(
+                local("database: app\nconnect_address: n1:5432\nproxy_address: n1:6432")))
+        .containsEntry("conn_url", "postgres://n1:5432/app")
+        .containsEntry("proxy_url", "postgres://n1:6432/app");
+  }
+
+  @Test
+  void a_reload_changes_the_published_addresses() throws BadConfiguration {
+    var addresses =
+        new PublishedAddresses(local("connect_address: old:5432\nproxy_address: old:6432"));
+    addresses.use(local("connect_address: new:5432"));
+    assertThat(addresses)
+        .containsEntry("conn_url", "postgres://new:5432/postgres")
+        .doesNotContainKey("proxy_url");
   }
 }

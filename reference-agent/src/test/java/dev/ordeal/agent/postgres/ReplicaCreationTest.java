@@ -241,6 +241,15 @@ final class ReplicaCreationTest {
     assertThat(folder.resolve("told")).content().contains("--role=replica", "host=node2");
   }
 
+  @Test
+  void a_method_with_keep_data_finds_the_old_files() throws IOException {
+    String delta = "test -e " + directory.path().resolve("PG_VERSION");
+    var method =
+        new CustomMethod("delta", delta, true, true, false, false, new TreeMap<>(), List.of());
+    replicaCreationWith(method).copyFrom(Servers.member("node2", Map.of()));
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
   /** Patroni's {@code reinit --from-leader}: the backup of the own method may be too old. */
   @Test
   void a_base_backup_on_request_runs_no_custom_method() throws IOException {

@@ -8,6 +8,7 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.StopMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -19,11 +20,13 @@ final class UserScriptsTest {
   @TempDir Path folder;
 
   private static UserScripts prePromote(String command) {
-    return new UserScripts(Optional.of(command), Optional.empty());
+    return new UserScripts(
+        () -> new ServerSettings.Commands(Map.of(), Optional.of(command), Optional.empty()));
   }
 
   private static UserScripts beforeStop(String command) {
-    return new UserScripts(Optional.empty(), Optional.of(command));
+    return new UserScripts(
+        () -> new ServerSettings.Commands(Map.of(), Optional.empty(), Optional.of(command)));
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.ordeal.agent.tls.ClientTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +90,19 @@ final class TlsTowardsPeersTest {
       assertThat(ask(rest, client("client", "stranger", true)))
           .as("insecure: no certificate is checked")
           .isPresent();
+    }
+  }
+
+  @Test
+  void the_warm_up_completes_a_handshake_and_does_nothing_without_tls() throws Exception {
+    SSLContext tls = client("client", "ca", false);
+    var calls = new HttpPeerCalls(Optional.empty(), () -> tls);
+    try (var rest = new RestFixture(server())) {
+      String own = "://127.0.0.1:" + rest.address().getPort() + "/patroni";
+      calls.warmUp("http" + own);
+      assertThat(Collections.list(tls.getClientSessionContext().getIds())).isEmpty();
+      calls.warmUp("https" + own);
+      assertThat(Collections.list(tls.getClientSessionContext().getIds())).isNotEmpty();
     }
   }
 }
