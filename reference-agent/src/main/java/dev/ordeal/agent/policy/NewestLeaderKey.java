@@ -21,13 +21,16 @@ public record NewestLeaderKey(LeaderKey key, Optional<Restored> restored) {
   /** The last key after {@code seen}; empty if there has never been one. */
   static Optional<NewestLeaderKey> after(Observation seen) {
     Optional<NewestLeaderKey> before = seen.memory().lastRead().flatMap(LastStoreRead::leaderKey);
+    // A node that has won an election in an emptied store holds a key with a lower revision too.
+    boolean leads = seen.isNamedLeader() && seen.server().isPrimary();
     return seen.store()
         .leader()
         .map(key ->
             before
                 .map(known -> known.followedBy(key, seen.now()))
                 .orElseGet(() -> new NewestLeaderKey(key, Optional.empty())))
-        .or(() -> before);
+        .or(() -> before)
+        .map(known -> leads ? new NewestLeaderKey(known.key, Optional.empty()) : known);
   }
 
   private NewestLeaderKey followedBy(LeaderKey next, Moment now) {

@@ -70,6 +70,7 @@ public final class RestoredLeaderKey implements Rule {
             .filter(seen.now()::isBefore)
             .isPresent()
         && seen.server().isPrimary()
+        && seen.job().isEmpty()
         && seen.now().isBefore(seen.lease().demoteBy())
         && seen.server().wal().timeline().filter(mine -> mine > known).isPresent()
         && seen.otherLeader().filter(Member::isReferenceAgent).isPresent();
@@ -77,12 +78,12 @@ public final class RestoredLeaderKey implements Rule {
 
   /** The restore that has made this node the holder of the key; empty if there was none. */
   static Optional<Restored> heldSince(Observation seen) {
-    return restored(seen).filter(_ -> seen.isNamedLeader() && !seen.server().isPrimary());
+    boolean takesOver = seen.job().filter(job -> job.kind() == Job.Kind.PROMOTE).isPresent();
+    return restored(seen).filter(_ -> seen.isNamedLeader() && !takesOver);
   }
 
   private static Optional<Restored> restored(Observation seen) {
-    boolean applies =
-        seen.storeReachable() && seen.store().leader().isPresent() && seen.job().isEmpty();
+    boolean applies = seen.storeReachable() && seen.store().leader().isPresent();
     return NewestLeaderKey.after(seen).filter(_ -> applies).flatMap(NewestLeaderKey::restored);
   }
 }
