@@ -15,7 +15,6 @@ import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.ports.TurningPoint;
 import dev.ordeal.workload.MemoryRecorder;
 import dev.ordeal.world.SimulatedWorld;
-import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +57,7 @@ public final class Simulation {
     replacement.ifPresent(step ->
         problems.add(
             step.position(), "`replace-agent` cannot be simulated", "a run in containers"));
-    return replacement.isEmpty();
+    return replacement.isEmpty() && new SimulationBudget(scenario).fits(problems);
   }
 
   private static boolean beginsWithReferenceAgents(AgentPlan agent) {
@@ -74,41 +73,33 @@ public final class Simulation {
    */
   public static Trial.Result play(
       Scenario scenario, Path file, long seed, Path folder, List<Consumer<Event>> listeners) {
-    return play(
-        scenario,
-        file,
-        seed,
-        folder,
-        listeners,
-        DelaysFile.shipped(),
-        trial -> trial.play(Environment::start));
+    return record(scenario, file, seed, folder, listeners, DelaysFile.shipped()).judge();
   }
 
   /**
-   * The same with other delays than the shipped ones.
-   *
-   * @param player plays the trial and starts its environment
+   * Plays the scenario with the given delays, and returns the trial to be judged. That happens
+   * outside the simulated world, where a long computation would count as a blocked task.
    */
-  static Trial.Result play(
+  static Trial record(
       Scenario scenario,
       Path file,
       long seed,
       Path folder,
       List<Consumer<Event>> listeners,
-      DelaysFile delays,
-      Function<Trial, Trial.Result> player) {
+      DelaysFile delays) {
     var problems = new Problems();
     if (!takes(scenario, problems)) {
       throw new IllegalArgumentException(problems.inOrder().getFirst().toString());
     }
     return SimulatedWorld.compute(
         seed,
-        SimulationLimits.USUAL,
+        new SimulationBudget(scenario).limits(),
         world -> {
           try (var environment =
               new SimulatedEnvironment(scenario.plan(), world, Set.of(), delays)) {
-            return player.apply(
-                new Trial(scenario, file, seed, world, environment, folder, listeners));
+            var trial = new Trial(scenario, file, seed, world, environment, folder, listeners);
+            trial.record(Environment::start);
+            return trial;
           }
         });
   }
@@ -127,7 +118,7 @@ public final class Simulation {
       Scenario scenario, long seed, Set<Misbehaviour> planted, Function<Seen, T> atTheEnd) {
     return SimulatedWorld.compute(
         seed,
-        SimulationLimits.USUAL,
+        new SimulationBudget(scenario).limits(),
         world -> {
           var description =
               RunDescriptions.of(scenario, Path.of(scenario.position().file()), seed, world);

@@ -2,7 +2,6 @@ package dev.ordeal.trials;
 
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.Environments;
-import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
@@ -110,17 +109,9 @@ public final class TrialSeries implements AutoCloseable {
       List<Consumer<Event>> listeners) {
     try {
       Trial.Result result =
-          Simulation.play(
-              set.scenario(),
-              set.file(),
-              seed,
-              folder,
-              listeners,
-              delays.delays(),
-              trial -> {
-                trial.record(Environment::start);
-                return judge(trial);
-              });
+          judge(
+              Simulation.record(
+                  set.scenario(), set.file(), seed, folder, listeners, delays.delays()));
       return new PlayedTrial(set, seed, folder, Optional.of(result.judgement()), "");
     } catch (RuntimeException | VirtualMachineError failure) {
       return new PlayedTrial(set, seed, folder, Optional.empty(), words(failure));

@@ -11,7 +11,9 @@ import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,5 +88,42 @@ class SimulationTest {
     assertThat(problems.inOrder())
         .extracting(Problem::toString)
         .containsExactly(file + ":6:20: `replace-agent` cannot be simulated; a run in containers");
+  }
+
+  private Scenario waiting(String time, String rate) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("long.yaml"),
+            """
+            scenario: long
+            environment: three-nodes
+            workload: { writes: %s }
+            steps:
+              - wait: %s
+            promises:
+              leaders-at-once: { at-most: 1 }
+            """
+                .formatted(rate, time));
+    return ScenarioReader.read(file, new Problems()).orElseThrow();
+  }
+
+  @Test
+  void a_quiet_scenario_may_last_for_hours() throws IOException {
+    Scenario scenario = waiting("3h", "1/s");
+
+    assertThat(Simulation.takes(scenario, new Problems())).isTrue();
+    assertThat(new SimulationBudget(scenario).limits().virtualTime())
+        .isGreaterThan(Duration.ofHours(4));
+  }
+
+  @Test
+  void a_scenario_whose_evidence_would_not_fit_is_rejected_before_it_runs() throws IOException {
+    var problems = new Problems();
+
+    assertThat(Simulation.takes(waiting("3h", "1000/s"), problems)).isFalse();
+    assertThat(problems.inOrder())
+        .singleElement()
+        .asString()
+        .contains("long.yaml:5:", "a simulation lasts at most", "shorter pauses, or lower rates");
   }
 }

@@ -349,10 +349,16 @@ final class Scheduler {
   void run(SimulatedTask first) {
     holder = first;
     first.resume();
-    long end = System.nanoTime() + limits.wallTime().toNanos();
+    long seen = 0;
+    long seenAt = System.nanoTime();
     try {
       while (!over.await(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (System.nanoTime() >= end) {
+        // Read without synchronization: a stale value is only noticed at a later check.
+        long current = wakeUps;
+        if (current != seen) {
+          seen = current;
+          seenAt = System.nanoTime();
+        } else if (System.nanoTime() - seenAt >= limits.wallTime().toNanos()) {
           abortAtWallTimeLimit();
         }
       }
@@ -373,7 +379,7 @@ final class Scheduler {
       stack.setStackTrace(task.thread().getStackTrace());
     }
     fail(
-        "more than "
+        "no progress for "
             + DurationText.of(limits.wallTime())
             + " of wall time; a task computes or blocks outside the simulated world",
         stack);

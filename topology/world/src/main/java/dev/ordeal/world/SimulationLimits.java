@@ -8,8 +8,8 @@ import java.time.Duration;
  *
  * @param wakeUps how many wake-ups the run may have in total
  * @param virtualTime how far the virtual clock may go
- * @param wallTime how long the run may take on the machine; also ends a task that blocks on
- *     anything but its world
+ * @param wallTime how long the run may go without a wake-up, on the machine's clock: it ends a task
+ *     that loops, or blocks on anything but its world. A run that is merely slow goes on.
  * @param queueLength how many wake-ups, or messages of one mailbox, may wait at once
  */
 public record SimulationLimits(

@@ -309,4 +309,24 @@ class SimulatedWorldTest extends WorldContract {
         .hasMessageContaining("only tasks may wait")
         .hasMessageContaining("seed 5");
   }
+
+  @Test
+  void a_run_that_is_slow_but_makes_progress_outlasts_the_wall_time() {
+    var bounds = SimulationLimits.USUAL.withWallTime(Duration.ofSeconds(1));
+    long end = System.nanoTime() + Duration.ofMillis(1_300).toNanos();
+
+    long virtualNanos =
+        SimulatedWorld.compute(
+            3,
+            bounds,
+            world -> {
+              while (System.nanoTime() < end) {
+                Thread.sleep(5);
+                world.sleep(Duration.ofMillis(1));
+              }
+              return world.nanos();
+            });
+
+    assertThat(virtualNanos).isPositive();
+  }
 }
