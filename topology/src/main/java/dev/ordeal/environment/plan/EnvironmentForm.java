@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
@@ -153,7 +154,10 @@ final class EnvironmentForm {
               Shapes.mapOf(
                   "tags",
                   Scalars.scalar(
-                      "the value of a tag", anyScalar(), "as in patroni.yml", Optional::of))),
+                      "the value of a tag",
+                      anyScalar(),
+                      "as in patroni.yml",
+                      EnvironmentForm::tagValue))),
           "Patroni's tags of nodes, such as nofailover.");
   static final Field<Values> AGENT = agent(KIND);
 
@@ -260,5 +264,13 @@ final class EnvironmentForm {
 
   private static SequencedMap<String, Object> anyScalar() {
     return new LinkedHashMap<>(Shape.schema("type", List.of("string", "number", "boolean")));
+  }
+
+  /** YAML's other spellings of booleans become {@code true} and {@code false}. */
+  private static Optional<String> tagValue(String text) {
+    return Optional.of(
+        text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")
+            ? text.toLowerCase(Locale.ROOT)
+            : text);
   }
 }

@@ -64,7 +64,8 @@ public final class JsonWriter {
       return quoted(text);
     }
     return switch (text) {
-      case "true", "false" -> text;
+      case "true", "True", "TRUE" -> "true";
+      case "false", "False", "FALSE" -> "false";
       case "null", "~", "" -> "null";
       default -> text.matches(NUMBER) ? text : quoted(text);
     };

@@ -3,6 +3,7 @@ package dev.ordeal.yaml;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -69,14 +70,14 @@ public final class Scalars {
           .that(bytes -> bytes > 0, "a bandwidth must be above zero", "`cut` with `by: stall`")
           .that(bytes -> bytes <= LARGEST, "a bandwidth is at most 1024TB/s", "");
 
-  /** A boolean. YAML 1.2 knows only true and false; on and off are accepted too. */
+  /** A boolean. YAML 1.2 knows only true and false; on and off are accepted too, in any case. */
   public static final Shape<Boolean> SWITCH =
       scalar(
           "`on` or `off`",
           Shape.schema("enum", List.of(true, false, "on", "off")),
           "",
           text ->
-              switch (text) {
+              switch (text.toLowerCase(Locale.ROOT)) {
                 case "on", "true" -> Optional.of(true);
                 case "off", "false" -> Optional.of(false);
                 default -> Optional.empty();
