@@ -92,7 +92,7 @@ record AllureSteps(Evidence evidence, List<Verdict> verdicts, Expected expected,
       step.getParameters().add(parameter("explanation", verdict.words()));
     }
     for (Figure figure : verdict.figures()) {
-      step.getParameters().add(parameter(figure.name(), figure.text()));
+      step.getParameters().add(parameter(figure.label(), figure.text()));
     }
     return timed(step, clock.endNs(), clock.endNs());
   }
@@ -112,7 +112,7 @@ record AllureSteps(Evidence evidence, List<Verdict> verdicts, Expected expected,
   List<Parameter> figures() {
     return verdicts.stream()
         .flatMap(verdict -> verdict.figures().stream())
-        .map(figure -> parameter(figure.name(), figure.text()))
+        .map(figure -> parameter(figure.label(), figure.text()))
         .distinct()
         .toList();
   }

@@ -9,6 +9,7 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.VerdictTable;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.pages.Severity;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,13 @@ final class AllureText {
         .sorted(Severity.worstFirst())
         .map(Verdict::promise)
         .collect(Collectors.joining(", ", " (", ")"));
+  }
+
+  /**
+   * The top-level group, which keeps simulated and real runs apart: {@code Simulated: reference}.
+   */
+  static String group(RunDescription run) {
+    return (run.world().equals("simulated") ? "Simulated: " : "In containers: ") + run.agent();
   }
 
   /** The longest time without writes; empty if it is unknown or no promise asked for it. */

@@ -50,7 +50,7 @@ public final class AllureWriter {
       String repeat,
       Path results) {
     try {
-      ResultsFolder.prepare(results, evidence.run());
+      ResultsFolder.prepare(results);
       var lifecycle = new AllureLifecycle(new FileSystemResultsWriter(results));
       var folder = new RunFolder(runFolder);
       RunClock clock = RunClock.of(evidence, folder);
@@ -126,7 +126,7 @@ public final class AllureWriter {
         .addAll(
             List.of(
                 label("framework", "ordeal"),
-                label("parentSuite", run.agent()),
+                label("parentSuite", AllureText.group(run)),
                 label("suite", run.environment()),
                 label("tag", run.world())));
     expectedTag.ifPresent(words -> result.getLabels().add(label("tag", words)));

@@ -1,27 +1,25 @@
 package dev.ordeal.allure;
 
-import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.yaml.JsonWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.TreeMap;
 
-/** Writes the files that a folder of Allure results has once for all runs. */
+/**
+ * Writes the files that a folder of Allure results has once for all runs. Versions and the machine
+ * are not among them: they differ between runs, and each result has its {@code run.json}.
+ */
 final class ResultsFolder {
   private ResultsFolder() {}
 
   /** Writes the files that do not exist yet. */
-  static void prepare(Path folder, RunDescription run) throws IOException {
+  static void prepare(Path folder) throws IOException {
     Files.createDirectories(folder);
     writeIfAbsent(folder.resolve("categories.json"), JsonWriter.indented(Categories.all()));
-    writeIfAbsent(folder.resolve("environment.properties"), environment(run));
     writeIfAbsent(
         folder.resolve(ReportConfiguration.FILE),
         ReportConfiguration.text(Path.of("allure-history.jsonl")));
@@ -44,18 +42,5 @@ final class ResultsFolder {
     } catch (FileAlreadyExistsException writtenMeanwhile) {
       Files.delete(draft);
     }
-  }
-
-  private static String environment(RunDescription run) throws IOException {
-    var properties = new Properties();
-    properties.putAll(new TreeMap<>(run.machine()));
-    run.versions().forEach((what, version) -> properties.put("version." + what, version));
-    var text = new StringWriter();
-    properties.store(text, null);
-    return text.toString()
-        .lines()
-        .filter(pattern -> !pattern.startsWith("#"))
-        .sorted()
-        .reduce("", (all, pattern) -> all + pattern + "\n");
   }
 }

@@ -339,9 +339,9 @@ class AllureWriterTest {
   @Test
   void files_about_the_whole_folder_are_written_once() throws IOException {
     written(PowerLoss.run().build(), Expected.HOLDS, HELD);
-    Files.writeString(results.resolve("environment.properties"), "mine=1\n");
+    Files.writeString(results.resolve("allurerc.json"), "{}\n");
     written(PowerLoss.run().build(), Expected.HOLDS, HELD);
-    assertThat(results.resolve("environment.properties")).hasContent("mine=1");
+    assertThat(results.resolve("allurerc.json")).hasContent("{}");
     assertThat(results.resolve("categories.json")).isNotEmptyFile();
   }
 
@@ -425,5 +425,16 @@ class AllureWriterTest {
       }
     }
     return "none";
+  }
+
+  @Test
+  void simulated_runs_have_their_own_group_and_no_run_describes_the_others() throws IOException {
+    JsonNode result = written(PowerLoss.run().build(), Expected.HOLDS, HELD);
+
+    assertThat(result.get("labels").valueStream())
+        .filteredOn(label -> label.get("name").asString().equals("parentSuite"))
+        .map(label -> label.get("value").asString())
+        .containsExactly("Simulated: patroni");
+    assertThat(results.resolve("environment.properties")).doesNotExist();
   }
 }

@@ -32,6 +32,15 @@ record AllureTool(List<String> command) {
     return answer("npx", "--version").map(_ -> new AllureTool(List.of("npx", "--yes", PACKAGE)));
   }
 
+  /** What users wait for while {@link #generate} runs. */
+  String progress() {
+    return command.contains(PACKAGE)
+        ? "Making the report with "
+            + PACKAGE
+            + ". The first time npm downloads it, which can take minutes."
+        : "Making the report with Allure.";
+  }
+
   /** What the program prints; empty if it cannot be started or fails. */
   private static Optional<String> answer(String... words) {
     try {

@@ -2,6 +2,7 @@ package dev.ordeal.cli;
 
 import dev.ordeal.allure.AllureWriter;
 import dev.ordeal.allure.ReportConfiguration;
+import dev.ordeal.allure.ReportPage;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.trials.RepeatCommand;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,11 +30,6 @@ import picocli.CommandLine.Spec;
     })
 final class ReportCommand implements Callable<Integer> {
   private static final Path RESULTS_OF_TESTS = Path.of("target", "allure-results");
-
-  /** Allure's pages call a foreign server whenever they are opened. */
-  private static final Pattern ANALYTICS =
-      Pattern.compile(
-          "<script async src=\"https://www\\.googletagmanager\\.com/[^\"]*\"></script>");
 
   @Parameters(
       arity = "0..*",
@@ -116,8 +111,10 @@ final class ReportCommand implements Callable<Integer> {
   private void generate(AllureTool allure, List<Path> results, Path work) throws IOException {
     Path configuration = work.resolve(ReportConfiguration.FILE);
     Files.writeString(configuration, ReportConfiguration.text(history.toAbsolutePath()));
+    spec.commandLine().getErr().println(allure.progress());
+    spec.commandLine().getErr().flush();
     Path page = allure.generate(results, configuration, work);
-    Files.writeString(page, ANALYTICS.matcher(Files.readString(page)).replaceAll(""));
+    Files.writeString(page, ReportPage.adjusted(Files.readString(page)));
     Path target = output.toAbsolutePath();
     Files.createDirectories(target.getParent());
     Files.move(page, target, StandardCopyOption.REPLACE_EXISTING);

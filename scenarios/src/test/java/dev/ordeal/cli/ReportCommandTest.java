@@ -53,4 +53,11 @@ class ReportCommandTest {
         .isInstanceOf(IOException.class)
         .hasMessage("Allure failed with exit code 7: no memory");
   }
+
+  @Test
+  void users_are_told_that_npm_may_download_allure() {
+    assertThat(new AllureTool(List.of("npx", "--yes", AllureTool.PACKAGE)).progress())
+        .contains("npm downloads");
+    assertThat(new AllureTool(List.of("allure")).progress()).doesNotContain("npm");
+  }
 }
