@@ -52,7 +52,7 @@ public record WriteLatency(Histogram nanos, long unacknowledged) {
         : latency
             + String.format(
                 Locale.ROOT,
-                "; %d of %d writes (%.2f %%) were never acknowledged.",
+                "; %d of %d writes (%.2f %%) were never acknowledged and count as infinitely slow.",
                 unacknowledged,
                 due(),
                 100.0 * unacknowledged / due());
@@ -66,7 +66,7 @@ public record WriteLatency(Histogram nanos, long unacknowledged) {
     double percentOfAcknowledged = percent * due() / nanos.getTotalCount();
     // Infinite if none was acknowledged.
     return percentOfAcknowledged > 100
-        ? "not reached"
+        ? "infinite"
         : DurationText.milliseconds(nanos.getValueAtPercentile(percentOfAcknowledged));
   }
 }

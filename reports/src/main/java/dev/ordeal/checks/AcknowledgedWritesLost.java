@@ -99,7 +99,7 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
                   String.join(
                       " and ",
                       new TreeSet<>(lost.stream().flatMap(o -> o.servedBy().stream()).toList())));
-      findings.seconds("lost writes span", last.atNs() - first.atNs());
+      findings.seconds("first to last lost write", last.atNs() - first.atNs());
       Optional<FaultSpan> next =
           run.faults().stream().filter(f -> faultNs(f) >= first.atNs()).findFirst();
       if (next.isPresent()) {

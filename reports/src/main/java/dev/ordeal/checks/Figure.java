@@ -14,11 +14,6 @@ public record Figure(String name, double value, String unit) {
 
   /** The name for pages and terminals; {@link #name} is the one in files, which never changes. */
   public String label() {
-    return label(name);
-  }
-
-  /** The label of the figure with that name. */
-  public static String label(String name) {
     return name.equals(LOSS_BEFORE_FAULT) ? "first lost write to fault" : name;
   }
 

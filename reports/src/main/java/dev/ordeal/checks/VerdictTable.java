@@ -32,6 +32,6 @@ public record VerdictTable(List<Row> rows, Outcome overall) {
 
   /** {@code writes out 3.402 s}. */
   static String text(Figure figure) {
-    return figure.name() + " " + figure.text();
+    return figure.label() + " " + figure.text();
   }
 }

@@ -42,7 +42,7 @@ class WriteLatencyTest {
             .failing(39_000, 60_000, 100, ClientOutcome.DEFINITE);
     assertThat(words(run))
         .endsWith(
-            "median 2.0 ms, p99 not reached; 210 of 600 writes (35.00 %) were never acknowledged.");
+            "median 2.0 ms, p99 infinite; 210 of 600 writes (35.00 %) were never acknowledged and count as infinitely slow.");
   }
 
   @Test
@@ -64,9 +64,9 @@ class WriteLatencyTest {
         new EvidenceBuilder()
             .appends("node1", 0, 100, 10, 1)
             .failing(100, 300, 10, ClientOutcome.DEFINITE);
-    assertThat(words(run)).contains("median not reached, p99 not reached; 20 of 30");
+    assertThat(words(run)).contains("median infinite, p99 infinite; 20 of 30");
     assertThat(words(new EvidenceBuilder().failing(0, 10, 10, ClientOutcome.DEFINITE)))
-        .contains("median not reached", "1 of 1 writes (100.00 %)");
+        .contains("median infinite", "1 of 1 writes (100.00 %)");
   }
 
   @Test

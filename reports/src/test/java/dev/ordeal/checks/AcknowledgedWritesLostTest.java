@@ -109,4 +109,17 @@ class AcknowledgedWritesLostTest {
   void without_a_leader_at_the_end_the_check_is_inconclusive() {
     Runs.cannotSay(NONE, Runs.failover().leader(19_900, ""), "No node held the leader key");
   }
+
+  @Test
+  void the_figures_say_over_which_time_writes_were_lost() {
+    var run =
+        Runs.withoutRows()
+            .rows(19_990, "node2", "w1", new Range(0, 7_990), new Range(13_400, 19_990));
+
+    Verdict verdict = new AcknowledgedWritesLost(0, 0).judge(run.build());
+
+    assertThat(VerdictTable.of(List.of(verdict)).rows().getFirst().measured())
+        .contains("first to last lost write 1.99 s", "first lost write to fault 1998 ms");
+    assertThat(verdict.figures()).as("in files").map(Figure::name).contains("loss reaches back");
+  }
 }

@@ -185,7 +185,7 @@ final class RunCommand implements Callable<Integer> {
             environmentOptions.agent(),
             environmentOptions.world().equals(Simulation.WORLD),
             chosenSeed);
-    runText.end(result.judgement(), again).forEach(textOut::println);
+    runText.end(result.judgement(), result.folder(), again).forEach(textOut::println);
     textOut.flush();
     resultFiles.write(List.of(RunResult.of(result)));
     return ExitCode.of(result.judgement().outcome()).number();

@@ -4,6 +4,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.trials.AgentWords;
+import dev.ordeal.trials.ShellCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +36,12 @@ record RunText(Scenario read, Scenario played, String world) {
   /**
    * The lines after the verdict.
    *
+   * @param folder the run folder
    * @param command the command that repeats the run
    */
-  List<String> end(Judgement judgement, String command) {
+  List<String> end(Judgement judgement, Path folder, String command) {
     List<String> lines = new ArrayList<>(replacedTimes());
+    lines.add("Open the timeline and logs: " + ShellCommand.of("show", folder.toString()));
     if (judgement.outcome() != Outcome.PASS) {
       lines.add("Repeat: " + command);
       if (judgement.surprises().isEmpty()) {

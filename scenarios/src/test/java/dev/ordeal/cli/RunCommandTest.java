@@ -2,6 +2,7 @@ package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.trials.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,9 +84,11 @@ class RunCommandTest {
     assertThat(lines.getFirst()).startsWith("\"a \\u001b[2Jcase\", world: simulated, seed: 1,");
     assertThat(lines.subList(1, 3))
         .containsExactly("agent: reference:5/1/2 (ttl/loop_wait/retry_timeout in seconds)", note);
-    assertThat(lines.subList(lines.size() - 3, lines.size()))
+    String runFolder = lines.getFirst().replaceFirst(".*folder: ", "");
+    assertThat(lines.subList(lines.size() - 4, lines.size()))
         .containsExactly(
             note,
+            "Open the timeline and logs: " + ShellCommand.of("show", runFolder),
             "Repeat: ../ordeal run '%s' --agent reference --world simulated --seed 1"
                 .formatted(file),
             "leaders-at-once: broken, as expected of the reference agent; the exit code is still"

@@ -19,11 +19,14 @@ import java.util.stream.Stream;
 
 /**
  * The lines of the logs, each at its time in the run. If they are too many for a page, those
- * closest to the turning points of the run are kept.
+ * closest to the turning points of the run are kept, and those of Toxiproxy last.
  *
  * @param omitted how many lines were left out
  */
 record LogLines(List<Moment> lines, int omitted) {
+  /** The logs of Ordeal's own containers, which say nothing about the environment under test. */
+  static final List<String> OF_THE_HARNESS = List.of("ordeal-toxiproxy", "toxiproxy");
+
   private static final int MOST_CHARACTERS = 700_000;
 
   /** What a line takes up in the page beside its text. */
@@ -96,7 +99,9 @@ record LogLines(List<Moment> lines, int omitted) {
 
   private static LogLines closest(List<Moment> all, double[] turningPoints) {
     List<Moment> byDistance = new ArrayList<>(all);
-    byDistance.sort(Comparator.comparingDouble(line -> distance(line.at(), turningPoints)));
+    byDistance.sort(
+        Comparator.comparing((Moment line) -> OF_THE_HARNESS.contains(line.source()))
+            .thenComparingDouble(line -> distance(line.at(), turningPoints)));
     int kept = 0;
     int characters = 0;
     for (Moment line : byDistance) {

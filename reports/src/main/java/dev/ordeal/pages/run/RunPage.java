@@ -72,7 +72,8 @@ public final class RunPage {
         why.headline() + ": " + evidence.run().scenario(),
         PageFrame.resource(RunPage.class, "timeline.css"),
         html.toString(),
-        PageFrame.resource(RunPage.class, "timeline.js"),
+        PageFrame.resource(RunPage.class, "logs.js")
+            + PageFrame.resource(RunPage.class, "timeline.js"),
         Timeline.of(folder, run, verdicts, why, outage, limit));
   }
 
@@ -82,10 +83,22 @@ public final class RunPage {
     html.append(Html.element("p", "title", run.scenario()));
     html.append("\n<h1>").append(Html.text(why.headline())).append("</h1>\n");
     html.append(Html.element("p", "why", why.why())).append('\n');
+    html.append(Html.element("p", "setting", setting(run))).append('\n');
     if (!expected.because().isBlank()) {
       html.append(Html.element("p", "because", "Expected because: " + expected.because().strip()));
     }
     html.append("</header>\n");
+  }
+
+  /** What was tested: {@code Simulated, without real servers · agent: reference · …}. */
+  private static String setting(RunDescription run) {
+    return "%s · agent: %s · environment: %s (%d nodes, %s replication)"
+        .formatted(
+            run.world().equals("simulated") ? "Simulated, without real servers" : "In containers",
+            run.agent(),
+            run.environment(),
+            run.nodes().size(),
+            run.synchronousStandbys() == 0 ? "asynchronous" : "synchronous");
   }
 
   private static String style(Outcome outcome) {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param violations the observations that broke promises
  * @param gaps the missing observations that leave promises open
  * @param moments events and log lines, in order of time
+ * @param hiddenLogs the logs that readers see only on request
  * @param omittedLines how many log lines the page lacks
  */
 record Timeline(
@@ -38,6 +39,7 @@ record Timeline(
     List<Violation> gaps,
     List<Lane> lanes,
     List<Moment> moments,
+    List<String> hiddenLogs,
     int omittedLines) {
 
   /** A part of the run. */
@@ -119,6 +121,7 @@ record Timeline(
         Stream.concat(Moments.of(run, lanes).stream(), logs.lines().stream())
             .sorted(Comparator.comparingDouble(Moment::at))
             .toList(),
+        LogLines.OF_THE_HARNESS,
         logs.omitted());
   }
 

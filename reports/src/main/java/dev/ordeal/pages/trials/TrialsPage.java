@@ -245,7 +245,7 @@ public final class TrialsPage {
             trial.seed(),
             trial.outcome().text(),
             trial.measured().stream()
-                .map(figure -> ", " + figure.name() + " " + figure.text())
+                .map(figure -> ", " + figure.label() + " " + figure.text())
                 .collect(Collectors.joining()));
   }
 }

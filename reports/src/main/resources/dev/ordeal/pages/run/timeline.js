@@ -3,14 +3,13 @@
 (() => {
   const data = JSON.parse(document.getElementById("data").textContent);
   const chart = document.getElementById("chart");
-  const moment = document.getElementById("moment");
+  const tell = logPane(document.getElementById("moment"), data);
   const ROW = 17;
   const GAP = 7;
   const RIGHT = 12;
   const DARK = new Set(["fault", "leads", "commits", "broken", "undecided", "detection", "election"]);
   const pen = document.createElement("canvas").getContext("2d");
   const seconds = d3.format(".3f");
-  const atTime = d3.bisector((each) => each[0]);
 
   const svg = d3.select(chart).append("svg");
   const clip = svg.append("clipPath").attr("id", "plot").append("rect");
@@ -359,32 +358,6 @@
       .attr("y2", height);
   }
 
-  function tell(at) {
-    const near = atTime.left(data.moments, at);
-    const first = Math.max(0, near - 60);
-    const lines = data.moments.slice(first, near + 120);
-    d3.select(moment).selectAll("*").remove();
-    const panel = d3.select(moment);
-    panel.append("h3").text(`Events and logs at ${seconds(at)} s` + (pinned ? " (kept; click the timeline to go on)" : ""));
-    panel.append("p").attr("class", "states").text(states(at));
-    const list = panel.append("ol");
-    const items = list
-      .selectAll("li")
-      .data(lines)
-      .join("li")
-      .attr("class", (line, i) => (line[2] ? "" : "event") + (first + i === near ? " near" : ""));
-    items.append("span").text((line) => seconds(line[0]));
-    items.append("span").text((line) => line[1]);
-    items.append("span").text((line) => line[3]);
-    if (data.omittedLines) {
-      panel.append("small").text(`${data.omittedLines} log lines far from any change are only in the folder logs.`);
-    }
-    const mark = list.node().querySelector(".near");
-    if (mark) {
-      list.node().scrollTop = mark.offsetTop - list.node().offsetTop - 60;
-    }
-  }
-
   let waiting = false;
   function pointAt(at) {
     point(Math.min(data.end, Math.max(0, at)));
@@ -392,7 +365,7 @@
       waiting = true;
       requestAnimationFrame(() => {
         waiting = false;
-        tell(pointed);
+        tell(pointed, pinned ? " (pinned; click the timeline to release it)" : "", states(pointed));
       });
     }
   }

@@ -141,4 +141,29 @@ class RunPageInBrowserTest {
     // Time of the processor, since others may use this machine too.
     assertThat(browser.processorSeconds()).isLessThan(1);
   }
+
+  @Test
+  void logs_are_filtered_by_source_and_text_and_toxiproxy_is_hidden_at_first(@TempDir Path run)
+      throws Exception {
+    Path logs = Files.createDirectories(run.resolve("logs"));
+    Files.writeString(logs.resolve("toxiproxy.log"), "10.0 {\"level\":\"warn\"}\n".repeat(300));
+    Files.writeString(logs.resolve("node2.log"), "10.1 FATAL: no primary\n10.2 LOG: waiting\n");
+    Path page = Files.writeString(run.resolve("page.html"), PagesOfRuns.page(PowerLoss.run(), run));
+    browser.open(page, 1280, 800, false);
+    String lines = "document.querySelector('#moment ol').textContent";
+
+    assertThat(browser.evaluate(lines).asString()).contains("no primary").doesNotContain("warn");
+
+    browser.evaluate("document.querySelector('#moment [type=checkbox]:not(:checked)').click()");
+    assertThat(browser.evaluate(lines).asString()).contains("warn");
+
+    browser.evaluate(
+        """
+        const search = document.querySelector("#moment [type=search]");
+        search.value = "fatal";
+        search.dispatchEvent(new Event("input"));
+        """);
+    assertThat(browser.evaluate(lines).asString()).isEqualTo("10.100node2FATAL: no primary");
+    assertThat(browser.errors()).isEmpty();
+  }
 }

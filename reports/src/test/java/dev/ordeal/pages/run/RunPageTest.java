@@ -119,4 +119,13 @@ class RunPageTest {
         .anyMatch(line -> line.get(2).asBoolean() && line.get(0).asDouble() == 10.5)
         .noneMatch(line -> line.get(0).asDouble() == 5999.5);
   }
+
+  @Test
+  void the_header_names_world_agent_and_environment() {
+    assertThat(PagesOfRuns.page(PowerLoss.run(), folder))
+        .containsSubsequence(
+            "<header",
+            "Simulated, without real servers · agent: patroni · environment: three-nodes",
+            "</header>");
+  }
 }
