@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Lists the promises, each with its result. */
 final class PromiseList {
   /** So many fit on one printed page with what was tested and what was not, counts included. */
-  private static final int SHORT = 5;
+  private static final int SHORT = 3;
 
   private final Certification certification;
 
