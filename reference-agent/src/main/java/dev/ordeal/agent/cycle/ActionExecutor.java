@@ -149,7 +149,7 @@ final class ActionExecutor {
         yield begin(Job.Kind.START, "start", () -> work.startAsPrimary(this::isBeforeFence));
       }
       case Action.Rejoin(var upstream) ->
-          begin(Job.Kind.REJOIN, "start", () -> work.rejoin(seen.settings(), upstream));
+          begin(Job.Kind.REJOIN, "start", () -> work.rejoin(seen, upstream));
       case Action.Promote() -> {
         // A node that has just taken the key claimed the timeline in the same request.
         Optional<TimelineClaim> claimed =
@@ -203,7 +203,9 @@ final class ActionExecutor {
             "restart",
             restarting -> {
               if (seen.server().isDown() && !primary) {
-                work.rejoin(seen.settings(), upstream);
+                if (!work.rejoin(seen, upstream)) {
+                  throw new PortFailure.Refused("the timeline history of the leader is unknown");
+                }
               } else {
                 work.restart(
                     primary,
@@ -230,7 +232,7 @@ final class ActionExecutor {
       job.changeKind(Job.Kind.REJOIN);
       // Or the guardian would kill the replica at the deadline of the lease.
       keeper.releaseServer();
-      work.rejoin(seen.settings(), Optional.empty());
+      work.rejoin(seen, Optional.empty());
     }
   }
 

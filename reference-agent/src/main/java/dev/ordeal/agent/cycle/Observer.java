@@ -171,14 +171,14 @@ final class Observer {
         progress.look(
             parts.world().monotonic(), settings, mayWork ? store : StoreView.EMPTY, server, busy);
     Observation seen =
-        observation(settings, server, lease, busy, new TreeMap<>(), false, WalFit.CONTINUES);
+        observation(settings, server, lease, busy, new TreeMap<>(), false, WalFit.UNKNOWN);
     SortedMap<String, String> addresses = PeersToAsk.addresses(seen);
     if (!addresses.isEmpty()) {
       Optional<String> former =
           store.leader().isEmpty() ? agentState.memory.lastLeader().name() : Optional.empty();
       var answers = parts.peers().ask(addresses, peerLimit(keeper.timing()), former);
       reportSilent(answers.values());
-      return observation(settings, server, lease, busy, answers, false, WalFit.CONTINUES);
+      return observation(settings, server, lease, busy, answers, false, WalFit.UNKNOWN);
     }
     silentPeers = List.of();
     return observation(

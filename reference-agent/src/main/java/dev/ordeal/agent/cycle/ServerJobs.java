@@ -1,14 +1,11 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.ClusterStatus;
-import dev.ordeal.agent.policy.DynamicSettings;
 import dev.ordeal.agent.policy.Member;
 import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.ReplicationSources;
 import dev.ordeal.agent.policy.SlotNames;
 import dev.ordeal.agent.policy.StopMode;
 import dev.ordeal.agent.policy.Upstream;
-import dev.ordeal.agent.policy.WalFit;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
@@ -29,6 +26,7 @@ final class ServerJobs {
   private final TaskGroup group;
   private final AgentState agentState;
   private final RoleListener listener;
+  private final Rejoin rejoin;
   private @Nullable Task checkpoint;
 
   /**
@@ -49,6 +47,7 @@ final class ServerJobs {
     this.parts = parts;
     this.group = group;
     this.agentState = agentState;
+    this.rejoin = new Rejoin(parts, this::stopReplica, this::removeFragments);
   }
 
   void releaseKey(String me) {
@@ -78,19 +77,9 @@ final class ServerJobs {
     }
   }
 
-  /** Starts as a replica of {@code upstream}, on its timeline (contract, section 6). */
-  void rejoin(DynamicSettings settings, Optional<Upstream> upstream) {
-    Postgres postgres = parts.postgres();
-    Optional<Upstream> authority = ReplicationSources.authority(settings, upstream);
-    boolean diverged =
-        authority.flatMap(postgres::fitTo).filter(WalFit.DIVERGED::equals).isPresent();
-    stopReplica();
-    if (diverged && settings.rewind().used()) {
-      parts.log().info("running pg_rewind from " + authority.map(Upstream::name).orElse(""));
-      postgres.rewind(authority.orElseThrow());
-    }
-    removeFragments();
-    postgres.startAsReplica(upstream, START_LIMIT);
+  /** See {@link Rejoin#run}. */
+  boolean rejoin(Observation seen, Optional<Upstream> upstream) {
+    return rejoin.run(seen, upstream);
   }
 
   private void removeFragments() {

@@ -67,7 +67,7 @@ final class WalFitQuery {
             && isLed
             && seen.now().since(lastQuery).compareTo(EVERY) > 0;
     if (!ask) {
-      return WalFit.CONTINUES;
+      return WalFit.UNKNOWN;
     }
     lastQuery = seen.now();
     target = authority;
@@ -79,8 +79,8 @@ final class WalFitQuery {
         answer
             .filter(found -> isNewAnswer && authority.filter(found.leader()::equals).isPresent())
             .flatMap(Answer::fit);
-    isNew &= fit.isEmpty();
-    return fit.orElse(WalFit.CONTINUES);
+    isNew &= !fit.equals(Optional.of(WalFit.CONTINUES));
+    return fit.orElse(WalFit.UNKNOWN);
   }
 
   private Answer ask() {

@@ -5,6 +5,9 @@ import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.PeerAnswer;
 import dev.ordeal.agent.policy.Tags;
 import dev.ordeal.names.Lsn;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -38,7 +41,30 @@ final class PeerStatus {
         Coercion.whole(status.get("timeline")).map(Math::toIntExact),
         new Tags(Coercion.map(status.get("tags"))),
         Coercion.truth(status.get("watchdog_failed"), false),
-        Coercion.truth(status.get("disk_full"), false));
+        Coercion.truth(status.get("disk_full"), false),
+        streamed(status, wal));
+  }
+
+  private static PeerAnswer.Streamed streamed(Map<String, Object> status, Map<String, Object> wal) {
+    if (isAfter(number(wal, "received_location"), number(wal, "replayed_location"))) {
+      return PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED;
+    }
+    return isAfter(time(wal, "replayed_timestamp"), time(status, "postmaster_start_time"))
+        ? PeerAnswer.Streamed.REPLAYED_NEWER_COMMIT
+        : PeerAnswer.Streamed.UNKNOWN;
+  }
+
+  private static <T extends Comparable<T>> boolean isAfter(Optional<T> one, Optional<T> other) {
+    return one.isPresent() && other.isPresent() && one.get().compareTo(other.get()) > 0;
+  }
+
+  private static Optional<Instant> time(Map<String, Object> object, String field) {
+    try {
+      return Optional.ofNullable(object.get(field))
+          .map(value -> OffsetDateTime.parse(Coercion.text(value).replace(' ', 'T')).toInstant());
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
   }
 
   private static Optional<Lsn> greater(Map<String, Object> wal, String one, String other) {
@@ -49,7 +75,8 @@ final class PeerStatus {
         .or(() -> second);
   }
 
+  /** Zero stands for an unknown position. */
   private static Optional<Lsn> number(Map<String, Object> wal, String field) {
-    return Coercion.whole(wal.get(field)).map(Lsn::new);
+    return Coercion.whole(wal.get(field)).filter(bytes -> bytes != 0).map(Lsn::new);
   }
 }

@@ -27,16 +27,17 @@ final class CandidateFitness {
   }
 
   /**
-   * Whether {@code position} lags the last published one by more than {@code
+   * Whether {@code position} is unknown, or lags the last published one by more than {@code
    * maximum_lag_on_failover}.
    */
   static boolean lagsTooMuch(Observation seen, Optional<Lsn> position) {
-    Optional<Lsn> published = seen.store().status().optime();
-    if (published.isEmpty()) {
-      return false;
-    }
+    long limit = seen.settings().failover().maximumLag();
     return position.isEmpty()
-        || published.get().minus(position.get()) > seen.settings().failover().maximumLag();
+        || seen.store()
+            .status()
+            .optime()
+            .filter(published -> published.minus(position.get()) > limit)
+            .isPresent();
   }
 
   /**

@@ -1,8 +1,7 @@
 package dev.ordeal.agent.policy;
 
-import dev.ordeal.names.Lsn;
+import dev.ordeal.agent.policy.Votes.Voter;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Whether this node stands for election while the leader key is free (contract, section 4.2). Pure.
@@ -94,7 +93,7 @@ final class Election {
             .filter(answer -> CandidateFitness.couldLead(seen, answer))
             .filter(answer -> !CandidateFitness.isOutOfFailsafe(seen, answer.name()))
             .filter(answer -> isSynchronousEnough(seen, answer.name()))
-            .filter(answer -> hasVotes(seen, Voter.of(answer)))
+            .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
             .isPresent();
     if (candidateIsFit) {
       return Optional.of(
@@ -104,7 +103,7 @@ final class Election {
     boolean anotherIsFit =
         seen.answers().stream()
             .filter(answer -> CandidateFitness.fit(seen, answer))
-            .filter(answer -> hasVotes(seen, Voter.of(answer)))
+            .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
             .anyMatch(answer -> seen.store().sync().exists() || isLevel(seen, answer));
     return wasLeader && anotherIsFit
         ? Optional.of("manual failover: I was the leader and another node is fit")
@@ -112,7 +111,7 @@ final class Election {
   }
 
   private static boolean isLevel(Observation seen, PeerAnswer answer) {
-    return compare(answer.position(), seen.server().wal().position()) >= 0;
+    return compareToMine(seen, answer).filter(ahead -> ahead >= 0).isPresent();
   }
 
   /**
@@ -120,6 +119,11 @@ final class Election {
    * over to it, and died before it could clear the request, leaves the request behind.
    */
   private static Optional<String> position(Observation seen) {
+    if (seen.server().wal().position().isEmpty()) {
+      return Optional.of(
+          "not allowed to promote: the end of my WAL is unknown, or recovery follows a timeline"
+              + " that my WAL has diverged from");
+    }
     if (!isCandidate(seen) && CandidateFitness.lagsTooMuch(seen, seen.server().wal().position())) {
       return Optional.of("My wal position exceeds maximum replication lag");
     }
@@ -146,10 +150,12 @@ final class Election {
       return Optional.of("Primary (" + answer.name() + ") is still alive");
     }
     boolean formerLeader = lastLeader(seen).filter(answer.name()::equals).isPresent();
-    if (isCandidate(seen) || !mayStand(seen, answer)) {
+    Optional<Integer> compared = compareToMine(seen, answer);
+    // A node without a position does not stand, so waiting for it could take forever.
+    if (isCandidate(seen) || !mayStand(seen, answer) || compared.isEmpty()) {
       return Optional.empty();
     }
-    int ahead = compare(answer.position(), seen.server().wal().position());
+    int ahead = compared.get();
     if (ahead > 0 && !(formerLeader && seen.store().sync().exists())) {
       return Optional.of("Wal position of " + answer.name() + " is ahead of my wal position");
     }
@@ -182,66 +188,15 @@ final class Election {
 
   private static Optional<String> votes(Observation seen) {
     Voter me = Voter.me(seen);
-    return hasVotes(seen, me)
+    return Votes.suffice(seen, me)
         ? Optional.empty()
         : Optional.of(
-            "not enough votes: " + votesFor(seen, me) + " of " + seen.store().sync().quorum());
+            "not enough votes: " + Votes.count(seen, me) + " of " + seen.store().sync().quorum());
   }
 
-  /** Quorum mode: the last leader has every acknowledged write, any other candidate needs votes. */
-  private static boolean hasVotes(Observation seen, Voter candidate) {
-    SyncState sync = seen.store().sync();
-    return !seen.settings().isQuorum()
-        || !sync.exists()
-        || sync.leader().filter(candidate.name()::equalsIgnoreCase).isPresent()
-        || votesFor(seen, candidate) >= sync.quorum();
-  }
-
-  /**
-   * Number of reachable voters that are not ahead of {@code candidate}. A voter whose server does
-   * not answer reports no position and may be ahead, so it does not count.
-   */
-  private static long votesFor(Observation seen, Voter candidate) {
-    SyncState sync = seen.store().sync();
-    Stream<Voter> reached = seen.answers().stream().filter(PeerAnswer::reachable).map(Voter::of);
-    long others =
-        Stream.concat(Stream.of(Voter.me(seen)), reached)
-            .filter(voter -> !voter.name().equals(candidate.name()))
-            .filter(voter -> sync.isStandby(voter.name()))
-            .filter(voter -> voter.position().isPresent())
-            .filter(voter -> isNotAhead(seen, voter, candidate))
-            .count();
-    return (sync.isStandby(candidate.name()) ? 0 : -1) + others;
-  }
-
-  /**
-   * WAL on a timeline that the cluster has left does not count: the server promoted from there had
-   * the votes of those that had acknowledged. If the candidate was promoted manually, only voters
-   * on its own timeline are certain to have nothing that it lacks.
-   */
-  private static boolean isNotAhead(Observation seen, Voter voter, Voter candidate) {
-    if (ManualPromotion.isOn(seen, candidate.timeline())
-        && !voter.timeline().equals(candidate.timeline())) {
-      return false;
-    }
-    return compare(voter.position(), candidate.position()) <= 0
-        || (voter.timeline().isPresent()
-            && CandidateFitness.isBehindInTimeline(seen, voter.timeline()));
-  }
-
-  /** Timeline and WAL position that one node reports. */
-  private record Voter(String name, Optional<Integer> timeline, Optional<Lsn> position) {
-    static Voter me(Observation seen) {
-      return new Voter(seen.me(), seen.server().wal().timeline(), seen.server().wal().position());
-    }
-
-    static Voter of(PeerAnswer answer) {
-      return new Voter(answer.name(), answer.timeline(), answer.position());
-    }
-  }
-
-  private static int compare(Optional<Lsn> one, Optional<Lsn> other) {
-    return one.orElse(new Lsn(0)).compareTo(other.orElse(new Lsn(0)));
+  /** Compares a peer's position with this node's; empty if one of them is unknown. */
+  private static Optional<Integer> compareToMine(Observation seen, PeerAnswer answer) {
+    return answer.position().flatMap(its -> seen.server().wal().position().map(its::compareTo));
   }
 
   private static Optional<String> notAllowed() {

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param reachable whether it answered at all
  * @param primary whether its server is, or very recently was, a primary
- * @param position the greater of received and replayed position
+ * @param position the greater of received and replayed position; empty if unknown
  * @param watchdogFailed whether it cannot lead because its watchdog does not work
  */
 public record PeerAnswer(
@@ -19,17 +19,48 @@ public record PeerAnswer(
     Optional<Integer> timeline,
     Tags tags,
     boolean watchdogFailed,
-    boolean diskFull) {
+    boolean diskFull,
+    Streamed streamed) {
+
+  /** What shows that a standby has streamed since its start, and so has no older WAL to replay. */
+  public enum Streamed {
+    UNKNOWN,
+    /** It has replayed a commit made after its start; this relies on the clocks of two machines. */
+    REPLAYED_NEWER_COMMIT,
+    RECEIVED_MORE_THAN_REPLAYED
+  }
+
+  /** An answer that does not show whether the standby has streamed since its start. */
+  public PeerAnswer(
+      String name,
+      boolean reachable,
+      boolean primary,
+      Optional<Lsn> position,
+      Optional<Integer> timeline,
+      Tags tags,
+      boolean watchdogFailed,
+      boolean diskFull) {
+    this(
+        name,
+        reachable,
+        primary,
+        position,
+        timeline,
+        tags,
+        watchdogFailed,
+        diskFull,
+        Streamed.UNKNOWN);
+  }
 
   /**
    * Whether it has all WAL up to and including the record at {@code end}. On a later timeline,
-   * after a manual promotion, its position does not show that.
+   * after a manual promotion, or on an unknown one, its position does not show that.
    *
    * @param of timeline of that WAL, if known
    */
   public boolean hasAll(Lsn end, Optional<Integer> of) {
-    boolean left = of.flatMap(mine -> timeline.filter(its -> its > mine)).isPresent();
-    return !primary && !left && position.filter(at -> at.compareTo(end) > 0).isPresent();
+    boolean follows = of.flatMap(mine -> timeline.filter(its -> its <= mine)).isPresent();
+    return !primary && follows && position.filter(at -> at.compareTo(end) > 0).isPresent();
   }
 
   /** Whether it answered and its tags, watchdog and disk let it lead. */

@@ -51,6 +51,21 @@ public final class ReplicationSources {
     return settings.standbyCluster().isPresent() ? RemotePrimary.of(settings) : upstream;
   }
 
+  /**
+   * Whether the store shows that the cluster has moved to another timeline than this node's, or
+   * this node's is unknown. A standby cluster has to start while its remote primary is unreachable.
+   */
+  public static boolean mayHaveDiverged(Observation seen) {
+    Optional<Integer> cluster =
+        seen.otherLeader()
+            .filter(leader -> leader.role().equals("primary"))
+            .flatMap(leader -> leader.replication().timeline())
+            .or(() -> Optional.of(seen.store().timeline()).filter(timeline -> timeline > 0));
+    return !seen.isStandbyCluster()
+        && cluster.isPresent()
+        && !cluster.equals(seen.server().wal().timeline());
+  }
+
   private static Upstream upstream(Observation seen, Member member) {
     URI address = URI.create(member.connectUrl());
     return new Upstream(

@@ -33,9 +33,9 @@ public record Server(
    * How far its WAL reaches.
    *
    * @param timeline of the server, or, while it is down, of its control file
-   * @param position flushed on a primary; on a replica the greater of received and replayed; while
-   *     it is down, the end of its last checkpoint
-   * @param received by a replica
+   * @param position flushed on a primary; on a replica the greater of received and replayed, empty
+   *     while the end of its WAL is unknown; while it is down, the end of its last checkpoint
+   * @param received by a replica, also before its last start
    * @param replayed by a replica
    */
   public record Wal(

@@ -125,6 +125,14 @@ public record StoreView(
     return members.values().stream().filter(member -> !member.name().equals(name)).toList();
   }
 
+  /** Whether the key {@code history} shows that a replica has replayed WAL that was abandoned. */
+  public boolean showsDivergence(Server.Wal wal) {
+    return timelines.history.stream()
+        .flatMap(List::stream)
+        .filter(line -> wal.timeline().equals(Optional.of(line.timeline())))
+        .anyMatch(line -> wal.replayed().filter(at -> at.compareTo(line.at()) > 0).isPresent());
+  }
+
   /** The timeline that the cluster is on: one more than the last that ended; 0 while unknown. */
   public int timeline() {
     return timelines

@@ -28,8 +28,21 @@ final class WalDiverged implements Rule {
     Optional<Upstream> upstream = ReplicationSources.upstream(seen);
     return ReplicationSources.authority(seen.settings(), upstream)
         .flatMap(authority ->
-            say(
-                "my log has left that of " + authority.name() + "; starting anew as a secondary",
-                new Action.Rejoin(upstream)));
+            repair(seen, upstream, "my WAL has diverged from that of " + authority.name()));
+  }
+
+  private Optional<Decision> repair(Observation seen, Optional<Upstream> upstream, String problem) {
+    DynamicSettings.Rewind rewind = seen.settings().rewind();
+    if (rewind.used()) {
+      return say(problem + "; rewinding", new Action.Rejoin(upstream));
+    }
+    Optional<Member> leader = seen.otherLeader().filter(Member::hasAddress);
+    if (rewind.removeDataOnDivergedTimelines() && leader.isPresent()) {
+      return say(problem + "; reinitializing", new Action.Clone(leader.get(), upstream));
+    }
+    // The rules below still apply: another leader may be one that this WAL has not diverged from.
+    return upstream.equals(seen.server().replication().upstream()) && !seen.isNamedLeader()
+        ? say(problem + " and use_pg_rewind is off; reinitialize this member")
+        : silent();
   }
 }

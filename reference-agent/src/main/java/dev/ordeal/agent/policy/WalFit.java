@@ -2,7 +2,9 @@ package dev.ordeal.agent.policy;
 
 /** How the WAL of a replica that does not stream fits its leader's. */
 public enum WalFit {
-  /** As far as known, the leader can send the next WAL. */
+  /** The leader was not asked in this cycle, or did not answer. */
+  UNKNOWN,
+  /** The leader can send the next WAL. */
   CONTINUES,
   /** It has diverged from the leader's and must be rewound. */
   DIVERGED,

@@ -1,7 +1,6 @@
 package dev.ordeal.agent.postgres;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.HistoryLine;
 import dev.ordeal.agent.policy.Server;
 import dev.ordeal.names.Lsn;
 import java.io.File;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -260,18 +258,6 @@ record DataDirectory(Path path) {
     }
   }
 
-  /** Start of {@code timeline} from its history file; empty if there is none. */
-  Optional<Lsn> startOf(int timeline) {
-    Path file = history(timeline);
-    try {
-      List<HistoryLine> before =
-          Files.exists(file) ? TimelineFork.parse(Files.readString(file)) : List.of();
-      return before.isEmpty() ? Optional.empty() : Optional.of(before.getLast().at());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
-  }
-
   /** Whether {@code pg_wal} has the segment that contains {@code position}, on any timeline. */
   boolean hasWal(Lsn position) {
     try (Stream<Path> files = Files.list(path.resolve("pg_wal"))) {
@@ -294,12 +280,16 @@ record DataDirectory(Path path) {
     return new PartialSegments(path.resolve("pg_wal"));
   }
 
+  TimelineFiles timelineFiles() {
+    return new TimelineFiles(path.resolve("pg_wal"));
+  }
+
   UndoneTimelines undoneTimelines() {
     return new UndoneTimelines(path.resolve("pg_wal"));
   }
 
   private Path history(int timeline) {
-    return path.resolve(String.format(Locale.ROOT, "pg_wal/%08X.history", timeline));
+    return timelineFiles().historyFile(timeline);
   }
 
   /** Moves the data of a failed bootstrap aside, with its external folders. */

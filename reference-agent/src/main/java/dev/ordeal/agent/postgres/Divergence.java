@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres;
 import dev.ordeal.agent.policy.Upstream;
 import dev.ordeal.agent.policy.WalFit;
 import dev.ordeal.names.Lsn;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -15,27 +16,29 @@ public final class Divergence {
 
   /** Compares the WAL of a running server with that of {@code leader}. */
   static Optional<WalFit> ofRunning(ServerComponents parts, ServerQuery here, Upstream leader)
-      throws SQLException {
+      throws SQLException, IOException {
     Optional<Lsn> end = here.replayed().or(here::position);
-    if (end.isEmpty()) {
+    if (end.isEmpty() || here.timeline().isEmpty()) {
       return Optional.empty();
     }
-    Optional<Lsn> begin = parts.directory().startOf(here.timeline());
+    int timeline = here.timeline().get();
+    Optional<Lsn> begin = parts.directory().timelineFiles().startOf(timeline);
     return Optional.of(
         compare(
             parts.settings(),
             leader,
             new TimelineFork.Here(
-                here.timeline(), begin, end.get(), false, parts.written().is(here.timeline()))));
+                timeline, begin, end.get(), false, parts.written().is(timeline))));
   }
 
   /** Compares the WAL of a stopped server with that of {@code leader}. */
-  static Optional<WalFit> ofStopped(ServerComponents parts, Upstream leader) throws SQLException {
+  static Optional<WalFit> ofStopped(ServerComponents parts, Upstream leader)
+      throws SQLException, IOException {
     Optional<ControlData> control = parts.controlFile().read();
     if (control.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Lsn> begin = parts.directory().startOf(control.get().latestTimeline());
+    Optional<Lsn> begin = parts.directory().timelineFiles().startOf(control.get().latestTimeline());
     return Optional.of(
         compare(parts.settings(), leader, whereItEnded(control.get(), begin, parts.written())));
   }

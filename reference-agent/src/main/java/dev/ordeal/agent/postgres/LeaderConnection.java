@@ -54,15 +54,25 @@ final class LeaderConnection {
 
   private static Connection open(ServerSettings settings, String host, int port)
       throws SQLException {
-    Properties properties = Connections.properties(settings.logins().replication());
-    properties.setProperty("replication", "true");
+    return open(
+        "jdbc:postgresql://" + host + ":" + port + "/postgres",
+        Connections.properties(settings.logins().replication()),
+        "true");
+  }
+
+  /**
+   * Opens a replication connection.
+   *
+   * @param kind the value of the parameter {@code replication}
+   */
+  static Connection open(String url, Properties properties, String kind) throws SQLException {
+    properties.setProperty("replication", kind);
     properties.setProperty("assumeMinServerVersion", "13");
     properties.setProperty("preferQueryMode", "simple");
     properties.setProperty("connectTimeout", "2");
     properties.setProperty("loginTimeout", "3");
     properties.setProperty("socketTimeout", "3");
-    return DriverManager.getConnection(
-        "jdbc:postgresql://" + host + ":" + port + "/postgres", properties);
+    return DriverManager.getConnection(url, properties);
   }
 
   /**
@@ -93,7 +103,7 @@ final class LeaderConnection {
     }
   }
 
-  private static int timeline(Statement statement) throws SQLException {
+  static int timeline(Statement statement) throws SQLException {
     try (ResultSet rows = statement.executeQuery("IDENTIFY_SYSTEM")) {
       if (!rows.next()) {
         throw new SQLException("IDENTIFY_SYSTEM answered nothing");
@@ -104,7 +114,10 @@ final class LeaderConnection {
 
   private static List<HistoryLine> history(Statement statement, int timeline) throws SQLException {
     try (ResultSet rows = statement.executeQuery("TIMELINE_HISTORY " + timeline)) {
-      return rows.next() ? TimelineFork.parse(rows.getString(2)) : List.of();
+      if (!rows.next()) {
+        throw new SQLException("TIMELINE_HISTORY returned no row");
+      }
+      return TimelineFork.parse(rows.getString(2));
     }
   }
 }

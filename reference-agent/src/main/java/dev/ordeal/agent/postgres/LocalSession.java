@@ -90,6 +90,20 @@ final class LocalSession implements AutoCloseable {
     });
   }
 
+  /**
+   * The timeline that a standby is replaying, which only the replication protocol reports. With
+   * {@code replication=database} the same line of {@code pg_hba.conf} applies as to a session.
+   */
+  static int replayedTimeline(ServerSettings settings, LocalAddress address) throws SQLException {
+    Properties properties = address.properties(settings.logins().superuser());
+    try (Connection connection =
+            LeaderConnection.open(
+                address.url(settings.logins().database()), properties, "database");
+        Statement statement = connection.createStatement()) {
+      return LeaderConnection.timeline(statement);
+    }
+  }
+
   private Connection open() throws SQLException {
     Connection kept = connection;
     if (kept == null || kept.isClosed()) {

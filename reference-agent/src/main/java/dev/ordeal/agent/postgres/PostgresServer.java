@@ -17,6 +17,7 @@ import dev.ordeal.agent.policy.Upstream;
 import dev.ordeal.agent.policy.WalFit;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.World;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -26,12 +27,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Controls the local PostgreSQL server through its tools, its files and SQL. Operations of several
  * steps are in separate classes.
  */
 public final class PostgresServer implements Postgres, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresServer.class);
+
   private final ServerComponents parts;
   private final LocalSession work;
   private final KeptConfiguration kept;
@@ -174,7 +179,8 @@ public final class PostgresServer implements Postgres, AutoCloseable {
       return parts.postmaster().isAlive()
           ? Divergence.ofRunning(parts, parts.query(work), leader)
           : Divergence.ofStopped(parts, leader);
-    } catch (SQLException e) {
+    } catch (SQLException | IOException e) {
+      LOG.debug("could not compare timelines with {}: {}", leader.name(), e.toString());
       return Optional.empty();
     }
   }
@@ -183,11 +189,12 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   public Optional<Boolean> isLeftBehind(Upstream source) {
     try {
       ServerQuery here = parts.query(work);
-      Optional<Lsn> next = here.received().or(here::replayed);
-      return next.isEmpty()
+      Optional<Lsn> next = here.received();
+      return next.isEmpty() || here.timeline().isEmpty()
           ? Optional.empty()
           : Optional.of(
-              !LeaderConnection.hasWal(parts.settings(), source, here.timeline(), next.get()));
+              !LeaderConnection.hasWal(
+                  parts.settings(), source, here.timeline().get(), next.get()));
     } catch (SQLException e) {
       return Optional.empty();
     }

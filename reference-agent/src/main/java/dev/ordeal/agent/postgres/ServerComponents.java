@@ -19,7 +19,7 @@ record ServerComponents(
     SlotCopies slotCopies,
     ServerStateTracker state,
     WrittenTimeline written,
-    ReceivedTimeline received,
+    StandbyPosition standbyPosition,
     Callbacks callbacks) {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(5);
 
@@ -48,13 +48,14 @@ record ServerComponents(
         new SlotCopies(settings, directory),
         state,
         new WrittenTimeline(),
-        new ReceivedTimeline(),
+        new StandbyPosition(
+            directory.timelineFiles(), () -> LocalSession.replayedTimeline(settings, address)),
         new Callbacks(settings));
   }
 
   /** Queries the server's status in {@code session}. */
   ServerQuery query(LocalSession session) throws SQLException {
-    return received.update(ServerQuery.parse(session.text(ServerQuery.SQL)));
+    return standbyPosition.complete(ServerQuery.parse(session.text(ServerQuery.SQL)));
   }
 
   /** Waits before the next check of a running operation. */

@@ -67,10 +67,7 @@ final class ServerInspection {
                   parts.directory().hasStandbySignal(),
                   parts.directory().isDiskFull()),
               new Server.Wal(
-                  Optional.of(answer.timeline()),
-                  answer.position(),
-                  answer.received(),
-                  answer.replayed()),
+                  answer.timeline(), answer.position(), answer.received(), answer.replayed()),
               new Server.Replication(
                   parts.configuration().upstream(),
                   answer.streaming(),

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Queries a running server's status in one statement as one JSON object. */
+/**
+ * Queries a running server's status in one statement as one JSON object. The replayed position is
+ * read after the received one and after the wait event, so that it is at least as new as they are.
+ */
 final class ServerQuery {
   static final String SQL =
       """
@@ -21,13 +24,18 @@ final class ServerQuery {
         'start', pg_postmaster_start_time()::text,
         'version', current_setting('server_version_num')::int,
         'location', CASE WHEN r.recovery THEN NULL ELSE pg_current_wal_flush_lsn()::text END,
-        'received', pg_last_wal_receive_lsn()::text,
+        'received', r.received::text,
+        'waits', CASE WHEN r.recovery AND r.received IS NULL THEN
+          (SELECT bool_or(wait_event = 'RecoveryRetrieveRetryInterval')
+            FROM pg_stat_activity WHERE backend_type = 'startup') END,
+        'sizes', CASE WHEN r.recovery AND r.received IS NULL THEN (SELECT json_build_object(
+          'segment', bytes_per_wal_segment, 'page', wal_block_size) FROM pg_control_init()) END,
         'replayed', pg_last_wal_replay_lsn()::text,
         'replayed_at', pg_last_xact_replay_timestamp()::text,
         'replay_paused', CASE WHEN r.recovery THEN pg_is_wal_replay_paused() ELSE false END,
-        'timeline', CASE
+        'received_timeline', (SELECT nullif(received_tli, 0) FROM pg_stat_wal_receiver),
+        'recorded_timeline', CASE
           WHEN r.recovery THEN greatest(
-            (SELECT received_tli FROM pg_stat_wal_receiver),
             (SELECT min_recovery_end_timeline FROM pg_control_recovery()),
             (SELECT timeline_id FROM pg_control_checkpoint()))
           ELSE ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int END,
@@ -41,7 +49,7 @@ final class ServerQuery {
             'sync_state', sync_state, 'priority', sync_priority, 'written', write_lsn::text,
             'flushed', flush_lsn::text, 'replayed', replay_lsn::text) ORDER BY application_name), '[]')
           FROM pg_stat_replication))
-      FROM (SELECT pg_is_in_recovery() AS recovery) AS r\
+      FROM (SELECT pg_is_in_recovery() AS recovery, pg_last_wal_receive_lsn() AS received) AS r\
       """;
 
   private static final Lsn UNKNOWN_POSITION = new Lsn(0);
@@ -55,10 +63,24 @@ final class ServerQuery {
     return new ServerQuery(Coercion.map(Json.value(json)));
   }
 
-  /** The same status with another timeline. */
-  ServerQuery withTimeline(int timeline) {
+  /**
+   * The status of a standby with the results of {@link StandbyPosition}.
+   *
+   * @param timeline of the end of its WAL; empty if unknown
+   * @param received how far its WAL reaches, unless it has replayed more; empty if unknown
+   */
+  ServerQuery withWal(Optional<Integer> timeline, Optional<Lsn> received) {
+    return with("timeline", timeline).with("received", received.map(Lsn::toString));
+  }
+
+  ServerQuery notStreaming() {
+    return with("receiver", Optional.empty()).with("latest_end", Optional.empty());
+  }
+
+  private ServerQuery with(String name, Optional<?> value) {
     Map<String, Object> changed = new LinkedHashMap<>(answer);
-    changed.put("timeline", timeline);
+    changed.remove(name);
+    value.ifPresent(known -> changed.put(name, known));
     return new ServerQuery(changed);
   }
 
@@ -66,8 +88,32 @@ final class ServerQuery {
     return Coercion.truth(answer.get("recovery"), false) ? Role.REPLICA : Role.PRIMARY;
   }
 
-  int timeline() {
-    return Coercion.toInt(answer.get("timeline"), 0);
+  /** The timeline of {@link #position}; empty if unknown. */
+  Optional<Integer> timeline() {
+    return role() == Role.PRIMARY ? Optional.of(recordedTimeline()) : number("timeline");
+  }
+
+  /** The timeline of a primary; on a replica that of the control file, which may be older. */
+  int recordedTimeline() {
+    return Coercion.toInt(answer.get("recorded_timeline"), 0);
+  }
+
+  /** The timeline of the WAL receiver; empty while none runs. */
+  Optional<Integer> receivedTimeline() {
+    return number("received_timeline");
+  }
+
+  /** Whether a replica without a received position has replayed all WAL that it could find. */
+  boolean waitsForWal() {
+    return Coercion.truth(answer.get("waits"), false);
+  }
+
+  /** Only for a replica without a received position. */
+  WalRecords.Sizes walSizes() {
+    Map<String, Object> sizes = Coercion.map(answer.get("sizes"));
+    return new WalRecords.Sizes(
+        Coercion.whole(sizes.get("segment")).orElseThrow(),
+        Math.toIntExact(Coercion.whole(sizes.get("page")).orElseThrow()));
   }
 
   String names() {
@@ -95,16 +141,15 @@ final class ServerQuery {
     return role() == Role.REPLICA ? lsn("replayed") : Optional.empty();
   }
 
-  /** Flush position of a primary; the greater of received and replayed on a replica. */
+  /**
+   * Flush position of a primary; the greater of received and replayed on a replica. Unknown without
+   * a received position: there may be WAL that is not replayed yet.
+   */
   Optional<Lsn> position() {
-    Optional<Lsn> received = received();
-    Optional<Lsn> replayed = replayed();
     if (role() == Role.PRIMARY) {
       return lsn("location");
     }
-    return received
-        .filter(one -> replayed.filter(two -> two.compareTo(one) > 0).isEmpty())
-        .or(() -> replayed);
+    return received().map(one -> replayed().filter(two -> two.compareTo(one) > 0).orElse(one));
   }
 
   /** Clients that report a flush position; one that only reads the timeline history never does. */
@@ -141,7 +186,7 @@ final class ServerQuery {
         startTime(),
         Coercion.toInt(answer.get("version"), 0),
         role(),
-        timeline(),
+        timeline().orElseGet(this::recordedTimeline),
         new ServerStatus.Wal(
             lsn("location"),
             received(),
@@ -177,6 +222,10 @@ final class ServerQuery {
 
   private Optional<String> text(String name) {
     return text(answer, name);
+  }
+
+  private Optional<Integer> number(String name) {
+    return Coercion.whole(answer.get(name)).map(Math::toIntExact);
   }
 
   private Optional<Lsn> lsn(String name) {

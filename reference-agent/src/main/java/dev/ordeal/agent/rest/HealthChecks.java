@@ -17,9 +17,10 @@ import java.util.OptionalLong;
  * does not answer this query takes no reads; writes follow the published state, so that one slow
  * query does not take the primary out.
  *
- * <p>Stricter than Patroni in two points: no path sends writes to a server that is not running or
- * not yet in production, even if the node holds the leader key; and none does once the node begins
- * to give up leadership, so that a stopping server does not have to refuse clients one by one.
+ * <p>Stricter than Patroni in three points: no path sends reads to a diverged replica; none sends
+ * writes to a server that is not running or not yet in production, even if the node holds the
+ * leader key; and none does once the node begins to give up leadership, so that a stopping server
+ * does not have to refuse clients one by one.
  */
 final class HealthChecks {
   private final NodeStatus node;
@@ -133,7 +134,15 @@ final class HealthChecks {
         && role().equals("replica")
         && !leadsStandbys
         && !snapshot.tags().noLoadBalance()
-        && !lags();
+        && !lags()
+        && !hasDiverged();
+  }
+
+  /** Such a replica has rows that the cluster has lost, and receives no new ones. */
+  private boolean hasDiverged() {
+    return !isStandbyCluster()
+        && !snapshot.server().replication().streaming()
+        && node.view().filter(view -> view.showsDivergence(snapshot.server().wal())).isPresent();
   }
 
   private boolean isStandbyCluster() {

@@ -78,10 +78,14 @@ final class StatusBody {
 
   private static Map<String, @Nullable Object> replayed(ServerStatus server) {
     Map<String, @Nullable Object> wal = new LinkedHashMap<>();
-    wal.put(
-        "received_location",
-        server.wal().received().or(() -> server.wal().replayed()).map(Lsn::bytes).orElse(0L));
-    wal.put("replayed_location", server.wal().replayed().map(Lsn::bytes).orElse(0L));
+    // Without the end of the WAL, other agents would take the replayed position for it.
+    server
+        .wal()
+        .received()
+        .ifPresent(received -> {
+          wal.put("received_location", received.bytes());
+          server.wal().replayed().ifPresent(at -> wal.put("replayed_location", at.bytes()));
+        });
     wal.put("replayed_timestamp", server.wal().replayedTimestamp().orElse(null));
     wal.put("paused", server.wal().replayPaused());
     return wal;

@@ -141,17 +141,17 @@ class ObserverTest {
           Node node = new Node(world, () -> LED_BY_ANOTHER, postgres);
           world.sleep(Duration.ofSeconds(2));
           Moment begin = world.monotonic();
-          assertThat(node.observes().fromServer().walFit()).isEqualTo(WalFit.CONTINUES);
+          assertThat(node.observes().fromServer().walFit()).isEqualTo(WalFit.UNKNOWN);
           assertThat(world.monotonic().since(begin)).isLessThan(Duration.ofMillis(150));
           world.sleep(Duration.ofSeconds(2));
-          assertThat(node.observes().fromServer().walFit()).isEqualTo(WalFit.CONTINUES);
+          assertThat(node.observes().fromServer().walFit()).isEqualTo(WalFit.UNKNOWN);
           assertThat(questions).hasValue(1);
           world.sleep(Duration.ofMillis(1010));
           assertThat(node.observes().fromServer().walFit()).isEqualTo(WalFit.DIVERGED);
           world.sleep(Duration.ofMillis(1010));
           assertThat(node.observes().fromServer().walFit())
               .as("what was told once is no news")
-              .isEqualTo(WalFit.CONTINUES);
+              .isEqualTo(WalFit.UNKNOWN);
         });
   }
 

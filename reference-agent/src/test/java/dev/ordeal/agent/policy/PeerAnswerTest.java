@@ -35,6 +35,21 @@ class PeerAnswerTest {
   }
 
   @Test
+  void a_position_on_an_unknown_timeline_proves_nothing() {
+    var answer =
+        new PeerAnswer(
+            "node2",
+            true,
+            false,
+            Optional.of(Lsn.parse("0/6000000")),
+            Optional.empty(),
+            Tags.NONE,
+            false,
+            false);
+    assertThat(answer.hasAll(END, Optional.of(3))).isFalse();
+  }
+
+  @Test
   void a_manually_promoted_server_does_not_count_as_having_all_wal() {
     assertThat(hasAll(true, 4, "0/6000000")).isFalse();
     assertThat(hasAll(true, 3, "0/6000000")).as("its timeline is told late").isFalse();

@@ -48,10 +48,12 @@ final class Seen {
   private final SortedMap<String, PeerAnswer> peers = new TreeMap<>();
   private Optional<String> failsafeLeader = Optional.empty();
   private boolean failsafeAgreed;
-  private WalFit fit = WalFit.CONTINUES;
+  private WalFit fit = WalFit.UNKNOWN;
   private boolean watchdogFailed;
   private boolean diskFull;
   private boolean peersFull;
+  private PeerAnswer.Streamed streamed = PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED;
+  private boolean positionKnown = true;
   private Optional<Job> job = Optional.empty();
   private Optional<Stall> stall = Optional.empty();
   private Observation.Wanted wanted = Observation.Wanted.NOTHING;
@@ -135,6 +137,11 @@ final class Seen {
 
   /** A reference agent runs at {@code name}. */
   Seen referenceAgent(String name) {
+    return published(name, Map.of("agent", "reference"));
+  }
+
+  /** The member key of {@code name} has these fields. */
+  Seen published(String name, Map<String, Object> fields) {
     members.computeIfPresent(
         name,
         (_, member) ->
@@ -146,7 +153,7 @@ final class Seen {
                 member.role(),
                 member.tags(),
                 member.replication(),
-                Map.of("agent", "reference"),
+                fields,
                 member.lease()));
     return this;
   }
@@ -339,6 +346,18 @@ final class Seen {
     return this;
   }
 
+  /** What the answers added from now on show about their positions. */
+  Seen peersStreamed(PeerAnswer.Streamed evidence) {
+    streamed = evidence;
+    return this;
+  }
+
+  /** The server has restarted, and the end of its WAL is unknown. */
+  Seen positionUnknown() {
+    positionKnown = false;
+    return this;
+  }
+
   Seen failoverRequest(Optional<String> from, Optional<String> to) {
     failover = Optional.of(new ManualFailover(from, to, Optional.empty(), 11));
     return this;
@@ -468,7 +487,8 @@ final class Seen {
             Optional.of(onTimeline),
             with,
             false,
-            peersFull));
+            peersFull,
+            streamed));
     return this;
   }
 
@@ -519,8 +539,8 @@ final class Seen {
                 data, Optional.of("71"), state != ServerState.CRASHED, standbySignal, diskFull),
             new Server.Wal(
                 Optional.of(timeline),
-                Optional.of(position),
-                Optional.of(position),
+                Optional.of(position).filter(_ -> positionKnown),
+                Optional.of(position).filter(_ -> positionKnown),
                 Optional.of(position)),
             new Server.Replication(
                 upstream, role.filter(Role.REPLICA::equals).isPresent(), standbys, names));

@@ -19,6 +19,7 @@ final class Settings {
   private Timing timing = DEFAULTS.timing();
   private Failover failover = DEFAULTS.failover();
   private SynchronousReplication synchronous = DEFAULTS.synchronous();
+  private Rewind rewind = new Rewind(true, false, false);
   private boolean failsafe;
   private boolean paused;
   private Postgresql postgresql = DEFAULTS.postgresql();
@@ -44,6 +45,12 @@ final class Settings {
       Map<String, String> parameters, Map<String, String> recoveryParameters) {
     return new Postgresql(
         new TreeMap<>(parameters), new TreeMap<>(recoveryParameters), List.of(), List.of());
+  }
+
+  static DynamicSettings rewinding(Rewind rewind) {
+    var settings = new Settings();
+    settings.rewind = rewind;
+    return settings.made();
   }
 
   static DynamicSettings paused() {
@@ -111,7 +118,7 @@ final class Settings {
         failsafe,
         paused,
         DEFAULTS.slots(),
-        new Rewind(true, false, false),
+        rewind,
         DEFAULTS.maximumTimelinesHistory(),
         postgresql,
         standbyCluster);

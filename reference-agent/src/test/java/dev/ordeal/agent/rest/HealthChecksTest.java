@@ -53,6 +53,14 @@ class HealthChecksTest {
   }
 
   @Test
+  void a_replica_that_has_replayed_past_the_end_of_its_timeline_gets_no_reads() {
+    Nodes.Node cutOff = Nodes.replica().with(node -> node.streaming = false);
+    assertThat(code(cutOff, "/replica")).isEqualTo(200);
+    assertThat(good(cutOff.with(node -> node.timeline = 2), Optional.empty()))
+        .containsExactly("/health", "/liveness");
+  }
+
+  @Test
   void a_running_leader() {
     assertThat(good(Nodes.leader(), Optional.of(Nodes.primaryStatus())))
         .containsExactly(

@@ -50,6 +50,8 @@ final class Nodes {
     Optional<Role> serverRole = Optional.of(Role.REPLICA);
     String role = "replica";
     Optional<Moment> leadsUntil = Optional.empty();
+    int timeline = 3;
+    boolean streaming = true;
     boolean failsafeActive;
     boolean watchdogFailed;
     boolean diskFull;
@@ -74,11 +76,11 @@ final class Nodes {
                   true,
                   diskFull),
               new Server.Wal(
-                  Optional.of(3),
+                  Optional.of(timeline),
                   Optional.of(LEADER_AT),
                   Optional.of(LEADER_AT),
                   Optional.of(LEADER_AT)),
-              new Server.Replication(Optional.empty(), true, List.of(), "")),
+              new Server.Replication(Optional.empty(), streaming, List.of(), "")),
           role,
           new NodeSnapshot.Leadership(leadsUntil, failsafeActive, watchdogFailed),
           job,

@@ -148,7 +148,7 @@ class StatusBodyTest {
   }
 
   @Test
-  void a_position_that_is_not_known_yet() {
+  void the_replayed_position_is_not_reported_in_place_of_an_unknown_end_of_the_wal() {
     ServerStatus status = Nodes.replicaStatus(0);
     ServerStatus fresh =
         new ServerStatus(
@@ -167,7 +167,6 @@ class StatusBodyTest {
             List.of());
     assertThat(body(Nodes.replica(), Optional.of(fresh)))
         .contains(
-            "\"xlog\":{\"received_location\":67126024,\"replayed_location\":67126024,"
-                + "\"replayed_timestamp\":null,\"paused\":true},\"timeline\":3,\"dcs_last_seen\"");
+            "\"xlog\":{\"replayed_timestamp\":null,\"paused\":true},\"timeline\":3,\"dcs_last_seen\"");
   }
 }

@@ -91,7 +91,8 @@ final class MistakenObservation {
                 answer.timeline(),
                 answer.tags(),
                 answer.watchdogFailed(),
-                answer.diskFull())));
+                answer.diskFull(),
+                answer.streamed())));
     return answers;
   }
 }

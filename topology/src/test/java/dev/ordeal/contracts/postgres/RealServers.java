@@ -14,7 +14,8 @@ import java.util.TreeMap;
  * Runs the contract on real servers in one container of the node image, each with its own data
  * directory and port.
  */
-public final class RealServers implements PostgresContract, FilesContract, StallContract {
+public final class RealServers
+    implements PostgresContract, FilesContract, StallContract, WalPositionContract {
   private static final World WORLD = RealWorld.of(1);
   private static final int FIRST_PORT = 6001;
   private static final int PORTS = 10;

@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.DynamicSettings.Postgresql;
 import dev.ordeal.agent.policy.DynamicSettings.SynchronousReplication;
 import dev.ordeal.agent.policy.SynchronousMode;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,21 +18,32 @@ public final class Settings {
       DynamicSettings settings, SortedMap<String, String> parameters, SynchronousMode mode) {
     var all = new TreeMap<>(settings.postgresql().parameters());
     all.putAll(parameters);
-    return of(settings, all, mode, settings.postgresql().hba());
+    Postgresql base = settings.postgresql();
+    return of(
+        settings, mode, new Postgresql(all, base.recoveryParameters(), base.hba(), base.ident()));
+  }
+
+  /** {@code settings} with one recovery parameter. */
+  static DynamicSettings recovering(DynamicSettings settings, String name, String value) {
+    Postgresql base = settings.postgresql();
+    var recovery = new TreeMap<>(Map.of(name, value));
+    return of(
+        settings,
+        settings.synchronous().mode(),
+        new Postgresql(base.parameters(), recovery, base.hba(), base.ident()));
   }
 
   /** The default settings with these parameters and HBA rules. */
   public static DynamicSettings of(SortedMap<String, String> parameters, List<String> hba) {
-    return of(DynamicSettings.DEFAULTS, parameters, SynchronousMode.OFF, hba);
+    return of(
+        DynamicSettings.DEFAULTS,
+        SynchronousMode.OFF,
+        new Postgresql(parameters, new TreeMap<>(), hba, List.of()));
   }
 
   private static DynamicSettings of(
-      DynamicSettings base,
-      SortedMap<String, String> parameters,
-      SynchronousMode mode,
-      List<String> hba) {
+      DynamicSettings base, SynchronousMode mode, Postgresql postgresql) {
     SynchronousReplication synchronous = base.synchronous();
-    Postgresql postgresql = base.postgresql();
     return new DynamicSettings(
         base.timing(),
         base.failover(),
@@ -42,7 +54,7 @@ public final class Settings {
         base.slots(),
         base.rewind(),
         base.maximumTimelinesHistory(),
-        new Postgresql(parameters, postgresql.recoveryParameters(), hba, postgresql.ident()),
+        postgresql,
         base.standbyCluster());
   }
 }

@@ -1,0 +1,86 @@
+package dev.ordeal.agent.policy;
+
+import dev.ordeal.names.Lsn;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Counts the votes for a candidate in quorum mode. A voter supports a candidate only if the end of
+ * its WAL is known and not ahead of the candidate's. Pure.
+ */
+final class Votes {
+  private Votes() {}
+
+  /** Timeline and WAL position that one node reports. */
+  record Voter(String name, Optional<Integer> timeline, Optional<Lsn> position) {
+    static Voter me(Observation seen) {
+      return new Voter(seen.me(), seen.server().wal().timeline(), seen.server().wal().position());
+    }
+
+    static Voter of(PeerAnswer answer) {
+      return new Voter(answer.name(), answer.timeline(), answer.position());
+    }
+  }
+
+  /** The last leader has every acknowledged write; any other candidate needs votes. */
+  static boolean suffice(Observation seen, Voter candidate) {
+    SyncState sync = seen.store().sync();
+    return !seen.settings().isQuorum()
+        || !sync.exists()
+        || sync.leader().filter(candidate.name()::equalsIgnoreCase).isPresent()
+        || count(seen, candidate) >= sync.quorum();
+  }
+
+  /** Number of other voters that support {@code candidate}; one less if it is no voter itself. */
+  static long count(Observation seen, Voter candidate) {
+    SyncState sync = seen.store().sync();
+    Stream<Voter> peers =
+        seen.answers().stream().filter(answer -> reportsEndOfWal(seen, answer)).map(Voter::of);
+    long others =
+        Stream.concat(Stream.of(Voter.me(seen)), peers)
+            .filter(voter -> !voter.name().equals(candidate.name()))
+            .filter(voter -> sync.isStandby(voter.name()))
+            .filter(voter -> isNotAhead(seen, voter, candidate))
+            .count();
+    return (sync.isStandby(candidate.name()) ? 0 : -1) + others;
+  }
+
+  /**
+   * A reference agent reports the end of its WAL or no position. Patroni reports the replayed
+   * position as received while PostgreSQL has none, so its answer needs a confirmation: since 4.1
+   * its member key has {@code receive_lsn} only if PostgreSQL reports one. Older versions publish
+   * neither that nor {@code replay_lsn}.
+   */
+  private static boolean reportsEndOfWal(Observation seen, PeerAnswer answer) {
+    if (answer.streamed() == PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED) {
+      return true;
+    }
+    return seen.store()
+        .member(answer.name())
+        .filter(member ->
+            member.isReferenceAgent()
+                || (member.written().containsKey("replay_lsn")
+                    ? member.written().containsKey("receive_lsn")
+                        && member.replication().position().equals(answer.position())
+                    : answer.streamed() == PeerAnswer.Streamed.REPLAYED_NEWER_COMMIT))
+        .isPresent();
+  }
+
+  /**
+   * WAL on a timeline that the cluster has left does not count: the server promoted from there had
+   * the votes of those that had acknowledged. If the candidate was promoted manually, only voters
+   * on its own timeline are certain to have nothing that it lacks.
+   */
+  private static boolean isNotAhead(Observation seen, Voter voter, Voter candidate) {
+    if (voter.position().isEmpty() || candidate.position().isEmpty()) {
+      return false;
+    }
+    if (ManualPromotion.isOn(seen, candidate.timeline())
+        && !voter.timeline().equals(candidate.timeline())) {
+      return false;
+    }
+    return voter.position().get().compareTo(candidate.position().get()) <= 0
+        || (voter.timeline().isPresent()
+            && CandidateFitness.isBehindInTimeline(seen, voter.timeline()));
+  }
+}

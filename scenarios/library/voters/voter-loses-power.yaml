@@ -1,0 +1,23 @@
+scenario: a quorum voter with replay lag loses its power before the election
+about: >-
+  As restarted-voter.yaml, but the whole node restarts.
+incident: https://github.com/ClusterLabs/PAF/pull/227
+environment: { based-on: three-nodes-quorum, agent: { ttl: 12s } }
+workload: { writes: 100/s }
+steps:
+  - reconfigure: { postgresql.recovery_conf.recovery_min_apply_delay: 10min }
+  - after: 2s
+    slow: { between: any-replica, and: proxy, latency: 1ms } # only names the voter for later steps
+  - cut: { between: another-replica, and: leader, services: postgresql, by: silence }
+  - after: 2s
+    power-off: leader
+  - power-off: the-slowed
+    for: 1s
+  - expect: { leader: another-node }
+    within: 60s
+  - expect: { writes: flowing }
+    within: 60s
+  - reconfigure: { postgresql.recovery_conf.recovery_min_apply_delay: 0 }
+promises:
+  leaders-at-once: { at-most: 1 }
+  acknowledged-writes-lost: { exactly: 0 }
