@@ -103,8 +103,10 @@ final class ActionExecutor {
       case Action.WriteHistory() -> history(seen);
       case Action.WriteFailsafe(Map<String, String> addresses) -> dcs.writeFailsafe(addresses, me);
       case Action.WriteStatus() -> status(seen);
-      case Action.SetSynchronousNames(String names) ->
-          done(() -> postgres.setSynchronousNames(names));
+      case Action.SetSynchronousNames(String names) -> {
+        agentState.writesSynchronousNames(names);
+        yield done(() -> postgres.setSynchronousNames(names));
+      }
       case Action.Follow(var upstream) -> done(() -> postgres.follow(upstream));
       case Action.WakeUp() -> done(() -> wakes.put(new WakeReason.Requested()));
       case Action.Exit(int code) -> done(() -> parts.onExit().accept(code));

@@ -44,6 +44,7 @@ public final class Agent {
   private final LogicalSlotTask logicalSlots;
 
   private volatile DynamicSettings settings = DynamicSettings.DEFAULTS;
+  private DynamicSettings serverSettings = DynamicSettings.DEFAULTS;
   private boolean settingsPending;
   private Optional<Map<String, Object>> keptConfiguration = Optional.empty();
   private String lastReason = "";
@@ -169,7 +170,8 @@ public final class Agent {
   /** Runs one cycle; returns when the next one is due. */
   private Moment runCycle() {
     Observation seen = observer.observe(settings);
-    takeSettings(seen.settings());
+    settings = seen.settings();
+    configureServer(seen.serverSettings());
     keepConfiguration(seen);
     guard(seen);
     Decision decision = parts.policy().decide(seen);
@@ -224,10 +226,10 @@ public final class Agent {
     return timing.timeToLive().plus(timing.loopWait().multipliedBy(2));
   }
 
-  private void takeSettings(DynamicSettings fresh) {
+  private void configureServer(DynamicSettings fresh) {
     boolean reload = pending.takeReload();
-    if (!fresh.equals(settings) || reload || settingsPending) {
-      settings = fresh;
+    if (!fresh.equals(serverSettings) || reload || settingsPending) {
+      serverSettings = fresh;
       settingsPending = false;
       try {
         if (reload) {

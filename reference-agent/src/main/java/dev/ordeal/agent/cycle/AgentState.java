@@ -61,6 +61,11 @@ final class AgentState {
     memory = memory.withTakeUnanswered();
   }
 
+  /** Called before the write, which may take effect even if it fails. */
+  void writesSynchronousNames(String names) {
+    memory = memory.withNamesWritten(names);
+  }
+
   /** The server is about to be stopped for another leader. */
   void stepsDown() {
     memory = memory.withSteppedDown();

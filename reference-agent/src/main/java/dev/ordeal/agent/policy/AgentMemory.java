@@ -70,13 +70,23 @@ public record AgentMemory(
    * @param leavingSince when this node began to give up its role as a synchronous standby
    * @param keyReplaced the key {@code sync}; after this node has restricted promotion to itself,
    *     the value before that; empty once its server may have taken writes
+   * @param written the names last written to the configuration while {@code names} were in effect
    */
   public record Synchronous(
       String names,
       Optional<Moment> namesSince,
       Optional<Lsn> namesEffectiveAt,
       Optional<Moment> leavingSince,
-      Optional<SyncState> keyReplaced) {}
+      Optional<SyncState> keyReplaced,
+      Optional<String> written) {
+
+    /** Names that are written, but that {@code server} has not loaded yet. */
+    Optional<String> pending(Server server) {
+      String loaded = server.replication().synchronousNames();
+      return written.filter(
+          text -> server.isRunning() && loaded.equals(names) && !loaded.equals(text));
+    }
+  }
 
   public static final AgentMemory NONE =
       new AgentMemory(
@@ -87,7 +97,31 @@ public record AgentMemory(
           Optional.empty(),
           false,
           new Synchronous(
-              "", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
+              "",
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
+
+  /** A copy that records new {@code synchronous_standby_names} in the configuration. */
+  public AgentMemory withNamesWritten(String names) {
+    Synchronous known = synchronous;
+    return new AgentMemory(
+        server,
+        failures,
+        lastLeader,
+        lastRead,
+        vacancy,
+        takeUnanswered,
+        new Synchronous(
+            known.names,
+            known.namesSince,
+            known.namesEffectiveAt,
+            known.leavingSince,
+            known.keyReplaced,
+            Optional.of(names)));
+  }
 
   /** A copy that records an unanswered request for the free key. */
   public AgentMemory withTakeUnanswered() {

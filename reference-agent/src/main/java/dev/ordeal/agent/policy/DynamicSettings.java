@@ -171,6 +171,21 @@ public record DynamicSettings(
     return logical;
   }
 
+  DynamicSettings withMode(SynchronousMode mode) {
+    return new DynamicSettings(
+        timing,
+        failover,
+        new SynchronousReplication(
+            mode, synchronous.strict(), synchronous.nodeCount(), synchronous.maximumLag()),
+        failsafeMode,
+        paused,
+        slots,
+        rewind,
+        maximumTimelinesHistory,
+        postgresql,
+        standbyCluster);
+  }
+
   public boolean isSynchronous() {
     return synchronous.mode() != SynchronousMode.OFF;
   }

@@ -74,7 +74,11 @@ public final class MemoryUpdate {
         since(seen),
         effectiveAt(seen),
         leavingSince(seen),
-        keyReplaced(seen));
+        keyReplaced(seen),
+        seen.memory()
+            .synchronous()
+            .pending(seen.server())
+            .filter(_ -> seen.settings().isSynchronous()));
   }
 
   /**

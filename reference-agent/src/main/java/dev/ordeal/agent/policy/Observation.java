@@ -147,6 +147,19 @@ public record Observation(
     return fromServer.server();
   }
 
+  /**
+   * The settings for the server's configuration files. When synchronous mode is turned off, commits
+   * must wait for the standbys in the key {@code sync} until the leader has deleted that key.
+   */
+  public DynamicSettings serverSettings() {
+    return !settings.isSynchronous()
+            && !isStandbyCluster()
+            && isNamedLeader()
+            && store().sync().exists()
+        ? settings.withMode(SynchronousMode.ON)
+        : settings;
+  }
+
   public boolean isStandbyCluster() {
     return settings.standbyCluster().isPresent();
   }

@@ -11,7 +11,8 @@ import java.util.TreeSet;
  * <p>With voters V and quorum q in the key, and {@code ANY n (S)} in the server: a commit was
  * acknowledged by n of S, and a candidate has compared itself with q others of V. The winner has
  * every acknowledged commit if the two groups must overlap: <b>|V ∪ S| ≤ q + n</b>. While V is
- * empty only the leader itself may stand, so every state is safe.
+ * empty only the leader itself may stand, so every state is safe. With {@code *} in S any standby
+ * may acknowledge, also one that is not a member, so V must be empty.
  *
  * <p>That covers commits made while these names were in effect. For earlier commits see {@link
  * Quorum#keepsWhatWasCommitted}.
@@ -22,6 +23,8 @@ import java.util.TreeSet;
  * no commit that others can acknowledge.
  */
 final class QuorumSteps {
+  private static final String ANY_STANDBY = "*";
+
   private QuorumSteps() {}
 
   /** One state of the key and the server's parameter. */
@@ -33,7 +36,8 @@ final class QuorumSteps {
 
     /** The invariant. */
     boolean isSafe() {
-      return voters.isEmpty() || union(voters, names).size() <= quorum + count;
+      return voters.isEmpty()
+          || (!names.contains(ANY_STANDBY) && union(voters, names).size() <= quorum + count);
     }
 
     /**
@@ -82,6 +86,9 @@ final class QuorumSteps {
    * @param confirmed standbys that have everything committed before the present names took effect
    */
   static Step step(Quorum now, Set<String> wanted, int count, Set<String> confirmed) {
+    if (now.names().contains(ANY_STANDBY) && !now.voters().isEmpty()) {
+      return new Step.Key(Set.of(), 0);
+    }
     int quorum = wanted.isEmpty() ? 0 : wanted.size() - count;
     if (now.mayHaveKey(wanted, quorum, confirmed)) {
       return new Step.Key(wanted, quorum);
@@ -104,7 +111,11 @@ final class QuorumSteps {
     SynchronousCandidates.of(seen).forEach(candidate -> wanted.add(candidate.member().name()));
     int count = Math.min(Math.max(1, seen.settings().synchronous().nodeCount()), wanted.size());
     Quorum now =
-        new Quorum(sync.standbys(), sync.quorum(), names.set(), names.any() ? names.count() : 0);
+        new Quorum(
+            sync.standbys(),
+            sync.quorum(),
+            new TreeSet<>(names.names()),
+            names.any() ? names.count() : 0);
     return switch (step(now, wanted, count, SynchronousSteps.confirmed(seen))) {
       case Step.Nothing() -> strictly(seen, names, wanted);
       case Step.Key(var voters, int quorum) ->

@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy;
 import dev.ordeal.names.Lsn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -20,7 +21,8 @@ final class SynchronousSteps {
   static List<Action> beforePromotion(Observation seen) {
     DynamicSettings settings = seen.settings();
     if (!settings.isSynchronous()) {
-      return List.of();
+      SyncState stale = seen.store().sync();
+      return stale.exists() ? List.of(new Action.DeleteSync(stale.revision())) : List.of();
     }
     SyncState alone = SyncState.of(seen.me(), Set.of(), 0, seen.store().sync().revision());
     SynchronousNames names =
@@ -65,6 +67,11 @@ final class SynchronousSteps {
       return List.of(
           new Action.WriteSync(SyncState.of(seen.me(), Set.of(), 0, sync.revision())),
           new Action.WakeUp());
+    }
+    Optional<String> pending = seen.memory().synchronous().pending(seen.server());
+    if (pending.isPresent()) {
+      // A key that is right for the present names may be wrong for those about to take effect.
+      return List.of(new Action.SetSynchronousNames(pending.get()), new Action.WakeUp());
     }
     return seen.settings().isQuorum() ? QuorumSteps.next(seen) : first(seen, sync);
   }

@@ -110,7 +110,7 @@ final class Seen {
         Optional.empty(),
         false,
         new AgentMemory.Synchronous(
-            names, namesSince, namesEffectiveAt, leavingSince, Optional.empty()));
+            names, namesSince, namesEffectiveAt, leavingSince, Optional.empty(), Optional.empty()));
   }
 
   private static Member member(String name, Tags tags) {
@@ -438,6 +438,12 @@ final class Seen {
   /** The server has other synchronous names than the remembered ones. */
   Seen namesNow(String text) {
     names = text;
+    return this;
+  }
+
+  /** The agent has written these synchronous names since the server reported its own. */
+  Seen namesWritten(String text) {
+    memory = memory.withNamesWritten(text);
     return this;
   }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SynchronousStepsTest {
   private static final Action AGAIN = new Action.WakeUp();
@@ -79,6 +81,59 @@ class SynchronousStepsTest {
   void when_synchronous_mode_is_turned_off_the_key_is_deleted_first() {
     assertThat(SynchronousSteps.next(Seen.leader().sync("node1", Set.of("node2"), 0).now()))
         .startsWith(new Action.DeleteSync(3));
+  }
+
+  @Test
+  void a_stale_key_is_deleted_before_an_asynchronous_promotion() {
+    assertThat(Seen.replica().noLeader().sync("node2", Set.of("node3"), 0).decision().actions())
+        .containsExactly(
+            new Action.TakeLeaderKey(), new Action.DeleteSync(3), new Action.Promote());
+  }
+
+  @Test
+  void the_server_keeps_its_synchronous_names_while_the_key_exists() {
+    assertThat(
+            Seen.leader().sync("node1", Set.of("node2"), 0).now().serverSettings().isSynchronous())
+        .isTrue();
+    assertThat(Seen.leader().now().serverSettings().isSynchronous()).isFalse();
+  }
+
+  /** A standby with the tag {@code nosync} could acknowledge a commit that no voter has. */
+  @Test
+  void no_standby_becomes_a_voter_while_any_standby_may_acknowledge() {
+    Seen seen =
+        Seen.leader()
+            .mode(SynchronousMode.QUORUM, true, 1)
+            .sync("node1", Set.of(), 0)
+            .names("ANY 1 (*)", 10)
+            .standby("node2", "quorum", 1000)
+            .standby("unknown", "quorum", 1000);
+    assertThat(SynchronousSteps.next(seen.now()))
+        .containsExactly(new Action.SetSynchronousNames("ANY 1 (node2)"), AGAIN);
+    assertThat(SynchronousSteps.next(seen.sync("node1", Set.of("node2"), 0).now()))
+        .containsExactly(new Action.WriteSync(key()), AGAIN);
+  }
+
+  /** node2 was away for one cycle; the names without it are about to take effect. */
+  @ParameterizedTest
+  @CsvSource({"ON, node2, sync", "QUORUM, ANY 1 (node2), quorum"})
+  void the_key_waits_for_names_that_are_written_but_not_loaded(
+      SynchronousMode mode, String names, String state) {
+    Seen seen =
+        Seen.leader()
+            .mode(mode, false, 1)
+            .sync("node1", Set.of(), 0)
+            .names(names, 10)
+            .standby("node2", state, 1000);
+    assertThat(SynchronousSteps.next(seen.now())).startsWith(new Action.WriteSync(key("node2")));
+    seen.namesWritten("");
+    assertThat(SynchronousSteps.next(seen.now()))
+        .containsExactly(new Action.SetSynchronousNames(""), AGAIN);
+    seen.remembers(MemoryUpdate.after(seen.now()));
+    assertThat(SynchronousSteps.next(seen.now()))
+        .containsExactly(new Action.SetSynchronousNames(""), AGAIN);
+    assertThat(SynchronousSteps.next(seen.namesNow("").now()))
+        .containsExactly(new Action.SetSynchronousNames(names), AGAIN);
   }
 
   @Test
