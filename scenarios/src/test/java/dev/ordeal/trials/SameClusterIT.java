@@ -17,13 +17,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new leader begins a new timeline, so the timeline tells how long a cluster has lived. */
+/**
+ * A new leader begins a new timeline, so the timeline tells how long a cluster has lived. The lease
+ * is long, and no step waits for it: one of two seconds expires when other tests keep the CPUs
+ * busy, and that failover adds a timeline.
+ */
 @Tag("container")
 class SameClusterIT {
   private static final String SCENARIO =
       """
       scenario: a switchover
-      environment: { based-on: three-nodes-least-times, agent: { kind: reference } }
+      environment:
+        based-on: three-nodes
+        agent: { kind: reference, ttl: 30s, retry-timeout: 10s }
       workload: { writes: 50/s }
       steps:
         - switchover: {}
