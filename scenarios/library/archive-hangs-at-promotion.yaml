@@ -24,3 +24,8 @@ promises:
   leaders-at-once: { at-most: 1 }
   acknowledged-writes-lost: { exactly: 0 }
   every-node-streams-again: { within: 60s }
+expected:
+  patroni:
+    breaks: [story, writes-out, every-node-streams-again]
+    because: >-
+      Patroni 4.1.5 keeps the key on the node whose promotion hangs, and no node takes writes.
