@@ -212,6 +212,7 @@ final class CertifyCommand implements Callable<Integer> {
     }
     PublishedPasswords.check(sets, problems);
     TrialOptions.checkCopies(sets, errors, problems);
+    notes.addAll(TerminalText.notes(problems));
     problems.inOrder().stream().map(TrialOptions::line).distinct().forEach(errors::add);
     return sets;
   }
