@@ -60,7 +60,8 @@ final class UpCommand implements Callable<Integer> {
     Optional<EnvironmentPlan> plan =
         ChosenEnvironment.plan(requested, new Position(requested, 1, 1), problems)
             .map(EnvironmentPlan::withSkewableClocks);
-    if (plan.isPresent() && problems.isEmpty()) {
+    // A copy with a spare is refused below, without asking the engine or pulling images.
+    if (plan.isPresent() && problems.isEmpty() && !spare) {
       CopyRequirements.check(List.of(plan.get()), problems);
     }
     if (plan.isEmpty() || !problems.isEmpty()) {

@@ -80,14 +80,17 @@ public final class CopyRequirements {
 
   /** Members need addresses of their own, between which connections can be cut. */
   void checkMembers(List<String> members, JsonNode original) {
+    List<String> missing =
+        members.stream().filter(each -> !model.path("services").has(each)).toList();
+    if (!missing.isEmpty()) {
+      problems.add(
+          places.of("services"),
+          "the project has no service for the members " + String.join(", ", missing),
+          "correct `compose.services` or `compose.profiles` in the environment file");
+    }
     for (String service : members) {
       String mode = original.path("services").path(service).path("network_mode").asString("");
-      if (!model.path("services").has(service)) {
-        problems.add(
-            places.of("services", service),
-            "the project has no container for the member `" + service + "`",
-            "correct `compose.services` or `compose.profiles` in the environment file");
-      } else if (mode.matches("host|none|.*:.*")) {
+      if (mode.matches("host|none|.*:.*")) {
         problems.add(
             places.of("services", service, "network_mode"),
             "`network_mode: %s` of `%s` leaves a copy no addresses of its own"

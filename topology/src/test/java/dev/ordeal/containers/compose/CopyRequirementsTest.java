@@ -196,7 +196,7 @@ class CopyRequirementsTest {
     assertThat(problems.inOrder())
         .extracting(problem -> problem.position() + ": " + problem.wrong())
         .containsExactly(
-            "compose.yml:1:1: the project has no container for the member `db3`",
+            "compose.yml:1:1: the project has no service for the members db3",
             "compose.yml:5:3: `network_mode: host` of `db2` leaves a copy no addresses of its own");
   }
 
