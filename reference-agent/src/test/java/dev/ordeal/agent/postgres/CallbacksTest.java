@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.StopMode;
+import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,5 +96,25 @@ class CallbacksTest {
     callbacks.run("on_role_change", "demoted");
     assertThat(called(2))
         .containsExactly("on_role_change demoted orders", "on_stop primary orders");
+  }
+
+  /** The server is a program that sleeps, and pg_ctl a script that kills it. */
+  @Test
+  void stopping_a_running_server_runs_on_stop() throws Exception {
+    configure(Map.of("on_stop", noting(":")));
+    Path pgCtl = Files.createDirectories(folder.resolve("bin")).resolve("pg_ctl");
+    Files.writeString(pgCtl, "#!/bin/sh\nkill \"$3\"\n");
+    Files.setPosixFilePermissions(pgCtl, PosixFilePermissions.fromString("rwx------"));
+    Path data = Files.createDirectories(settings.dataDirectory());
+    Path program = Files.createSymbolicLink(folder.resolve("postgres"), Path.of("/bin/sleep"));
+    Process process = new ProcessBuilder(program.toString(), "60").directory(data.toFile()).start();
+    Files.writeString(data.resolve("postmaster.pid"), process.pid() + "\n" + data + "\n");
+    try (var server = new PostgresServer(RealWorld.of(1), settings)) {
+      assertThat(server.process()).contains(process.pid());
+      server.stop(StopMode.IMMEDIATE, Duration.ZERO);
+      assertThat(called(1)).containsExactly("on_stop primary orders");
+    } finally {
+      process.destroyForcibly();
+    }
   }
 }
