@@ -28,6 +28,9 @@ public final class TestedSetup {
   /** The end of the name of the file with the effective environment of a scenario. */
   public static final String CONFIGURATION = "-configuration.json";
 
+  /** The end of the name of the file with the hashes of a Compose project. */
+  public static final String PROJECT_HASHES = ".sha256";
+
   private final Certification certification;
   private final Tested tested;
 
@@ -129,13 +132,23 @@ public final class TestedSetup {
         .filter(plan -> plan.has("nodes"))
         .findFirst()
         .map(plan ->
-            "%s: %s nodes, %s, %s store members"
+            "%s: %s nodes, %s, %s store members%s"
                 .formatted(
                     plan.path("name").asString(""),
                     plan.path("nodes").size(),
                     replication(plan.path("replication")),
-                    plan.at("/store/members").size()))
+                    plan.at("/store/members").size(),
+                    isCopy()
+                        ? " (a copy of a Compose project, as its environment file describes it)"
+                        : ""))
         .orElse(NOT_RECORDED);
+  }
+
+  /** A copy runs with the project's own configuration, whatever the environment file says. */
+  private boolean isCopy() {
+    return tested.files().stream()
+        .anyMatch(
+            file -> file.kind() == FileKind.CONFIGURATION && file.path().endsWith(PROJECT_HASHES));
   }
 
   private static String replication(JsonNode replication) {
@@ -160,6 +173,9 @@ public final class TestedSetup {
 
   /** The name of the agent for readers who do not know its short one. */
   public String agent() {
+    if (tested.agent().equals("other")) {
+      return "the project's own agent, which Ordeal does not know (other)";
+    }
     String reference = "Ordeal's reference agent";
     return "%s (%s)%s"
         .formatted(

@@ -2,6 +2,7 @@ package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposeFiles;
 import dev.ordeal.environment.compose.ComposeProject;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * files themselves may hold passwords, and a certificate is published.
  */
 public final class ProjectHashes {
-  private static final String EXTENSION = ".sha256";
+  private static final String EXTENSION = TestedSetup.PROJECT_HASHES;
   private static final int DIGITS = 64;
 
   private ProjectHashes() {}
