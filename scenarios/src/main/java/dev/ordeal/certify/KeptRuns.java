@@ -25,6 +25,14 @@ import tools.jackson.databind.json.JsonMapper;
 public final class KeptRuns {
   private KeptRuns() {}
 
+  /** The folder of the certification that has kept {@code run}; empty if it is in none. */
+  public static Optional<Path> certificationOf(Path run) {
+    Path absolute = run.toAbsolutePath().normalize();
+    return Optional.of(absolute.resolve("../..").normalize())
+        .filter(folder -> absolute.startsWith(folder.resolve("evidence")))
+        .filter(CertificationState::isIn);
+  }
+
   /**
    * Lost writes and split brain in the trial of a run folder. What was seen in an attempt that was
    * cut off counts too: playing the trial again must not hide it.

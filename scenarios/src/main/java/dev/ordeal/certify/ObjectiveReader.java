@@ -14,6 +14,7 @@ import dev.ordeal.checks.Check;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioReader;
@@ -146,6 +147,38 @@ public final class ObjectiveReader {
             "%d trials are needed to show this".formatted(trials),
             "a smaller share, a smaller confidence or fewer scenarios: at most %d trials"
                 .formatted(Certification.MAX_TRIALS));
+  }
+
+  /**
+   * The scenario in a kept run as its certification played it, with the environment and the
+   * promises of the objective; empty if it has any problem.
+   *
+   * @param file the copy of the scenario file in the run folder
+   */
+  public Optional<Scenario> readKept(CertificationPlan plan, Path file, Problems problems) {
+    Path run = file.toAbsolutePath().normalize().resolveSibling("");
+    return plan.files().stream()
+        .filter(each -> each.kind() == Certification.FileKind.OBJECTIVES)
+        .findFirst()
+        .flatMap(objective -> LocatedYaml.read(objective.path(), objective.text(), problems))
+        .map(root ->
+            chosenEnvironment
+                .filter(chosen -> !isKeptBase(chosen, root, run))
+                .map(chosen -> ScenarioReader.on(chosen, root))
+                .orElse(root))
+        .flatMap(root -> FILE.readPartly(root, problems))
+        .flatMap(objective -> scenario(run, file, objective, problems));
+  }
+
+  /** Whether {@code chosen} is the run's copy of the environment that the objective changes. */
+  private static boolean isKeptBase(Located<String> chosen, LocatedNode objective, Path run) {
+    Path file = Path.of(chosen.value());
+    return file.startsWith(run)
+        && objective
+            .at(ENVIRONMENT.name())
+            .flatMap(EnvironmentReader::basedOn)
+            .map(base -> EnvironmentReader.nameOf(Path.of(base.value())))
+            .equals(Optional.of(EnvironmentReader.nameOf(file)));
   }
 
   private List<Objective.ScenarioFile> scenarios(Path folder, Values values, Problems problems) {

@@ -31,9 +31,9 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
    * @param played the scenario in the run folder
    */
   static Optional<ObjectiveOfRun> of(Path run, Scenario played, Evidence evidence) {
-    Path certification = run.toAbsolutePath().normalize().resolve("../..").normalize();
-    if (CertificationState.isIn(certification)
-        && run.toAbsolutePath().normalize().startsWith(certification.resolve("evidence"))) {
+    Optional<Path> keptBy = KeptRuns.certificationOf(run);
+    if (keptBy.isPresent()) {
+      Path certification = keptBy.get();
       CertificationPlan plan = CertificationState.readPlan(certification);
       Scenario scenario =
           with(

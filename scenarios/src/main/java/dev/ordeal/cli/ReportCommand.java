@@ -121,7 +121,7 @@ final class ReportCommand implements Callable<Integer> {
   }
 
   /** Judges the run again and writes its result. */
-  private static void write(Path run, Path results, List<String> errors) throws IOException {
+  static void write(Path run, Path results, List<String> errors) throws IOException {
     Optional<JudgedRun> judged = JudgedRun.of(run, Optional.empty(), errors);
     if (judged.isPresent()) {
       var description = judged.get().evidence().run();

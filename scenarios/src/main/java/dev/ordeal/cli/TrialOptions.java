@@ -1,5 +1,9 @@
 package dev.ordeal.cli;
 
+import dev.ordeal.certify.CertificationPlan;
+import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.KeptRuns;
+import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.trials.AgentChoice;
@@ -228,7 +232,7 @@ final class TrialOptions {
         return Optional.empty();
       }
     }
-    Optional<Scenario> read = LibraryNames.read(file, environment, problems);
+    Optional<Scenario> read = readScenario(file, environment, problems);
     Optional<Scenario> played = read.flatMap(scenario -> withAgent(choice, scenario, problems));
     if (played.isEmpty()) {
       return Optional.empty();
@@ -249,6 +253,27 @@ final class TrialOptions {
     AgentWords.replacedTimes(read.get(), played.get())
         .ifPresent(text -> notes.add("%s under %s: %s".formatted(set.name(), set.agent(), text)));
     return Optional.of(set);
+  }
+
+  /** The scenario file in a kept run lacks what the objective of its certification replaced. */
+  private Optional<Scenario> readScenario(
+      Path file, Optional<ChosenEnvironment> environment, Problems problems) {
+    Optional<CertificationPlan> plan =
+        KeptRuns.certificationOf(file.toAbsolutePath().resolveSibling(""))
+            .map(CertificationState::readPlan)
+            .filter(found ->
+                found
+                    .scenarios()
+                    .contains(TrialResults.nameOf(file).replaceFirst("\\.ya?ml$", "")));
+    if (plan.isEmpty()) {
+      return LibraryNames.read(file, environment, problems);
+    }
+    notes.add(
+        "judged by the promises of the objective \"%s\""
+            .formatted(TerminalText.line(plan.get().title())));
+    return new ObjectiveReader(
+            LibraryNames.library(), environment.map(ChosenEnvironment::reference))
+        .readKept(plan.get(), file, problems);
   }
 
   /** Notes to print before the sets are played. */

@@ -250,4 +250,43 @@ class ObjectiveReaderTest {
             "primary-looses-power:1:1: there is no scenario `primary-looses-power`; meant"
                 + " `primary-loses-power`?");
   }
+
+  @Test
+  void a_promise_about_reads_needs_a_port_for_reads() throws IOException {
+    Files.writeString(folder.resolve("docker-compose.yml"), "services: {}\n");
+    Files.writeString(
+        folder.resolve("shop.yaml"),
+        """
+        compose:
+          file: docker-compose.yml
+          ports: { reads: none }
+          logins: { superuser: { user: postgres, password: secret } }
+        """);
+    Files.writeString(
+        folder.resolve("crash.yaml"),
+        """
+        scenario: the leader crashes
+        environment: shop
+        workload: { writes: 20/s, reads: 20/s }
+        steps:
+          - kill: leader
+        promises:
+          writes-out: { at-most: 30s }
+        """);
+    assertThat(
+            read(
+                """
+                objective: orders and reports
+                scenarios: [crash.yaml]
+                promises:
+                  reads-misrouted: { at-most: 0 }
+                  writes-out: { at-most: 5s, in: 90% }
+                """))
+        .isEmpty();
+    assertThat(lines())
+        .singleElement()
+        .asString()
+        .startsWith(
+            "orders.yaml:4:3: `reads-misrouted` is about reads, for which the proxy has no port");
+  }
 }
