@@ -13,6 +13,7 @@ public final class ComparedFigure {
     return switch (verdict.promise()) {
       case "reads-balanced", "registers-linearizable" -> Optional.empty();
       case "acknowledged-writes-lost" -> named(verdict, "writes lost");
+      case "old-sessions-closed" -> named(verdict, "slowest closing");
       default -> verdict.figures().stream().findFirst().filter(Figure::hasValue);
     };
   }

@@ -101,6 +101,7 @@ public final class JoinedShards {
         Optional<KeptEvidence> kept = trial.trial().kept();
         if (kept.isPresent()) {
           copy(kept.get().path(), into);
+          copy(kept.get().path() + UnrecordedTrial.ASIDE, into);
         }
         state.add(trial);
       }

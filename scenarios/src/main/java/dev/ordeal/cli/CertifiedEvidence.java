@@ -6,6 +6,7 @@ import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
@@ -100,10 +101,13 @@ record CertifiedEvidence(
     return contradictions;
   }
 
+  /** No result depends on the figure of an inconclusive verdict, and releases differ in it. */
   private static boolean agree(Found one, Found other) {
+    boolean hasSameFigure =
+        one.value().isPresent() == other.value().isPresent()
+            && Math.abs(one.value().orElse(0) - other.value().orElse(0)) <= ROUNDING;
     return one.outcome() == other.outcome()
-        && one.value().isPresent() == other.value().isPresent()
-        && Math.abs(one.value().orElse(0) - other.value().orElse(0)) <= ROUNDING;
+        && (hasSameFigure || one.outcome() == Outcome.INCONCLUSIVE);
   }
 
   private static String words(Found found) {

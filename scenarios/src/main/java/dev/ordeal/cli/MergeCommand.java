@@ -101,6 +101,9 @@ final class MergeCommand implements Callable<Integer> {
       joined.write(into.get());
       return CertificateOutput.write(content, into.get(), signingKey, out);
     }
+    for (Path folder : folders) {
+      content = KeptRuns.checked(content, folder);
+    }
     printer.printResults(CertificationReport.of(content, Path.of(""), Optional.empty()));
     out.println("No certificate was written; --into FOLDER writes one.");
     return CertificateOutput.exitCode(progress.result());

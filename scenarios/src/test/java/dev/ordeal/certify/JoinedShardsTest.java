@@ -86,4 +86,34 @@ class JoinedShardsTest {
         .isInstanceOf(UnreadableEvidence.class)
         .hasMessageStartingWith(second + ":1:1: " + message);
   }
+
+  @Test
+  void the_trials_of_a_shard_stay_in_a_row_for_the_test_of_independence() throws IOException {
+    playedAt(first, 7, "09:56:00", "09:58:00");
+    playedAt(second, 8, "09:55:00", "09:57:00");
+    assertThat(JoinedShards.of(List.of(first, second)).content().trials())
+        .extracting(trial -> trial.trial().seed())
+        .containsExactly(8L, 10L, 7L, 9L);
+  }
+
+  private static void playedAt(Path shard, int seed, String... times) throws IOException {
+    String trial = Files.readString(shard.resolve(TRIALS));
+    var lines = new StringBuilder();
+    for (int i = 0; i < times.length; i++) {
+      lines.append(
+          trial
+              .replace("\"seed\":" + seed, "\"seed\":" + (seed + 2 * i))
+              .replace("09:55:39", times[i]));
+    }
+    Files.writeString(shard.resolve(TRIALS), lines);
+  }
+
+  /** Lost writes and split brain in such an attempt count for its trial. */
+  @Test
+  void the_evidence_of_an_attempt_that_was_cut_off_is_merged_too() throws IOException {
+    String attempt = "evidence/server-crashes-reference-5-1-2-simulated-7-cut-off";
+    Files.writeString(Files.createDirectories(first.resolve(attempt)).resolve("run.json"), "{}");
+    JoinedShards.of(List.of(first)).write(folder.resolve("all"));
+    assertThat(folder.resolve("all").resolve(attempt).resolve("run.json")).hasContent("{}");
+  }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certificate.StoredCertificate;
 import dev.ordeal.evidence.StoredJson;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -248,5 +249,75 @@ class CertifiedClaimsTest {
 
     change(sample.state().resolve("trials.jsonl"), ",\"kept\":", denial);
     assertThat(sample.certify(sample.state()).output()).containsPattern(LOSS);
+  }
+
+  @Test
+  void a_file_in_utf_16_is_out_of_date_only_with_another_text() throws IOException {
+    Path scenario = folder.resolve("cut.yaml");
+    String text = Files.readString(scenario);
+    Files.writeString(scenario, text, StandardCharsets.UTF_16);
+    assertThat(sample.verify().output()).endsWith("Genuine and in date.\n");
+    Files.writeString(scenario, text.replace("wait: 2s", "wait: 3s"), StandardCharsets.UTF_16);
+    assertThat(sample.verify().output()).contains("cut.yaml:1:1: it was changed since");
+  }
+
+  @Test
+  void a_changed_configuration_of_the_proxy_puts_it_out_of_date() throws IOException {
+    Path haproxy =
+        Files.writeString(
+            folder.resolve("haproxy.cfg"),
+            """
+            listen primary
+              bind *:5000
+              option httpchk GET /primary
+              default-server inter 200ms fall 2 rise 1 on-marked-down shutdown-sessions
+              server node1 node1:5432 check port 8008
+              server node2 node2:5432 check port 8008
+              server node3 node3:5432 check port 8008
+            """);
+    change(folder.resolve("shop.yaml"), "fall: 2", "configuration-file: haproxy.cfg");
+    change(folder.resolve("goal.yaml"), "6.5s", "20s");
+    change(folder.resolve("goal.yaml"), "misses-allowed: 1", "");
+    Called certified = sample.certify(folder.resolve("fresh"));
+    assertThat(certified.exitCode()).as(certified.error()).isZero();
+    Path page = folder.resolve("fresh/certificate.html");
+    assertThat(verifyNew(page).exitCode()).isZero();
+
+    change(haproxy, "fall 2", "fall 9");
+    Called changed = verifyNew(page);
+    assertThat(changed.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(changed.output())
+        .contains("haproxy.cfg:1:1: it was changed since")
+        .doesNotContain("patroni.yml");
+  }
+
+  @Test
+  void a_merge_without_a_certificate_states_the_loss_in_the_kept_runs() {
+    assertThat(Called.with("merge", sample.state().toString()).output()).containsPattern(LOSS);
+  }
+
+  /** Releases differ in the figures that they give where the evidence has gaps. */
+  @Test
+  void an_inconclusive_verdict_is_not_contradicted_by_its_figure() throws IOException {
+    change(folder.resolve("cut.yaml"), "writers: 1", "writers: 1, long-sessions: 1");
+    change(folder.resolve("cut.yaml"), "power-off: leader", "wait: 1s");
+    change(folder.resolve("cut.yaml"), "- expect: { leader: another-node }\n    within: 40s", "");
+    change(folder.resolve("goal.yaml"), "writes-out: { at-most", "old-sessions-closed: { within");
+    change(folder.resolve("goal.yaml"), "misses-allowed: 1", "");
+    Path state = folder.resolve("fresh");
+    Called certified = sample.certify(state);
+    assertThat(certified.output()).as(certified.error()).contains("0 missed, 1 inconclusive");
+    String json =
+        StoredJson.LINES.writeValueAsString(
+            StoredCertificate.read(state.resolve("certificate.json")).certification());
+    String unknown = "\"old-sessions-closed\":{\"outcome\":\"INCONCLUSIVE\"";
+    assertThat(json).as("the number of sessions is no time").contains(unknown + "}");
+
+    Certification older =
+        StoredJson.LINES.readValue(
+            json.replace(unknown, unknown + ",\"value\":0.0"), Certification.class);
+    Path page =
+        SignedCertificate.of(older, SigningKey.at(folder.resolve("new.pem"))).write(state, "older");
+    assertThat(verifyNew(page).output()).endsWith("Genuine and in date.\n");
   }
 }
