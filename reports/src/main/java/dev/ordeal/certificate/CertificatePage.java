@@ -26,7 +26,8 @@ import java.util.OptionalDouble;
 final class CertificatePage {
   /**
    * The version of the page. Raise it with every change of what the page of a certificate looks
-   * like: pages of another version cannot be compared with what this one writes.
+   * like: pages of another version cannot be compared with what this one writes. Then write those
+   * in {@code reports/certificates} again, with {@code verify --page}.
    */
   static final int FORMAT = 3;
 
@@ -223,6 +224,13 @@ final class CertificatePage {
     page.append(Html.heading("How to verify this page"));
     page.append("<p>Signed with the Ed25519 key whose fingerprint (SHA-256) is<br>");
     page.append(Html.element("code", signer.fingerprint())).append("</p>\n");
+    if (certification.schema() < Certification.SCHEMA) {
+      page.append(
+          Html.paragraph(
+              "An older release of Ordeal signed the data. This page was made from it later, by"
+                  + " verify --page, with one-sided limits computed from the signed trials. A release"
+                  + " that makes other pages reports it as changed; the JSON file verifies with all."));
+    }
     page.append(
         Html.paragraph(
             "Anybody can make such a page. Have the signer give you the public key, or compare the"

@@ -79,6 +79,23 @@ public record Certification(
         .orElseGet(() -> trials.stream().mapToLong(TrialRecord::seed).min().orElse(0));
   }
 
+  Certification with(List<Objective> otherObjectives) {
+    return new Certification(
+        schema,
+        name,
+        started,
+        ended,
+        validUntil,
+        otherObjectives,
+        inEveryTrial,
+        trials,
+        tested,
+        machine,
+        instrument,
+        notShown,
+        plan);
+  }
+
   /** All promises of all scenarios. */
   public List<Promise> promises() {
     return Stream.concat(

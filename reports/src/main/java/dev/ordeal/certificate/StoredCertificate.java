@@ -1,5 +1,6 @@
 package dev.ordeal.certificate;
 
+import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A certificate that was read from its page or its data, with what can be checked in it alone. */
 public final class StoredCertificate {
@@ -104,6 +106,15 @@ public final class StoredCertificate {
    * signed by {@code key}.
    */
   public List<String> changes(VerificationKey key) {
+    return changes(key, Optional::empty);
+  }
+
+  /**
+   * As {@link #changes(VerificationKey)}, but a page of {@link #currentPage} is accepted too.
+   *
+   * @param derived gives the argument of that method; called only for data that {@code key} signed
+   */
+  public List<String> changes(VerificationKey key, Supplier<Optional<List<Objective>>> derived) {
     if (!envelope.isSignedBy(key)) {
       return List.of(
           envelope.isSignedBy(keyInside())
@@ -123,29 +134,45 @@ public final class StoredCertificate {
       changes.add(
           file + ":1:1: its overall result does not follow from the results of its promises");
     }
-    page.flatMap(this::changeOfPage).ifPresent(changes::add);
+    page.flatMap(written -> changeOfPage(written, derived)).ifPresent(changes::add);
     return changes;
+  }
+
+  /**
+   * The page that this version of Ordeal makes of the signed data, with the unchanged envelope.
+   *
+   * @param derived the objectives as they follow from the trials: certificates of version 1 have
+   *     two-sided limits, and the page shows one-sided ones
+   */
+  public String currentPage(List<Objective> derived) {
+    return CertificatePage.with(
+        CertificatePage.of(certification().with(derived), keyInside()), envelope);
   }
 
   /** Whether it is a page that this version of Ordeal cannot compare with its data. */
   public boolean hasPageOfOtherVersion() {
-    return page.isPresent() && !isPageOfThisVersion();
+    return !isPageOfThisVersion() && page.filter(this::hasSignedHash).isPresent();
   }
 
   private boolean isPageOfThisVersion() {
     return statement.predicate().ordealCertification().page().format() == CertificatePage.FORMAT;
   }
 
-  private Optional<String> changeOfPage(String written) {
-    String made = CertificatePage.of(certification(), keyInside());
+  private Optional<String> changeOfPage(
+      String written, Supplier<Optional<List<Objective>>> derived) {
     if (isPageOfThisVersion()) {
-      return firstDifference(CertificatePage.with(made, envelope), written);
+      return firstDifference(currentPage(certification().objectives()), written);
     }
-    String hash = statement.predicate().ordealCertification().page().sha256();
-    String withoutData = written.replace(envelope.json(), "");
-    return Sha256.of(withoutData.getBytes(StandardCharsets.UTF_8)).equals(hash)
+    return hasSignedHash(written)
+            || derived.get().map(this::currentPage).equals(Optional.of(written))
         ? Optional.empty()
         : Optional.of(file + ":1:1: the page was changed after it was signed");
+  }
+
+  private boolean hasSignedHash(String written) {
+    String withoutData = written.replace(envelope.json(), "");
+    return Sha256.of(withoutData.getBytes(StandardCharsets.UTF_8))
+        .equals(statement.predicate().ordealCertification().page().sha256());
   }
 
   private Optional<String> firstDifference(String expected, String found) {

@@ -9,7 +9,9 @@ import dev.ordeal.certify.ObjectiveChecks;
 import dev.ordeal.certify.SignedResults;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.RunFolder;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -57,6 +59,14 @@ final class VerifyCommand implements Callable<Integer> {
               + " were certified.")
   private @Nullable Path today;
 
+  @Option(
+      names = "--page",
+      paramLabel = "FILE",
+      description =
+          "Also writes the page of this release from the unchanged signed data, to a new file; for"
+              + " certificates of older releases.")
+  private @Nullable Path newPage;
+
   @Spec private CommandLine.Model.CommandSpec spec;
 
   VerifyCommand() {
@@ -71,13 +81,20 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
+    Optional<String> problem = problemOfNewPage();
+    if (problem.isPresent()) {
+      return refuse(List.of(problem.get()));
+    }
     StoredCertificate certificate = StoredCertificate.read(file);
-    List<String> changes = certificate.changes(key(certificate));
+    Certification certification = certificate.certification();
+    List<String> changes =
+        certificate.changes(
+            key(certificate),
+            () -> Optional.of(SignedResults.of(certification, file).derived().objectives()));
     if (!changes.isEmpty()) {
       return refuse(changes);
     }
-    Certification certification = certificate.certification();
     Path folder = file.resolveSibling("");
     SignedResults results = SignedResults.of(certification, file);
     CertifiedEvidence evidence =
@@ -95,8 +112,20 @@ final class VerifyCommand implements Callable<Integer> {
         .map(run -> CertifiedState.changes(certification, new RunFolder(run).read().run()))
         .ifPresent(outOfDate::addAll);
     printClaims(certification, results, evidence);
+    if (newPage != null) {
+      Files.createDirectories(newPage.toAbsolutePath().resolveSibling(""));
+      Files.writeString(newPage, certificate.currentPage(results.derived().objectives()));
+      new ResultLines(spec.commandLine().getOut()).line("new page", newPage.toString());
+    }
     printState(certificate, evidence, files, outOfDate);
     return ExitCode.of(outcome(certification, evidence, outOfDate)).number();
+  }
+
+  /** The page that was signed cannot be made again, so none is overwritten. */
+  private Optional<String> problemOfNewPage() {
+    return newPage != null && Files.exists(newPage)
+        ? Optional.of("--page: " + newPage + " already exists; a new file")
+        : ResultFiles.problem("--page", newPage);
   }
 
   /** The key that was given, as a file or a fingerprint; otherwise the one inside. */
@@ -169,7 +198,8 @@ final class VerifyCommand implements Callable<Integer> {
     }
     if (certificate.hasPageOfOtherVersion()) {
       lines.line(
-          "page", "as it was signed; another version of Ordeal made it, so go by the lines above");
+          "page",
+          "as it was signed; another version of Ordeal made it, so go by the lines above, or write a new one with --page FILE");
     }
     outOfDate.forEach(words -> lines.line("out of date", words));
     lines.line("signed", "by the key " + certificate.keyInside().fingerprint());

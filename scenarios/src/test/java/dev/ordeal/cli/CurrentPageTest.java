@@ -1,0 +1,77 @@
+package dev.ordeal.cli;
+
+import static dev.ordeal.cli.CertifiedSample.change;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code verify --page} on a certificate of an older release. */
+class CurrentPageTest {
+  @TempDir Path folder;
+  private Path signed;
+  private Path page;
+  private Path key;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    signed = CertifiedSample.in(folder).state().resolve("certificate.html");
+    page = folder.resolve("pages/new.html");
+    key = folder.resolve("key.pub");
+  }
+
+  private Called write(Path to) {
+    return Called.with(
+        "verify", signed.toString(), "--key", key.toString(), "--page", to.toString());
+  }
+
+  @Test
+  void the_new_page_has_the_same_envelope_and_verifies_until_it_is_edited() throws IOException {
+    assertThat(write(page).output()).contains("new page     " + page);
+    assertThat(page)
+        .content()
+        .contains(
+            Files.readString(signed.resolveSibling("certificate.json")).strip(),
+            "shown in simulation",
+            "not recorded",
+            "This page was made from it later");
+    Called verified = CertifiedSample.verify(page, key);
+    assertThat(verified.exitCode()).as(verified.error()).isZero();
+    assertThat(verified.output()).doesNotContain("as it was signed");
+
+    change(page, "not recorded", "none");
+    Called edited = CertifiedSample.verify(page, key);
+    assertThat(edited.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
+    assertThat(edited.error()).contains("the page was changed");
+  }
+
+  @Test
+  void the_signed_page_is_not_overwritten() throws IOException {
+    String before = Files.readString(signed);
+    Called called = write(signed);
+    assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
+    assertThat(called.error()).hasLineCount(1).contains("already exists");
+    assertThat(signed).content().isEqualTo(before);
+  }
+
+  @Test
+  void a_changed_certificate_gets_no_page() throws IOException {
+    change(signed, "<title>", "<title>Not ");
+    assertThat(write(page).exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
+    assertThat(page).doesNotExist();
+  }
+
+  @Test
+  void the_shipped_pages_show_one_sided_limits_and_dependent_trials() {
+    Path shipped = Path.of(System.getProperty("ordeal.home"), "reports/certificates");
+    assertThat(shipped.resolve("power-loss.html"))
+        .content()
+        .containsPattern("<td>99 %</td><td>[^<]*</td><td>[^<]* to 3.642 s</td>")
+        .doesNotContain("no upper limit");
+    assertThat(shipped.resolve("switchover.html")).content().contains("rank correlation of 0.63");
+  }
+}
