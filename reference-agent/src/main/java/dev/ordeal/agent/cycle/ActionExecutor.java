@@ -205,9 +205,7 @@ final class ActionExecutor {
             "restart",
             restarting -> {
               if (seen.server().isDown() && !primary) {
-                if (!work.rejoin(seen, upstream)) {
-                  throw new PortFailure.Refused("the timeline history of the leader is unknown");
-                }
+                work.rejoin(seen, upstream);
               } else {
                 work.restart(
                     primary,

@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.NameHolder;
 import dev.ordeal.agent.policy.Observation;
 import dev.ordeal.agent.policy.SlotRetention;
 import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.WalFit;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import java.time.Instant;
@@ -34,6 +35,11 @@ final class AgentState {
   volatile boolean failsafeActive;
   volatile SlotRetention retention = SlotRetention.UNKNOWN;
   volatile SortedMap<String, Lsn> slots = new TreeMap<>();
+
+  /**
+   * How the WAL of the stopped server compared with its leader's at the last attempt to start it.
+   */
+  volatile WalFit fitAtRejoin = WalFit.UNKNOWN;
 
   /** Whether an unanswered request may still hand over or release the key. */
   volatile boolean keyMayPass;

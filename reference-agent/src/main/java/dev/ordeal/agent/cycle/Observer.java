@@ -181,8 +181,10 @@ final class Observer {
       return observation(settings, server, lease, busy, answers, false, WalFit.UNKNOWN);
     }
     silentPeers = List.of();
-    return observation(
-        settings, server, lease, busy, new TreeMap<>(), failsafe(seen), walFit.fit(seen));
+    boolean agreed = failsafe(seen);
+    WalFit running = walFit.fit(seen);
+    WalFit fit = server.isDown() ? agentState.fitAtRejoin : running;
+    return observation(settings, server, lease, busy, new TreeMap<>(), agreed, fit);
   }
 
   /** Logs the members that a decision has to do without, when they change. */

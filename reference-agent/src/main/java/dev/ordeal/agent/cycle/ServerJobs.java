@@ -47,7 +47,7 @@ final class ServerJobs {
     this.parts = parts;
     this.group = group;
     this.agentState = agentState;
-    this.rejoin = new Rejoin(parts, this::stopReplica, this::removeFragments);
+    this.rejoin = new Rejoin(parts, agentState, this::stopReplica, this::removeFragments);
   }
 
   void releaseKey(String me) {
@@ -77,9 +77,8 @@ final class ServerJobs {
     }
   }
 
-  /** See {@link Rejoin#run}. */
-  boolean rejoin(Observation seen, Optional<Upstream> upstream) {
-    return rejoin.run(seen, upstream);
+  void rejoin(Observation seen, Optional<Upstream> upstream) {
+    rejoin.run(seen, upstream);
   }
 
   private void removeFragments() {

@@ -91,7 +91,7 @@ public record DynamicSettings(
   public record Rewind(
       boolean used, boolean removeDataOnFailure, boolean removeDataOnDivergedTimelines) {
     boolean mayRemoveData() {
-      return removeDataOnFailure || removeDataOnDivergedTimelines;
+      return (used && removeDataOnFailure) || removeDataOnDivergedTimelines;
     }
   }
 

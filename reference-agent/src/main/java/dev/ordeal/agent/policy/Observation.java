@@ -54,7 +54,7 @@ public record Observation(
   /**
    * What this node's server said.
    *
-   * @param walFit how its WAL fits its leader's if it is a replica
+   * @param walFit how its WAL fits its leader's; for a stopped server, at the last failed start
    * @param stall of this node's work as the leader; empty if it has none
    */
   public record ServerReport(

@@ -106,9 +106,11 @@ final class ServerDown implements Rule {
 
   private Optional<Decision> again(Observation seen, Member leader) {
     String why = seen.memory().failures().rejoin().orElse("");
-    if (seen.settings().rewind().mayRemoveData()) {
+    WalFit fit = seen.fromServer().walFit();
+    boolean diverged = fit == WalFit.DIVERGED || fit == WalFit.NAMESAKE;
+    if (diverged && seen.settings().rewind().mayRemoveData()) {
       return say(
-          why + "; copying the data directory anew from " + leader.name(),
+          why + "; reinitializing from " + leader.name(),
           new Action.Clone(leader, ReplicationSources.upstream(seen)));
     }
     return say(why + "; trying again", new Action.Rejoin(ReplicationSources.upstream(seen)));

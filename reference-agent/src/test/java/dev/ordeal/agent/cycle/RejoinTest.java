@@ -69,6 +69,13 @@ class RejoinTest {
   }
 
   @Test
+  void a_server_that_has_not_diverged_keeps_its_data_if_it_fails_to_start() {
+    startFails = true;
+    rejoin(2, _ -> Optional.of(WalFit.CONTINUES), false);
+    assertThat(calls).hasSizeGreaterThan(1).containsOnly("startAsReplica");
+  }
+
+  @Test
   void a_rewind_that_lost_its_source_does_not_permit_the_removal_of_the_data() {
     rejoin(2, question -> question == 0 ? DIVERGED : NO_ANSWER, true);
     assertThat(calls).containsExactly("rewind");
