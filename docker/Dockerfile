@@ -4,7 +4,8 @@
 #
 # Nothing in here uses HTTPS, because a container does not know the extra authorities that the
 # machine around it may trust: packages come over plain HTTP and are checked by their signatures,
-# everything else is copied in. No BuildKit, no heredocs: the oldest engine in use has neither.
+# everything else is copied in. It works with BuildKit and with the legacy builder, so no heredocs and
+# no COPY --chmod: docker/setup sends the files with their final modes.
 
 ARG DEBIAN=trixie
 
