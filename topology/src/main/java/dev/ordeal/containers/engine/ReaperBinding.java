@@ -83,7 +83,7 @@ public final class ReaperBinding implements CreateContainerCmdModifier {
       return networks.values().stream()
           .map(ContainerNetwork::getIpAddress)
           .filter(address -> address != null && !address.isEmpty())
-          .map(address -> new InetSocketAddress(address, PORT))
+          .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), PORT))
           .findFirst()
           .orElseThrow(() -> new IOException("the container " + container + " has no address"));
     }
