@@ -57,12 +57,14 @@ record ComposeUp(String id, Path folder, String model, Runnable check) {
   }
 
   /**
-   * Creates and starts {@code services} with those on which they depend; all without any.
+   * Creates and starts {@code services} with those on which they depend; all without any. Builds
+   * nothing, so that every trial runs the images that {@link #create} made.
    *
    * @throws EnvironmentFailed when Compose refuses, or does not end within {@code limit}
    */
   void start(Duration limit, List<String> services) {
-    List<String> arguments = new ArrayList<>(List.of("up", "--detach", "--no-recreate"));
+    List<String> arguments =
+        new ArrayList<>(List.of("up", "--detach", "--no-recreate", "--no-build"));
     arguments.addAll(services);
     run(limit, arguments);
   }

@@ -107,6 +107,7 @@ class CopyStartIT {
     String base = Images.configured().toxiproxy();
     String tag = "ordeal-test/users-image:latest";
     Files.writeString(folder.resolve("Dockerfile"), "FROM " + base + "\nLABEL autoheal=true\n");
+    Files.writeString(folder.resolve(".dockerignore"), "large\nconf\n");
     Path conf = Files.createDirectory(folder.resolve("conf"));
     Files.setPosixFilePermissions(
         Files.writeString(conf.resolve("file"), "text"),
