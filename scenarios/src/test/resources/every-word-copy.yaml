@@ -21,5 +21,7 @@ compose:
         key: postgresql.authentication.superuser.password
       database: orders
     superuser: { user: postgres, password: postgres }
-    rest-api: { user: admin, password: admin }
+    rest-api:
+      user: admin
+      password: { variable: PATRONI_CONFIGURATION, key: restapi.authentication.password }
 agent: { kind: other }

@@ -7,7 +7,6 @@ import dev.ordeal.agent.policy.NameHolder;
 import dev.ordeal.agent.policy.Observation;
 import dev.ordeal.agent.policy.SlotRetention;
 import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.WalFit;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import java.time.Instant;
@@ -39,7 +38,7 @@ final class AgentState {
   /**
    * How the WAL of the stopped server compared with its leader's at the last attempt to start it.
    */
-  volatile WalFit fitAtRejoin = WalFit.UNKNOWN;
+  volatile Optional<Rejoin.Comparison> lastComparison = Optional.empty();
 
   /** Whether an unanswered request may still hand over or release the key. */
   volatile boolean keyMayPass;

@@ -196,7 +196,9 @@ final class Handover {
     Moment deadline = world.monotonic().plus(patience);
     while (world.monotonic().isBefore(deadline)) {
       for (PeerAnswer peer : parts.peers().ask(addresses, ASK, Optional.empty()).values()) {
-        if (peer.hasAll(end, seen.server().wal().timeline())) {
+        Optional<Integer> published =
+            store.member(peer.name()).flatMap(member -> member.replication().timeline());
+        if (peer.orTimeline(published).hasAll(end, seen.server().wal().timeline())) {
           return store.member(peer.name());
         }
         Lsn before = reached.getOrDefault(peer.name(), new Lsn(0));

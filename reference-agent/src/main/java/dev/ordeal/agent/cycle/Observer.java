@@ -183,7 +183,10 @@ final class Observer {
     silentPeers = List.of();
     boolean agreed = failsafe(seen);
     WalFit running = walFit.fit(seen);
-    WalFit fit = server.isDown() ? agentState.fitAtRejoin : running;
+    WalFit fit =
+        server.isDown()
+            ? agentState.lastComparison.map(last -> last.in(store)).orElse(WalFit.UNKNOWN)
+            : running;
     return observation(settings, server, lease, busy, new TreeMap<>(), agreed, fit);
   }
 

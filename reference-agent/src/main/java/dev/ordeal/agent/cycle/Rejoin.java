@@ -1,7 +1,9 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.LeaderKey;
 import dev.ordeal.agent.policy.Observation;
 import dev.ordeal.agent.policy.ReplicationSources;
+import dev.ordeal.agent.policy.StoreView;
 import dev.ordeal.agent.policy.Upstream;
 import dev.ordeal.agent.policy.WalFit;
 import dev.ordeal.world.Moment;
@@ -16,6 +18,13 @@ import java.util.Optional;
  * answer is rewound as soon as there is one.
  */
 final class Rejoin {
+  /** The result of a comparison while {@code leader} held the key. */
+  record Comparison(Optional<String> leader, WalFit fit) {
+    WalFit in(StoreView store) {
+      return store.leader().map(LeaderKey::name).equals(leader) ? fit : WalFit.UNKNOWN;
+    }
+  }
+
   private final AgentParts parts;
   private final AgentState agentState;
   private final Runnable stopReplica;
@@ -31,8 +40,8 @@ final class Rejoin {
 
   void run(Observation seen, Optional<Upstream> upstream) {
     Postgres postgres = parts.postgres();
-    Optional<Upstream> authority = ReplicationSources.authority(seen.settings(), upstream);
-    WalFit fit = compare(authority);
+    Optional<Upstream> authority = ReplicationSources.authority(seen, upstream);
+    WalFit fit = compare(seen, authority);
     stopReplica.run();
     if (authority.isPresent()
         && fit == WalFit.UNKNOWN
@@ -48,21 +57,22 @@ final class Rejoin {
         postgres.rewind(source);
       } catch (PortFailure e) {
         // If the source has gone away, the failure says nothing about this data directory.
-        compare(authority);
+        compare(seen, authority);
         throw e;
       }
     }
     removeFragments.run();
     postgres.startAsReplica(upstream, ServerJobs.START_LIMIT);
     waitingSince = Optional.empty();
-    agentState.fitAtRejoin = WalFit.UNKNOWN;
+    agentState.lastComparison = Optional.empty();
   }
 
   /** Records the result: after a failure it decides whether the data directory may be removed. */
-  private WalFit compare(Optional<Upstream> authority) {
-    agentState.fitAtRejoin = WalFit.UNKNOWN;
+  private WalFit compare(Observation seen, Optional<Upstream> authority) {
+    agentState.lastComparison = Optional.empty();
     WalFit fit = authority.flatMap(parts.postgres()::fitTo).orElse(WalFit.UNKNOWN);
-    agentState.fitAtRejoin = fit;
+    agentState.lastComparison =
+        Optional.of(new Comparison(seen.store().leader().map(LeaderKey::name), fit));
     return fit;
   }
 

@@ -61,6 +61,7 @@ final class ServerJobs {
   }
 
   void copy(Member source, Optional<Upstream> upstream, boolean baseBackup) {
+    agentState.lastComparison = Optional.empty();
     stopReplica();
     if (baseBackup) {
       parts.postgres().baseBackupFrom(source);
@@ -212,7 +213,8 @@ final class ServerJobs {
     end.ifPresent(at -> parts.dcs().writeStatus(lastStatus(me, at), me));
     if (archive) {
       postgres.archiveLastSegment();
-    } else {
+    } else if (end.isPresent()) {
+      // After a stop that was cut short only this server has all WAL, so it keeps the key.
       releaseKey(me);
     }
     postgres.callback("on_role_change", "demoted");

@@ -47,7 +47,7 @@ final class WalFitQuery {
     // again.
     Optional<Upstream> authority =
         seen.server().isReplica()
-            ? ReplicationSources.authority(seen.settings(), seen.server().replication().upstream())
+            ? ReplicationSources.authority(seen, seen.server().replication().upstream())
             : Optional.empty();
     boolean isLed =
         seen.otherLeader().filter(Member::hasAddress).isPresent()

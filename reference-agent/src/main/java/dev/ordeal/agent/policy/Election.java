@@ -155,6 +155,16 @@ final class Election {
     if (isCandidate(seen) || !mayStand(seen, answer) || compared.isEmpty()) {
       return Optional.empty();
     }
+    Voter me = Voter.me(seen);
+    Voter peer = Voter.of(answer);
+    if (isAbandoned(seen, peer) && isOnNewerTimeline(seen, me, peer)) {
+      return Optional.empty();
+    }
+    if (isAbandoned(seen, me)
+        && isOnNewerTimeline(seen, peer, me)
+        && standsDespiteMe(seen, answer)) {
+      return Optional.of("My WAL has diverged from the cluster's, which " + answer.name() + " has");
+    }
     int ahead = compared.get();
     if (ahead > 0 && !(formerLeader && seen.store().sync().exists())) {
       return Optional.of("Wal position of " + answer.name() + " is ahead of my wal position");
@@ -169,6 +179,27 @@ final class Election {
                 + ", while this node has priority "
                 + mine)
         : Optional.empty();
+  }
+
+  /**
+   * Positions on two branches cannot be compared: the one that the cluster has taken goes first.
+   */
+  private static boolean isAbandoned(Observation seen, Voter node) {
+    return !seen.isStandbyCluster()
+        && seen.store().showsDivergence(node.timeline(), node.position());
+  }
+
+  private static boolean isOnNewerTimeline(Observation seen, Voter node, Voter than) {
+    return !isAbandoned(seen, node)
+        && !ManualPromotion.isOn(seen, node.timeline())
+        && node.timeline().flatMap(its -> than.timeline().filter(other -> its > other)).isPresent();
+  }
+
+  /** Patroni compares positions only, and would wait for this node in turn. */
+  private static boolean standsDespiteMe(Observation seen, PeerAnswer answer) {
+    return CandidateFitness.couldLead(seen, answer)
+        && Votes.suffice(seen, Voter.of(answer))
+        && seen.store().member(answer.name()).filter(Member::isReferenceAgent).isPresent();
   }
 
   /** Prefers the key {@code sync}, which is known to a restarted agent too. */
@@ -191,7 +222,10 @@ final class Election {
     return Votes.suffice(seen, me)
         ? Optional.empty()
         : Optional.of(
-            "not enough votes: " + Votes.count(seen, me) + " of " + seen.store().sync().quorum());
+            "not enough votes: "
+                + Votes.count(seen, seen.store().sync(), me)
+                + " of "
+                + seen.store().sync().quorum());
   }
 
   /** Compares a peer's position with this node's; empty if one of them is unknown. */

@@ -97,7 +97,9 @@ final class JobStalled implements Rule {
     return CandidateFitness.couldLead(seen, answer)
         && !CandidateFitness.isOutOfFailsafe(seen, answer.name())
         && (!seen.settings().isSynchronous()
-            || sync.filter(state -> state.names(answer.name())).isPresent());
+            || sync.filter(state -> state.names(answer.name()))
+                .filter(state -> Votes.suffice(seen, state, Votes.Voter.of(answer)))
+                .isPresent());
   }
 
   private static Optional<Stall> overdue(Observation seen) {

@@ -63,6 +63,20 @@ public record PeerAnswer(
     return !primary && follows && position.filter(at -> at.compareTo(end) > 0).isPresent();
   }
 
+  /** This answer with the timeline of its member key, if it has none: Patroni's may lack it. */
+  public PeerAnswer orTimeline(Optional<Integer> published) {
+    return new PeerAnswer(
+        name,
+        reachable,
+        primary,
+        position,
+        timeline.or(() -> published),
+        tags,
+        watchdogFailed,
+        diskFull,
+        streamed);
+  }
+
   /** Whether it answered and its tags, watchdog and disk let it lead. */
   public boolean isAble() {
     return reachable && !tags.noFailover() && !watchdogFailed && !diskFull;

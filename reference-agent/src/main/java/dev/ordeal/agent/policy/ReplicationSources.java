@@ -46,9 +46,13 @@ public final class ReplicationSources {
    * primary, which the leader of a standby cluster is not (contract, section 6). Empty if there is
    * none to ask.
    */
-  public static Optional<Upstream> authority(
-      DynamicSettings settings, Optional<Upstream> upstream) {
-    return settings.standbyCluster().isPresent() ? RemotePrimary.of(settings) : upstream;
+  public static Optional<Upstream> authority(Observation seen, Optional<Upstream> upstream) {
+    if (seen.isStandbyCluster()) {
+      return RemotePrimary.of(seen.settings());
+    }
+    return upstream.isPresent() && seen.tags().replicateFrom().isPresent()
+        ? leader(seen)
+        : upstream;
   }
 
   /**

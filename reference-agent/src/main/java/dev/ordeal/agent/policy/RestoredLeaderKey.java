@@ -47,9 +47,8 @@ public final class RestoredLeaderKey implements Rule {
     }
     List<Action> actions = new ArrayList<>();
     SyncState sync = seen.store().sync();
-    if (allReport && sync.exists()) {
-      // The restored key may exclude the members that have the last commits. With all positions
-      // known, the election finds one of them.
+    if (sync.exists()) {
+      // The restored key names this node, and may exclude the members that have the last commits.
       actions.add(new Action.DeleteSync(sync.revision()));
     }
     actions.add(new Action.ReleaseLeaderKey());

@@ -125,12 +125,12 @@ public record StoreView(
     return members.values().stream().filter(member -> !member.name().equals(name)).toList();
   }
 
-  /** Whether the key {@code history} shows that a replica has replayed WAL that was abandoned. */
-  public boolean showsDivergence(Server.Wal wal) {
+  /** Whether the key {@code history} shows that WAL up to {@code position} was abandoned. */
+  public boolean showsDivergence(Optional<Integer> timeline, Optional<Lsn> position) {
     return timelines.history.stream()
         .flatMap(List::stream)
-        .filter(line -> wal.timeline().equals(Optional.of(line.timeline())))
-        .anyMatch(line -> wal.replayed().filter(at -> at.compareTo(line.at()) > 0).isPresent());
+        .filter(line -> timeline.equals(Optional.of(line.timeline())))
+        .anyMatch(line -> position.filter(at -> at.compareTo(line.at()) > 0).isPresent());
   }
 
   /** The timeline that the cluster is on: one more than the last that ended; 0 while unknown. */

@@ -24,18 +24,30 @@ final class Votes {
 
   /** The last leader has every acknowledged write; any other candidate needs votes. */
   static boolean suffice(Observation seen, Voter candidate) {
-    SyncState sync = seen.store().sync();
+    return suffice(seen, seen.store().sync(), candidate);
+  }
+
+  /** As {@link #suffice(Observation, Voter)}, if the key {@code sync} had this value. */
+  static boolean suffice(Observation seen, SyncState sync, Voter candidate) {
     return !seen.settings().isQuorum()
         || !sync.exists()
         || sync.leader().filter(candidate.name()::equalsIgnoreCase).isPresent()
-        || count(seen, candidate) >= sync.quorum();
+        || count(seen, sync, candidate) >= sync.quorum();
   }
 
   /** Number of other voters that support {@code candidate}; one less if it is no voter itself. */
-  static long count(Observation seen, Voter candidate) {
-    SyncState sync = seen.store().sync();
+  static long count(Observation seen, SyncState sync, Voter candidate) {
+    // Where positions cannot be confirmed, a manual failover is the operator's way to a primary.
+    boolean forced =
+        seen.store()
+            .failover()
+            .filter(request -> !request.isSwitchover())
+            .flatMap(ManualFailover::candidate)
+            .equals(Optional.of(candidate.name()));
     Stream<Voter> peers =
-        seen.answers().stream().filter(answer -> reportsEndOfWal(seen, answer)).map(Voter::of);
+        seen.answers().stream()
+            .filter(answer -> forced || reportsEndOfWal(seen, answer))
+            .map(Voter::of);
     long others =
         Stream.concat(Stream.of(Voter.me(seen)), peers)
             .filter(voter -> !voter.name().equals(candidate.name()))
@@ -46,10 +58,10 @@ final class Votes {
   }
 
   /**
-   * A reference agent reports the end of its WAL or no position. Patroni reports the replayed
-   * position as received while PostgreSQL has none, so its answer needs a confirmation: since 4.1
-   * its member key has {@code receive_lsn} only if PostgreSQL reports one. Older versions publish
-   * neither that nor {@code replay_lsn}.
+   * Patroni, like earlier releases of this agent, reports the replayed position as received while
+   * PostgreSQL has none, so an answer needs a confirmation: the member key has {@code receive_lsn}
+   * only if the end of the WAL is known. Patroni writes it late, and before 4.1 publishes neither
+   * that nor {@code replay_lsn}.
    */
   private static boolean reportsEndOfWal(Observation seen, PeerAnswer answer) {
     if (answer.streamed() == PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED) {
@@ -57,12 +69,15 @@ final class Votes {
     }
     return seen.store()
         .member(answer.name())
-        .filter(member ->
-            member.isReferenceAgent()
-                || (member.written().containsKey("replay_lsn")
-                    ? member.written().containsKey("receive_lsn")
-                        && member.replication().position().equals(answer.position())
-                    : answer.streamed() == PeerAnswer.Streamed.REPLAYED_NEWER_COMMIT))
+        .filter(member -> {
+          boolean received = member.written().containsKey("receive_lsn");
+          if (member.isReferenceAgent()) {
+            return received;
+          }
+          return member.written().containsKey("replay_lsn")
+              ? received && member.replication().position().equals(answer.position())
+              : answer.streamed() == PeerAnswer.Streamed.REPLAYED_NEWER_COMMIT;
+        })
         .isPresent();
   }
 

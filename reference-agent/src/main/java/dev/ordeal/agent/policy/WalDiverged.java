@@ -26,7 +26,7 @@ final class WalDiverged implements Rule {
       return silent();
     }
     Optional<Upstream> upstream = ReplicationSources.upstream(seen);
-    return ReplicationSources.authority(seen.settings(), upstream)
+    return ReplicationSources.authority(seen, upstream)
         .flatMap(authority ->
             repair(seen, upstream, "my WAL has diverged from that of " + authority.name()));
   }

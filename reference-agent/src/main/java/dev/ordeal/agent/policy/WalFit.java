@@ -2,7 +2,9 @@ package dev.ordeal.agent.policy;
 
 /** How the WAL of a replica that does not stream fits its leader's. */
 public enum WalFit {
-  /** The leader was not asked in this cycle, or did not answer. */
+  /**
+   * The leader was not asked in this cycle, did not answer, or is a standby on an older timeline.
+   */
   UNKNOWN,
   /** The leader can send the next WAL. */
   CONTINUES,

@@ -32,7 +32,7 @@ final class ServerActivity {
   /**
    * A number that changes while the server works. During recovery only the startup process counts:
    * queries and restartpoints go on while it hangs. Otherwise the checkpointer counts, and during a
-   * shutdown also the archiver with its command.
+   * shutdown also the archiver with its command, and the WAL senders.
    */
   static long of(ProcessHandle postmaster, boolean stopping) {
     List<ProcessHandle> children = postmaster.children().toList();
@@ -40,9 +40,12 @@ final class ServerActivity {
     Stream<ProcessHandle> archiving =
         ofType(stopping ? children : List.of(), "archiver")
             .flatMap(archiver -> Stream.concat(Stream.of(archiver), archiver.descendants()));
+    Stream<ProcessHandle> sending =
+        children.stream()
+            .filter(child -> stopping && read(child, "cmdline").contains(": walsender "));
     Stream<ProcessHandle> working =
         startup.isEmpty()
-            ? Stream.concat(ofType(children, "checkpointer"), archiving)
+            ? Stream.concat(ofType(children, "checkpointer"), Stream.concat(archiving, sending))
             : startup.stream();
     return working.mapToLong(ServerActivity::work).sum();
   }

@@ -54,6 +54,10 @@ public final class TimelineFork {
 
   /** Compares the local WAL with the leader's. */
   public static WalFit compare(Here here, There there) {
+    if (!there.isPrimary() && here.timeline() > there.timeline()) {
+      // A standby may not have reached this timeline yet.
+      return WalFit.UNKNOWN;
+    }
     boolean sameNumber = here.timeline() == there.timeline();
     if (startedElsewhere(here, there.history())) {
       return sameNumber ? WalFit.NAMESAKE : WalFit.DIVERGED;

@@ -111,8 +111,10 @@ final class WalEnd {
         }
         WalRecords.Entry entry = next.get();
         if (end.previous().isEmpty()) {
-          // Either a leftover in a recycled segment, or the successor of a very long record.
-          if (end.position().bytes() - entry.previous() > sizes.segment()) {
+          // A leftover in a recycled segment points back by more than a segment.
+          long position = end.position().bytes();
+          if (position - entry.previous() > sizes.segment()
+              && records.after(entry.previous()).filter(last -> last.end() == position).isEmpty()) {
             return Optional.empty();
           }
         } else if (entry.previous() != end.previous().getAsLong()) {

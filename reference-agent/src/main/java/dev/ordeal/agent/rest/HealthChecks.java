@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.configuration.TagRules;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.Server;
 import dev.ordeal.agent.policy.StoreView;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
@@ -140,9 +141,12 @@ final class HealthChecks {
 
   /** Such a replica has rows that the cluster has lost, and receives no new ones. */
   private boolean hasDiverged() {
+    Server.Wal wal = snapshot.server().wal();
     return !isStandbyCluster()
         && !snapshot.server().replication().streaming()
-        && node.view().filter(view -> view.showsDivergence(snapshot.server().wal())).isPresent();
+        && node.view()
+            .filter(view -> view.showsDivergence(wal.timeline(), wal.replayed()))
+            .isPresent();
   }
 
   private boolean isStandbyCluster() {

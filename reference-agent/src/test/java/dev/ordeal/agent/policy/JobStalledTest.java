@@ -47,6 +47,23 @@ class JobStalledTest {
   }
 
   @Test
+  void in_quorum_mode_it_goes_on_if_the_other_voter_lacks_commits() {
+    AgentMemory before =
+        MemoryUpdate.after(
+            Seen.replica()
+                .mode(SynchronousMode.QUORUM, false, 1)
+                .sync("node2", Set.of("node1", "node3"), 1)
+                .now());
+    Seen seen =
+        promoting(30)
+            .mode(SynchronousMode.QUORUM, false, 1)
+            .sync("node1", Set.of(), 0)
+            .remembers(before);
+    decides(seen.answers("node3", false, 900), "job-stalled");
+    decides(seen.answers("node3", false, 1000), "job-stalled", ABORT);
+  }
+
+  @Test
   void attempts_that_keep_failing_have_the_same_deadline() {
     Seen between = Seen.leader().replicaServer().stalled(stall(Job.Kind.PROMOTE, 30, false, 0));
     decides(between, "promotion", new Action.Promote());

@@ -190,12 +190,8 @@ class LeaderRaceTest {
         "leader-race",
         new Action.TakeLeaderKey(),
         new Action.Promote());
-    Seen left =
-        Seen.replica()
-            .noLeader()
-            .timeline(2)
-            .history(new HistoryLine(1, new Lsn(900), "", Optional.empty(), Optional.empty()))
-            .answers("node3", false, 2000);
+    Seen left = Seen.replica().noLeader().timeline(2).answers("node3", false, 2000);
+    // With the history of timeline 1 it is no obstacle either, see WalDivergedTest.
     decides(left, "leader-race");
     decides(
         left.settings(Settings.checkingTimelines()),

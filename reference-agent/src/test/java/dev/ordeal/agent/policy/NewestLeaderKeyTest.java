@@ -3,7 +3,9 @@ package dev.ordeal.agent.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.world.Moment;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** This node holds a leader key that is older than the one it saw node2 hold. */
@@ -50,6 +52,21 @@ class NewestLeaderKeyTest {
       assertThat(decision.rule()).isEqualTo("store-restored");
       assertThat(decision.actions()).isEmpty();
     }
+  }
+
+  @Test
+  void the_restored_sync_key_is_deleted_although_a_member_does_not_answer() {
+    Seen story =
+        Seen.leader()
+            .replicaServer()
+            .mode(SynchronousMode.ON, false, 1)
+            .sync("node1", Set.of("node2"), 0)
+            .silent("node2")
+            .answers("node3", false, 2000);
+    AgentMemory noticed = MemoryUpdate.after(afterRestore(story));
+    Observation later = with(story.later(Duration.ofSeconds(31)).now(), noticed);
+    assertThat(HaPolicy.STANDARD.decide(later).actions())
+        .containsExactly(new Action.DeleteSync(3), new Action.ReleaseLeaderKey());
   }
 
   @Test

@@ -47,6 +47,7 @@ class PeerAnswerTest {
             false,
             false);
     assertThat(answer.hasAll(END, Optional.of(3))).isFalse();
+    assertThat(answer.orTimeline(Optional.of(3)).hasAll(END, Optional.of(3))).isTrue();
   }
 
   @Test

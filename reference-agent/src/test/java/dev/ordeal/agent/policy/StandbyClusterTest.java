@@ -145,7 +145,7 @@ class StandbyClusterTest {
         following(Seen.replica()).diverged(),
         "log-diverged",
         new Action.Rejoin(Optional.of(NODE2)));
-    assertThat(ReplicationSources.authority(Settings.following(CLUSTER), Optional.of(NODE2)))
+    assertThat(ReplicationSources.authority(following(Seen.replica()).now(), Optional.of(NODE2)))
         .contains(REMOTE);
   }
 

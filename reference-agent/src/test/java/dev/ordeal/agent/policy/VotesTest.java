@@ -24,9 +24,11 @@ class VotesTest {
   }
 
   @Test
-  void a_reference_agent_votes_by_any_position_that_it_reports() {
+  void a_reference_agent_votes_if_it_knows_the_end_of_its_wal() {
     Seen seen = election(Streamed.UNKNOWN).referenceAgent("node3");
-    assertThat(stands(seen)).isTrue();
+    assertThat(stands(seen)).as("an earlier release after a restart").isFalse();
+    assertThat(stands(seen.published("node3", Map.of("agent", "reference", "receive_lsn", 1000))))
+        .isTrue();
     assertThat(stands(seen.answersWithoutPosition("node3"))).isFalse();
   }
 
@@ -38,6 +40,14 @@ class VotesTest {
     assertThat(
             stands(restarted.published("node3", Map.of("replay_lsn", 1000, "receive_lsn", 1000))))
         .isTrue();
+  }
+
+  @Test
+  void a_manual_failover_accepts_unconfirmed_positions_but_a_switchover_does_not() {
+    Seen seen = election(Streamed.UNKNOWN).published("node3", Map.of("replay_lsn", 1000));
+    assertThat(stands(seen.failoverRequest(Optional.of("node2"), Optional.of("node1")))).isFalse();
+    assertThat(stands(seen.failoverRequest(Optional.empty(), Optional.of("node1")))).isTrue();
+    assertThat(stands(seen.answers("node3", false, 2000))).isFalse();
   }
 
   @Test

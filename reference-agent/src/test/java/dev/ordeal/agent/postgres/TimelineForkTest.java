@@ -62,6 +62,11 @@ class TimelineForkTest {
   }
 
   @Test
+  void a_standby_on_an_older_timeline_proves_nothing() {
+    assertThat(written(4, false)).isEqualTo(WalFit.UNKNOWN);
+  }
+
+  @Test
   void a_later_timeline_is_a_fork() {
     assertThat(fit(4, "0/1", false)).isEqualTo(WalFit.DIVERGED);
   }

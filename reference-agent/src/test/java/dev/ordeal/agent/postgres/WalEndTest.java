@@ -124,14 +124,15 @@ class WalEndTest {
   @Test
   void a_valid_record_left_in_a_recycled_segment_does_not_count() throws IOException {
     var wal = new Wal();
-    wal.add(2 * SEGMENT);
+    int afterLongRecord = wal.add(2 * SEGMENT);
     wal.add(40);
     int replayed = wal.add(40);
     int last = wal.add(40);
     wal.previous = 40;
     wal.save(folder, 1, 0, wal.add(40));
     assertThat(end(replayed)).contains((long) last);
-    assertThat(end(last)).as("as the first record it may follow a very long one").isEmpty();
+    assertThat(end(afterLongRecord)).contains((long) last);
+    assertThat(end(last)).as("as the first record").isEmpty();
   }
 
   @Test

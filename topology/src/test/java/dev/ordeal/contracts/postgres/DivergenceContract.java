@@ -128,7 +128,7 @@ public interface DivergenceContract extends ServerFixture {
       one.postgres().stop(StopMode.FAST, LIMIT);
       two.postgres().promote(2);
       assertThat(two.postgres().look().isPrimary()).isTrue();
-      assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.DIVERGED);
+      assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.UNKNOWN);
       three.postgres().promote(2);
       assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.NAMESAKE);
       two.postgres().stop(StopMode.FAST, LIMIT);
