@@ -23,5 +23,5 @@ compose:
     superuser: { user: postgres, password: postgres }
     rest-api:
       user: admin
-      password: { variable: PATRONI_CONFIGURATION, key: restapi.authentication.password }
+      password: { variable: PATRONI_RESTAPI_PASSWORD }
 agent: { kind: other }

@@ -25,7 +25,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
    * Derives the results of {@code signed}, and compares them with those that it states.
    *
    * @param file the certificate, for messages
-   * @throws UnreadableEvidence when the certificate contradicts itself
+   * @throws dev.ordeal.evidence.UnreadableEvidence when the certificate contradicts itself
    */
   public static SignedResults of(Certification signed, Path file) {
     String place = file + ":1:1";
