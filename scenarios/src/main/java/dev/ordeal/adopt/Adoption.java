@@ -20,11 +20,14 @@ import java.util.SequencedMap;
  * @param text the environment file
  * @param found what was recognised: a word for the part of the environment, and what it is
  * @param unknown what could not be told, and what the file says instead, a line each
+ * @param warnings those of Compose, and what would keep a copy from working, a line each
  */
-public record Adoption(String text, SequencedMap<String, String> found, List<String> unknown) {
+public record Adoption(
+    String text, SequencedMap<String, String> found, List<String> unknown, List<String> warnings) {
   public Adoption {
     found = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(found));
     unknown = List.copyOf(unknown);
+    warnings = List.copyOf(warnings);
   }
 
   /**
@@ -62,6 +65,7 @@ public record Adoption(String text, SequencedMap<String, String> found, List<Str
     new AllowedProject(model.root()).report(places).forEach(problems::note);
     return problems.size() > before
         ? Optional.empty()
-        : Optional.of(new EnvironmentDraft(project, model, services, members, folder).adoption());
+        : Optional.of(
+            new EnvironmentDraft(project, model, services, members, folder).adoption(places));
   }
 }

@@ -186,7 +186,7 @@ record ComposeService(
   }
 
   /** The paths below a folder of the container that the command line names, from that folder. */
-  private List<String> namedBelow(String target) {
+  List<String> namedBelow(String target) {
     String prefix = target.endsWith("/") ? target : target + "/";
     return words.stream()
         .flatMap(BETWEEN_WORDS::splitAsStream)

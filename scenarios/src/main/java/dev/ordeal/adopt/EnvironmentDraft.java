@@ -3,6 +3,7 @@ package dev.ordeal.adopt;
 import static dev.ordeal.adopt.EnvironmentText.quoted;
 
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
@@ -51,7 +52,7 @@ final class EnvironmentDraft {
     settings = PatroniSettings.of(node);
   }
 
-  Adoption adoption() {
+  Adoption adoption(ComposePlaces places) {
     var text = new StringBuilder();
     HaproxySettings ports = proxyPorts();
     String agent = agent();
@@ -61,7 +62,9 @@ final class EnvironmentDraft {
     text.append("nodes: [").append(joined(members.nodes())).append("]\n");
     text.append(store).append(proxyWords).append(replication()).append(agent);
     tellTheRest();
-    return new Adoption(text.toString(), found, unknown);
+    List<String> warnings = new ArrayList<>(WritableConfiguration.warnings(members, places));
+    model.warnings().forEach(warning -> warnings.add("Compose says: " + warning));
+    return new Adoption(text.toString(), found, unknown, warnings);
   }
 
   private String joined(List<ComposeService> some) {
@@ -281,6 +284,5 @@ final class EnvironmentDraft {
     if (!others.isEmpty()) {
       found.put("others", others + ", without faults");
     }
-    model.warnings().forEach(warning -> unknown.add("Compose says: " + warning));
   }
 }

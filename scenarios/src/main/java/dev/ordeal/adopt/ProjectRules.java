@@ -27,8 +27,8 @@ final class ProjectRules {
     if (members.proxies().isEmpty()) {
       problems.add(
           places.of("services"),
-          "no service is a proxy, through which clients find the primary",
-          "a service with HAProxy or Pgpool-II in front of the nodes");
+          "no service is a proxy, so clients cannot find the primary",
+          "add a service with HAProxy or Pgpool-II in front of the nodes");
     }
     members.judged().forEach(this::checkNetwork);
     members.judged().forEach(this::checkReplicas);

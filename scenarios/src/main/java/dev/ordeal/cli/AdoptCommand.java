@@ -113,6 +113,7 @@ final class AdoptCommand implements Callable<Integer> {
     adoption.get().found().forEach((part, words) -> print(out, part, words));
     adoption.get().unknown().forEach(words -> print(out, "not found", words));
     notes.forEach(words -> print(out, "note", TerminalText.note(words)));
+    adoption.get().warnings().forEach(words -> print(out, "warning", TerminalText.note(words)));
     print(out, "wrote", target.toString());
     if (start) {
       startCopy(plan.get(), out);

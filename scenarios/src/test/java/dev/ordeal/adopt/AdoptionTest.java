@@ -3,12 +3,14 @@ package dev.ordeal.adopt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,7 +139,7 @@ class AdoptionTest {
       textBlock =
           """
           a: {image: patroni}, p: {image: haproxy}                              | 1:12: `a` is the only PostgreSQL node
-          a: {image: patroni}, b: {image: patroni}                              | 1:1: no service is a proxy
+          a: {image: patroni}, b: {image: patroni}                              | 1:1: no service is a proxy, so clients cannot find the primary; add a service
           p: {image: haproxy}                                                   | 1:1: no service is a PostgreSQL node
           a: {image: postgres}, p: {image: haproxy}                             | 1:12: PostgreSQL runs without a high-availability agent
           a: {image: patroni, network_mode: host}, b: {image: patroni}, p: {image: haproxy} | 1:32: `network_mode: host` of `a`
@@ -179,7 +181,10 @@ class AdoptionTest {
   }
 
   private Adoption adopt(String node, String proxy, Problems problems) throws IOException {
-    Path file = write("shop/compose/docker-compose.yml", "services:\n  a:\n    privileged: true\n");
+    Path file =
+        write(
+            "shop/compose/docker-compose.yml",
+            "services:\n  a:\n    privileged: true\n  b:\n    privileged: true\n");
     String model =
         "{'services': {'a': {'image': 'patroni'%1$s}, 'b': {'image': 'patroni'%1$s}, 'p': {'image': 'haproxy'%2$s}}}"
             .formatted(node, proxy);
@@ -225,6 +230,49 @@ class AdoptionTest {
     assertThat(problems.notes())
         .containsExactly(
             "docker-compose.yml:3:5: `privileged` of services a, b is not copied: it gives access to this machine");
+  }
+
+  @Test
+  void configuration_in_a_writable_folder_gets_a_warning() throws IOException {
+    write("shop/conf/patroni.yml", "scope: shop\n");
+    write("shop/named/node.yml", "scope: shop\n");
+    write("shop/data/PG_VERSION", "17\n");
+    String mount =
+        ", 'command': ['patroni', '/conf/node.yml'], 'volumes': [{'type': 'bind', 'source': '%s', 'target': '/conf', 'read_only': %s}]";
+
+    for (String name : List.of("shop/conf", "shop/named")) {
+      Path source = folder.resolve(name);
+      assertThat(adopt(mount.formatted(source, false), "", new Problems()).warnings())
+          .singleElement()
+          .asString()
+          .contains("no configuration for a, b", source.toString(), "add `:ro`");
+      assertThat(adopt(mount.formatted(source, true), "", new Problems()).warnings()).isEmpty();
+    }
+    assertThat(
+            adopt(mount.formatted(folder.resolve("shop/data"), false), "", new Problems())
+                .warnings())
+        .isEmpty();
+  }
+
+  @Test
+  void a_warning_of_compose_is_not_listed_as_something_unknown() throws IOException {
+    var project = new AdoptedProject("addresses");
+    String model =
+        Files.readString(project.storedModel())
+            .replace(AdoptedProject.FOLDER, project.folder().toString());
+
+    Adoption adoption =
+        Adoption.of(
+                new ComposeProject(project.composeFile(), List.of(), Optional.empty()),
+                new ComposeProject.Model(
+                    JsonMapper.shared().readTree(model), List.of("`version` is obsolete")),
+                "docker-compose.yml",
+                project.folder(),
+                new Problems())
+            .orElseThrow();
+
+    assertThat(adoption.warnings()).containsExactly("Compose says: `version` is obsolete");
+    assertThat(adoption.unknown()).noneMatch(line -> line.contains("obsolete"));
   }
 
   @Test

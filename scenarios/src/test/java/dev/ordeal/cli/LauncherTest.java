@@ -122,6 +122,25 @@ class LauncherTest {
   }
 
   @Test
+  void adopt_sets_up_an_engine_only_to_start_a_copy() throws Exception {
+    Path compose =
+        Files.copy(
+            Path.of(System.getProperty("ordeal.home"), "docker/compose"),
+            home.resolve("docker/compose"));
+    assertThat(compose.toFile().setExecutable(true)).isTrue();
+    writeProgram("docker/setup", "[ \"${1:-}\" != --look ] && echo 'setting up'");
+    writeProgram("commands/docker", "exit 1");
+    writeProgram("commands/docker-compose", "exit 1");
+    String adopt = "adopt " + Files.writeString(home.resolve("compose.yaml"), "services: {}");
+    Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
+    assertThat(launched(adopt, here))
+        .doesNotContain("setting up")
+        .contains("there is no Docker Compose; install it")
+        .endsWith(HERE);
+    assertThat(launched(adopt + " --start", here)).contains("setting up");
+  }
+
+  @Test
   void the_user_can_decide() throws Exception {
     Map<String, String> remote = Map.of("DOCKER_HOST", "tcp://docker:2375", "ORDEAL_WHERE", "here");
     assertThat(launched(RUN, remote)).isEqualTo(HERE);

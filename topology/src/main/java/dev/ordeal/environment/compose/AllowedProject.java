@@ -1,7 +1,9 @@
 package dev.ordeal.environment.compose;
 
 import dev.ordeal.environment.compose.Rule.Place;
+import dev.ordeal.yaml.Position;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,9 +80,16 @@ public final class AllowedProject {
     return alike.values().stream().map(group -> line(group, places)).toList();
   }
 
+  private static Position place(Omission omission, ComposePlaces places) {
+    return places.of(omission.keys().toArray(String[]::new));
+  }
+
   private static String line(List<Omission> group, ComposePlaces places) {
-    Omission first = group.getFirst();
-    List<String> owners = group.stream().map(Omission::owner).distinct().toList();
+    // Compose's model has the services in alphabetical order, not in that of the file.
+    List<Omission> inOrder =
+        group.stream().sorted(Comparator.comparing(each -> place(each, places))).toList();
+    Omission first = inOrder.getFirst();
+    List<String> owners = inOrder.stream().map(Omission::owner).distinct().toList();
     String whose =
         first.owner().isEmpty()
             ? ""
@@ -89,7 +98,6 @@ public final class AllowedProject {
                     Collectors.joining(
                         ", ", " of " + first.kindOfOwner() + (owners.size() > 1 ? "s " : " "), ""));
     return "%s: `%s`%s is not copied: %s"
-        .formatted(
-            places.of(first.keys().toArray(String[]::new)), first.setting(), whose, first.reason());
+        .formatted(place(first, places), first.setting(), whose, first.reason());
   }
 }

@@ -34,6 +34,21 @@ class AllowedProjectTest {
     return project.report(new ComposePlaces(folder.resolve("compose.yml"), "compose.yml"));
   }
 
+  @Test
+  void a_note_for_several_services_has_the_first_place_in_the_file() throws IOException {
+    Files.writeString(
+        folder.resolve("compose.yml"),
+        "services:\n  web:\n    privileged: true\n  db:\n    privileged: true\n");
+    var project =
+        new AllowedProject(
+            json("{'services': {'db': {'privileged': true}, 'web': {'privileged': true}}}"));
+
+    assertThat(report(project))
+        .singleElement()
+        .asString()
+        .startsWith("compose.yml:3:5: `privileged` of services web, db ");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
