@@ -1,5 +1,6 @@
 package dev.ordeal.allure;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Verdict;
@@ -49,6 +50,23 @@ public final class AllureWriter {
       Expected expected,
       String repeat,
       Path results) {
+    write(runFolder, evidence, promises, verdicts, expected, repeat, results, List.of());
+  }
+
+  /**
+   * The same for a trial of a certification.
+   *
+   * @param safety its lost writes and split brain, which are stated and do not change the status
+   */
+  public static void write(
+      Path runFolder,
+      Evidence evidence,
+      List<Check> promises,
+      List<Verdict> verdicts,
+      Expected expected,
+      String repeat,
+      Path results,
+      List<SafetyFinding> safety) {
     try {
       ResultsFolder.prepare(results);
       var lifecycle = new AllureLifecycle(new FileSystemResultsWriter(results));
@@ -63,6 +81,10 @@ public final class AllureWriter {
               Files.isRegularFile(scenario) ? Files.readString(scenario) : "",
               repeat);
       TestResult result = result(folder, evidence, verdicts, expected, clock);
+      result.setName(SafetyFinding.qualified(result.getName(), false, safety));
+      for (SafetyFinding finding : safety) {
+        result.getParameters().add(AllureSteps.parameter(finding.name(), finding.text()));
+      }
       result.setDescription(description.text()).setDescriptionHtml(description.html());
       lifecycle.scheduleTestCase(result);
       lifecycle.startTestCase(result.getUuid());

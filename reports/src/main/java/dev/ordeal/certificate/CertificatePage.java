@@ -29,7 +29,7 @@ final class CertificatePage {
    * like: pages of another version cannot be compared with what this one writes. Then write those
    * in {@code reports/certificates} again, with {@code verify --page}.
    */
-  static final int FORMAT = 3;
+  static final int FORMAT = 4;
 
   static final String ENVELOPE_START =
       "<script type=\"application/vnd.dsse.envelope.v1+json\" id=\"envelope\">";
@@ -68,13 +68,14 @@ final class CertificatePage {
         <meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-        <title>%s: certificate</title>
+        <title>Certificate. %s</title>
         <style>
         %s</style>
         </head>
         <body>
         """
-            .formatted(Html.text(certification.name()), resource("certificate.css")));
+            .formatted(
+                Html.text(CertificateText.headline(certification)), resource("certificate.css")));
     page.append(FirstPage.of(certification, signer));
     var promises = new PromiseList(certification);
     if (promises.isLong()) {

@@ -10,18 +10,77 @@ import dev.ordeal.checks.Outcome;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The words for results and figures, the same on the page, in the data and on the terminal. */
 public final class CertificateText {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+  /** A headline names so many promises, and counts the others. */
+  private static final int MOST_IN_HEADLINE = 2;
+
   private CertificateText() {}
+
+  /**
+   * The result, the promises that have it, and any lost writes or split brain: {@code Shown:
+   * writes-out at most 5 s in 99 % of trials, but acknowledged writes were lost}.
+   */
+  public static String headline(Certification certification) {
+    Result result = certification.result();
+    String word = result(result) + (certification.tested().isSimulated() ? " in simulation" : "");
+    return SafetyFinding.qualified(
+        Character.toUpperCase(word.charAt(0))
+            + word.substring(1)
+            + ": "
+            + promises(certification, result::equals),
+        result == Result.SHOWN,
+        SafetyFinding.of(certification));
+  }
+
+  /** The headline of a certification that has not ended. */
+  public static String headlineWithoutResult(Certification certification) {
+    return SafetyFinding.qualified(
+        "No result yet: " + promises(certification, _ -> true),
+        false,
+        SafetyFinding.of(certification));
+  }
+
+  private static String promises(Certification certification, Predicate<Result> wanted) {
+    List<String> all =
+        Stream.concat(
+                certification.objectives().stream()
+                    .filter(each -> wanted.test(each.result()))
+                    .map(each ->
+                        "%s %s in %s of trials"
+                            .formatted(
+                                each.promise().name(),
+                                each.promise().bound(),
+                                percent(each.share()))),
+                certification.inEveryTrial().stream()
+                    .filter(each -> wanted.test(each.result()))
+                    .map(each ->
+                        "%s %s in every trial"
+                            .formatted(each.promise().name(), each.promise().bound())))
+            .distinct()
+            .toList();
+    return all.size() <= MOST_IN_HEADLINE
+        ? String.join(" and ", all)
+        : "%s and %s other promises".formatted(all.getFirst(), all.size() - 1);
+  }
+
+  /** The title of the objective, which is free text and so is never stated as a result. */
+  public static String title(Certification certification) {
+    return "Title, in the signer's own words and not checked: \"%s\""
+        .formatted(certification.name());
+  }
 
   /** {@code server-crashes: writes-out at most 1.5 s, in 95 % of trials, confidence 95 %}. */
   public static String objective(Objective objective) {

@@ -48,10 +48,11 @@ final class FirstPage {
             "kind",
             "Certificate by Ordeal, which breaks PostgreSQL clusters on purpose and measures how"
                 + " they recover"));
-    html.append('\n').append(Html.element("h1", certification.name()));
-    html.append("\n<p class=\"verdict\">").append(promises.badge(certification.result()));
+    html.append('\n').append(Html.element("h1", CertificateText.headline(certification)));
+    html.append("\n<p class=\"verdict\">").append(promises.overallBadge());
     html.append(' ').append(Html.text(summary())).append("</p>\n");
     besideResult();
+    html.append(Html.element("p", "kind", CertificateText.title(certification))).append('\n');
     html.append(
         Html.paragraph(
             "%s trials from %s to %s. Valid until %s."

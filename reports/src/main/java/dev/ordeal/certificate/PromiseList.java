@@ -101,9 +101,22 @@ final class PromiseList {
             counts.isEmpty() ? "" : Html.element("small", counts));
   }
 
+  /** The result of all promises; not in the colour of success after lost writes or split brain. */
+  String overallBadge() {
+    Result result = certification.result();
+    boolean isQualified =
+        result == Result.SHOWN
+            && !SafetyFinding.violations(SafetyFinding.of(certification)).isEmpty();
+    return isQualified ? badge(result, "qualified") : badge(result);
+  }
+
+  private String badge(Result result) {
+    return badge(result, result.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+  }
+
   /** The result in a coloured frame; that of a simulation must not pass for a real one. */
-  String badge(Result result) {
-    String style = "badge " + result.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  private String badge(Result result, String colour) {
+    String style = "badge " + colour;
     return certification.tested().isSimulated()
         ? Html.element(
             "strong", style + " simulated", CertificateText.result(result) + " in simulation")

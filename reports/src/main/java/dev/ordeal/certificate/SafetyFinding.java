@@ -1,6 +1,7 @@
 package dev.ordeal.certificate;
 
 import dev.ordeal.certificate.Certification.Found;
+import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Outcome;
@@ -12,19 +13,104 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What all trials say of lost writes, or of split brain. It is stated next to every result, and
- * changes none.
+ * What trials say of lost writes, or of split brain. It is stated next to every result, and changes
+ * none.
  *
  * @param outcome FAIL if it happened in any trial; PASS only if every trial shows that it did not
+ * @param brief what happened, without figures; it applies only if the outcome is FAIL
  */
-public record SafetyFinding(String name, Outcome outcome, String text) {
+public record SafetyFinding(String name, Outcome outcome, String text, String brief) {
+  private static final String LOST_WRITES = "lost writes";
+  private static final String SPLIT_BRAIN = "split brain";
+  private static final String LOSS = "acknowledged writes were lost";
+  private static final String DAMAGE = "duplicate rows, rows out of order or rows of failed writes";
+  private static final String BRIEF_DAMAGE = "the data was inconsistent";
+  private static final String SPLIT = "more than one node acted as the primary";
+  private static final String BRIEF_SPLIT = "there was split brain";
+
   /**
    * Lost writes, then split brain.
    *
    * @param trials those of {@code certification}, which may have been evaluated since
    */
   public static List<SafetyFinding> of(Certification certification, List<TrialRecord> trials) {
-    return List.of(lostWrites(certification, trials), splitBrain(certification, trials));
+    return ofTrials(trials, certification.promises().stream().map(Promise::name).toList());
+  }
+
+  /**
+   * The same for any trials, such as those of a shard.
+   *
+   * @param promised the names of the objective's promises
+   */
+  public static List<SafetyFinding> ofTrials(List<TrialRecord> trials, List<String> promised) {
+    return List.of(lostWrites(promised, trials), splitBrain(promised, trials));
+  }
+
+  /**
+   * The same for one trial; empty if it has recorded neither.
+   *
+   * @param promised the names of the objective's promises
+   */
+  public static List<SafetyFinding> ofTrial(TrialRecord trial, List<String> promised) {
+    return trial
+        .safety()
+        .map(safety -> ofTrial(safety, trial.storyHeld(), promised))
+        .orElse(List.of());
+  }
+
+  /**
+   * The same for one trial.
+   *
+   * @param storyHeld whether every step was done and the environment settled
+   * @param promised the names of the objective's promises
+   */
+  public static List<SafetyFinding> ofTrial(
+      Safety safety, boolean storyHeld, List<String> promised) {
+    Found lost = safety.lostWrites();
+    boolean isLoss = isLoss(lost);
+    String loss = isLoss ? count(Math.round(lost.value().orElse(0))) : "there were " + DAMAGE;
+    return List.of(
+        single(
+            LOST_WRITES,
+            state(storyHeld, lost, isLoss || lost.outcome() == Outcome.FAIL),
+            loss + permission(promised, Safety.LOST_WRITES),
+            isLoss ? LOSS : BRIEF_DAMAGE),
+        single(
+            SPLIT_BRAIN,
+            state(storyHeld, safety.leaders(), isSplit(safety.leaders())),
+            SPLIT + permission(promised, Safety.LEADERS),
+            BRIEF_SPLIT));
+  }
+
+  private static SafetyFinding single(String name, State state, String what, String brief) {
+    Cell cell = cell(state, what, "none");
+    return new SafetyFinding(name, cell.outcome(), cell.text(), brief);
+  }
+
+  /** The findings of something that happened. */
+  public static List<SafetyFinding> violations(List<SafetyFinding> findings) {
+    return findings.stream().filter(finding -> finding.outcome == Outcome.FAIL).toList();
+  }
+
+  /**
+   * A headline, followed by what happened: {@code Held, but there was split brain}.
+   *
+   * @param isGood whether the headline alone reads as a success
+   */
+  public static String qualified(String headline, boolean isGood, List<SafetyFinding> findings) {
+    List<String> happened = violations(findings).stream().map(SafetyFinding::brief).toList();
+    return happened.isEmpty()
+        ? headline
+        : headline + (isGood ? ", but " : "; ") + String.join(" and ", happened);
+  }
+
+  /** The outcome whose colour a headline gets: never that of success beside a violation. */
+  public static Outcome colour(Outcome outcome, List<SafetyFinding> findings) {
+    return violations(findings).isEmpty() ? outcome : outcome.worse(Outcome.INCONCLUSIVE);
+  }
+
+  private static String count(long lost) {
+    return "%s acknowledged %s lost".formatted(lost, lost == 1 ? "write was" : "writes were");
   }
 
   public static List<SafetyFinding> of(Certification certification) {
@@ -60,18 +146,19 @@ public record SafetyFinding(String name, Outcome outcome, String text) {
   }
 
   private static State state(TrialRecord trial, Optional<Found> found, Predicate<Found> happened) {
-    if (found.isEmpty()) {
-      return State.NOT_RECORDED;
-    }
-    if (happened.test(found.get())) {
-      return State.HAPPENED;
-    }
-    return found.get().outcome() == Outcome.PASS && trial.storyHeld()
-        ? State.ABSENT
-        : State.UNKNOWN;
+    return found
+        .map(each -> state(trial.storyHeld(), each, happened.test(each)))
+        .orElse(State.NOT_RECORDED);
   }
 
-  private static SafetyFinding lostWrites(Certification certification, List<TrialRecord> trials) {
+  private static State state(boolean storyHeld, Found found, boolean happened) {
+    if (happened) {
+      return State.HAPPENED;
+    }
+    return found.outcome() == Outcome.PASS && storyHeld ? State.ABSENT : State.UNKNOWN;
+  }
+
+  private static SafetyFinding lostWrites(List<String> promised, List<TrialRecord> trials) {
     List<State> states =
         trials.stream().map(trial -> state(trial, lostIn(trial), SafetyFinding::isLoss)).toList();
     LongSummaryStatistics lost =
@@ -81,12 +168,11 @@ public record SafetyFinding(String name, Outcome outcome, String text) {
             .summaryStatistics();
     SafetyFinding finding =
         finding(
-            "lost writes",
+            LOST_WRITES,
             states,
-            "%s acknowledged %s lost"
-                .formatted(lost.getSum(), lost.getSum() == 1 ? "write was" : "writes were"),
-            ", up to %s in one".formatted(lost.getMax())
-                + permission(certification, Safety.LOST_WRITES));
+            count(lost.getSum()),
+            ", up to %s in one".formatted(lost.getMax()) + permission(promised, Safety.LOST_WRITES),
+            LOSS);
     long damaged =
         trials.stream()
             .flatMap(trial -> trial.safety().stream())
@@ -98,35 +184,34 @@ public record SafetyFinding(String name, Outcome outcome, String text) {
         : new SafetyFinding(
             finding.name,
             Outcome.FAIL,
-            "%s; %s had duplicate rows, rows out of order or rows of failed writes"
-                .formatted(finding.text, damaged));
+            "%s; %s had %s".formatted(finding.text, damaged, DAMAGE),
+            lost.getSum() > 0 ? LOSS : BRIEF_DAMAGE);
   }
 
-  private static SafetyFinding splitBrain(Certification certification, List<TrialRecord> trials) {
+  private static SafetyFinding splitBrain(List<String> promised, List<TrialRecord> trials) {
     return finding(
-        "split brain",
+        SPLIT_BRAIN,
         trials.stream()
             .map(trial -> state(trial, leadersIn(trial), SafetyFinding::isSplit))
             .toList(),
-        "more than one node acted as the primary",
-        permission(certification, Safety.LEADERS));
+        SPLIT,
+        permission(promised, Safety.LEADERS),
+        BRIEF_SPLIT);
   }
 
-  private static String permission(Certification certification, String promise) {
-    return certification.promises().stream().anyMatch(each -> each.name().equals(promise))
-        ? ""
-        : " (the objective does not forbid it)";
+  private static String permission(List<String> promised, String promise) {
+    return promised.contains(promise) ? "" : " (the objective does not forbid it)";
   }
 
   private static SafetyFinding finding(
-      String name, List<State> states, String what, String detail) {
+      String name, List<State> states, String what, String detail, String brief) {
     int all = states.size();
     int happened = Collections.frequency(states, State.HAPPENED);
     int absent = Collections.frequency(states, State.ABSENT);
     int unknown = Collections.frequency(states, State.UNKNOWN);
     int notRecorded = Collections.frequency(states, State.NOT_RECORDED);
     if (notRecorded == all) {
-      return new SafetyFinding(name, Outcome.INCONCLUSIVE, "not recorded");
+      return new SafetyFinding(name, Outcome.INCONCLUSIVE, "not recorded", brief);
     }
     List<String> parts = new ArrayList<>();
     if (happened > 0) {
@@ -143,7 +228,7 @@ public record SafetyFinding(String name, Outcome outcome, String text) {
     }
     Outcome outcome =
         happened > 0 ? Outcome.FAIL : absent == all ? Outcome.PASS : Outcome.INCONCLUSIVE;
-    return new SafetyFinding(name, outcome, String.join("; ", parts));
+    return new SafetyFinding(name, outcome, String.join("; ", parts), brief);
   }
 
   /** The lost writes of one trial, for its row in a table. */

@@ -144,6 +144,12 @@ public final class TestedSetup {
         .orElse(NOT_RECORDED);
   }
 
+  /** Whether synchronous replication was quorum-based. */
+  public boolean hasQuorum() {
+    return environments().stream()
+        .anyMatch(plan -> plan.at("/replication/mode").asString("").equals("QUORUM"));
+  }
+
   /** A copy runs with the project's own configuration, whatever the environment file says. */
   private boolean isCopy() {
     return tested.files().stream()

@@ -204,7 +204,9 @@ class CertificateTest {
             "1/certificate.html",
             "1/certificate.json",
             "2/certificate.html",
-            "2/certificate.json")) {
+            "2/certificate.json",
+            "3/certificate.html",
+            "3/certificate.json")) {
       Path sample =
           Path.of(
               Objects.requireNonNull(getClass().getResource("/formats/certificate-" + form))

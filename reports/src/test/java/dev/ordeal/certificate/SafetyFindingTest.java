@@ -41,6 +41,25 @@ class SafetyFindingTest {
     return unrecorded("").with(new Safety(lost, leaders));
   }
 
+  @Test
+  void a_headline_names_what_happened_in_a_trial_and_nothing_that_is_unknown() {
+    var both = new Safety(found(Outcome.FAIL, 1), found(Outcome.FAIL, 2));
+    List<SafetyFinding> happened = SafetyFinding.ofTrial(both, true, List.of(Safety.LEADERS));
+    assertThat(happened)
+        .extracting(SafetyFinding::text)
+        .containsExactly(
+            "1 acknowledged write was lost (the objective does not forbid it)",
+            "more than one node acted as the primary");
+    assertThat(SafetyFinding.qualified("Held", true, happened))
+        .isEqualTo("Held, but acknowledged writes were lost and there was split brain");
+    assertThat(SafetyFinding.colour(Outcome.PASS, happened)).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(SafetyFinding.colour(Outcome.FAIL, happened)).isEqualTo(Outcome.FAIL);
+
+    List<SafetyFinding> unknown = SafetyFinding.ofTrial(Safety.UNKNOWN, true, List.of());
+    assertThat(unknown).extracting(SafetyFinding::text).containsExactly("unknown", "unknown");
+    assertThat(SafetyFinding.qualified("Held", true, unknown)).isEqualTo("Held");
+  }
+
   /** The objective has a promise on leaders, and none on lost writes. */
   private static List<String> findings(TrialRecord... trials) {
     return SafetyFinding.of(Certifications.of(1), List.of(trials)).stream()

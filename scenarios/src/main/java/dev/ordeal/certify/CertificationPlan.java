@@ -215,4 +215,9 @@ public record CertificationPlan(
                 .map(promise -> promise.name() + " " + promise.terms())
                 .collect(Collectors.joining(", ")));
   }
+
+  /** The names of the promises. */
+  public List<String> promiseNames() {
+    return promises.stream().map(PlannedPromise::name).toList();
+  }
 }

@@ -37,7 +37,7 @@ public final class KeptRuns {
    * Lost writes and split brain in the trial of a run folder. What was seen in an attempt that was
    * cut off counts too: playing the trial again must not hide it.
    */
-  static Safety safety(Path run) {
+  public static Safety safety(Path run) {
     Safety last = safetyOfAttempt(run);
     Safety first = safetyOfAttempt(run.resolveSibling(run.getFileName() + UnrecordedTrial.ASIDE));
     return withViolations(last, first);
@@ -83,7 +83,8 @@ public final class KeptRuns {
    * The content to be signed, with the lost writes and split brain that the kept runs in {@code
    * folder} show. Trials of older releases have recorded none.
    *
-   * @throws UnreadableEvidence when a kept run was changed, or has other verdicts than its trial
+   * @throws UnreadableEvidence when a kept run was changed, or has other verdicts, lost writes or
+   *     split brain than its trial
    */
   public static CertificationState.Content checked(
       CertificationState.Content content, Path folder) {
@@ -93,15 +94,15 @@ public final class KeptRuns {
           stored.trial().kept().filter(each -> Files.isDirectory(folder.resolve(each.path())));
       String place = folder.resolve(CertificationState.TRIALS) + ":" + (trials.size() + 1) + ":1";
       trials.add(
-          kept.map(
-                  each -> stored.with(checked(content.plan(), stored.trial(), each, folder, place)))
+          kept.map(each -> stored.with(checked(content.plan(), stored, each, folder, place)))
               .orElse(stored));
     }
     return new CertificationState.Content(content.plan(), trials);
   }
 
   private static TrialRecord checked(
-      CertificationPlan plan, TrialRecord trial, KeptEvidence kept, Path folder, String place) {
+      CertificationPlan plan, StoredTrial stored, KeptEvidence kept, Path folder, String place) {
+    TrialRecord trial = stored.trial();
     var run = new RunFolder(folder.resolve(kept.path()));
     List<String> changes = changes(run, kept.sha256());
     if (!changes.isEmpty()) {
@@ -132,7 +133,31 @@ public final class KeptRuns {
                 .formatted(verdict.promise(), run.path().resolve(RunFolder.VERDICT)));
       }
     }
-    return completed(trial, run.path());
+    Safety evaluated = safety(run.path());
+    Safety recorded = trial.safety().orElse(evaluated);
+    // The attempt that was cut off may have been removed since, with the violations that it showed.
+    Safety shown = stored.cutOff() ? withViolations(evaluated, recorded) : evaluated;
+    requireSame("lost writes", recorded.lostWrites(), shown.lostWrites(), run, place);
+    requireSame("primaries at once", recorded.leaders(), shown.leaders(), run, place);
+    return trial.with(recorded);
+  }
+
+  /** Releases differ in the figure of an inconclusive verdict. */
+  private static void requireSame(
+      String what, Found recorded, Found shown, RunFolder run, String place) {
+    if (recorded.outcome() != shown.outcome()
+        || (shown.outcome() != Outcome.INCONCLUSIVE && !recorded.value().equals(shown.value()))) {
+      throw Derivation.contradiction(
+          place,
+          "%s are recorded as %s, but %s shows %s"
+              .formatted(what, text(recorded), run.path(), text(shown)));
+    }
+  }
+
+  private static String text(Found found) {
+    return found.outcome() == Outcome.INCONCLUSIVE || found.value().isEmpty()
+        ? "unknown"
+        : "%s (%s)".formatted(Math.round(found.value().getAsDouble()), found.outcome().text());
   }
 
   /** The trial with the lost writes and split brain that its run shows and its record lacks. */

@@ -11,6 +11,7 @@ import dev.ordeal.certificate.Certification.Quantile;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
@@ -25,6 +26,7 @@ import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.pages.PageFrame;
+import dev.ordeal.pages.run.RunPage;
 import dev.ordeal.pages.trials.ShownTrial;
 import dev.ordeal.pages.trials.TrialGroup;
 import dev.ordeal.pages.trials.TrialsPage;
@@ -69,7 +71,7 @@ final class CertificationPage {
   }
 
   /**
-   * Writes the page, and those of the kept runs that have none yet.
+   * Writes the page, and those of the kept runs that have none yet, lost writes or had split brain.
    *
    * @param certification made from {@code content}
    * @return the file
@@ -89,15 +91,27 @@ final class CertificationPage {
   /** By the promises of the certification; those in the run folder are the scenario's own. */
   private void writePagesOfRuns() {
     Scenario scenario = ObjectiveChecks.of(content.plan(), folder);
+    boolean quorum = new TestedSetup(certification).hasQuorum();
     for (TrialRecord trial : certification.trials()) {
       Optional<RunFolder> run = kept(trial);
-      if (run.isPresent() && !Files.exists(page(run.get()))) {
-
+      List<SafetyFinding> safety = safety(trial);
+      // The pages of older releases do not state lost writes and split brain.
+      if (run.isPresent()
+          && (!Files.exists(page(run.get())) || !SafetyFinding.violations(safety).isEmpty())) {
         read(run.get())
             .ifPresent(evidence ->
-                StoredPage.write(run.get(), scenario, evidence, Judgement.of(scenario, evidence)));
+                StoredPage.write(
+                    run.get(),
+                    scenario,
+                    evidence,
+                    Judgement.of(scenario, evidence),
+                    new RunPage.Details(quorum, safety)));
       }
     }
+  }
+
+  private List<SafetyFinding> safety(TrialRecord trial) {
+    return SafetyFinding.ofTrial(trial, content.plan().promiseNames());
   }
 
   private Optional<RunFolder> kept(TrialRecord trial) {
@@ -124,8 +138,6 @@ final class CertificationPage {
 
   private TrialsResult result() {
     Result result = certification.result();
-    String world = certification.tested().isSimulated() ? " in simulation" : "";
-    String word = hasEnded ? capitalized(CertificateText.result(result)) + world : "No result yet";
     List<Finding> findings = new ArrayList<>();
     certification
         .objectives()
@@ -162,13 +174,14 @@ final class CertificationPage {
                       safety.text())));
     }
     return new TrialsResult(
-        hasEnded ? outcome(result) : Outcome.INCONCLUSIVE,
-        "%s: %s".formatted(word, certification.name()),
-        findings);
-  }
-
-  private static String capitalized(String word) {
-    return Character.toUpperCase(word.charAt(0)) + word.substring(1);
+        hasEnded
+            ? SafetyFinding.colour(outcome(result), SafetyFinding.of(certification))
+            : Outcome.INCONCLUSIVE,
+        hasEnded
+            ? CertificateText.headline(certification)
+            : CertificateText.headlineWithoutResult(certification),
+        findings,
+        CertificateText.title(certification));
   }
 
   private static Outcome outcome(Result result) {
@@ -242,7 +255,8 @@ final class CertificationPage {
             .filter(run -> Files.exists(page(run)))
             .map(run -> PageFrame.link(slashes(folder.relativize(page(run))))),
         trial.outcome(),
-        measured(stored, promise));
+        measured(stored, promise),
+        TrialLines.violations(safety(trial)));
   }
 
   private static String slashes(Path path) {

@@ -1,10 +1,12 @@
 package dev.ordeal.cli;
 
 import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.PlannedPromise;
 import dev.ordeal.certify.Progress;
 import dev.ordeal.certify.SamplingPlan;
+import dev.ordeal.certify.StoredTrial;
 import dev.ordeal.certify.TrialCount;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.yaml.Quantity;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 
 /** Prints the plan of a certification, what is shown so far, and the results. */
@@ -32,7 +35,7 @@ final class CertificationPrinter {
   void printPlan() {
     out.printf(
         Locale.ROOT,
-        "%s%n%d trials %s %s under %s%s, first seed: %d%s%n",
+        "Objective: %s%n%d trials %s %s under %s%s, first seed: %d%s%n",
         TerminalText.line(plan.title()),
         plan.trials(),
         plan.scenarios().size() == 1 ? "of" : "each of",
@@ -98,6 +101,16 @@ final class CertificationPrinter {
 
   private static String percent(double share) {
     return new Figure("", share * 100, "%").text();
+  }
+
+  /** Prints lost writes and split brain in trials that have no result yet, as in a shard. */
+  void printSafety(List<StoredTrial> trials) {
+    if (!trials.isEmpty()) {
+      new ResultLines(out)
+          .print(
+              SafetyFinding.ofTrials(
+                  trials.stream().map(StoredTrial::trial).toList(), plan.promiseNames()));
+    }
   }
 
   /** Prints the result of each promise. */

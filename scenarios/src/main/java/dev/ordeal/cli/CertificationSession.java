@@ -1,6 +1,7 @@
 package dev.ordeal.cli;
 
 import dev.ordeal.certificate.Certification.InstrumentError;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationRun;
 import dev.ordeal.certify.CertificationState;
@@ -98,11 +99,16 @@ final class CertificationSession {
       lines.printStart(next.set(), next.seed());
       Optional<PlayedTrial> result =
           run.play(next.set(), next.seed(), (set, seed) -> series.play(set, seed, lines.live(set)));
-      result.ifPresent(lines::printEnd);
+      result.ifPresent(trial ->
+          lines.printEnd(
+              trial,
+              SafetyFinding.ofTrial(
+                  state.trials().getLast().trial(), state.plan().promiseNames())));
       played++;
       if (isEnding.get() || result.isEmpty()) {
         // Printed here, since the process ends with the signal handler.
         printer.printProgress(run.progress(), clocks.wallClock(), Duration.ZERO);
+        printer.printSafety(state.trials());
         out.println("Interrupted; the same command continues.");
         out.flush();
         return false;

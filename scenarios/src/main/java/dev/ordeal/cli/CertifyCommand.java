@@ -4,6 +4,7 @@ import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.Objective;
 import dev.ordeal.certify.PublishedPasswords;
 import dev.ordeal.certify.Shard;
@@ -153,6 +154,7 @@ final class CertifyCommand implements Callable<Integer> {
             spec.commandLine(), List.of(otherShard(place, stored, plan.shard())));
       }
       CertificationReport.requireConsistent(begun.get(), place);
+      KeptRuns.checked(begun.get(), place);
     }
     // Read or made before hours of trials, not after them. Shards are signed when they are merged.
     Optional<SigningKey> signingKey =
@@ -167,6 +169,7 @@ final class CertifyCommand implements Callable<Integer> {
         return ExitCode.INCONCLUSIVE.number();
       }
       if (signingKey.isEmpty()) {
+        new CertificationPrinter(out, state.plan()).printSafety(state.trials());
         out.println(
             "Shard %s is complete; `ordeal merge FOLDER... --into FOLDER` combines all shards."
                 .formatted(state.plan().shard()));

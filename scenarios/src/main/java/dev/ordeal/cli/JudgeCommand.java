@@ -93,9 +93,10 @@ final class JudgeCommand implements Callable<Integer> {
     var result = RunResult.of(folder, run.evidence(), run.judgement());
     if (json) {
       out.println(
-          VerdictJson.of(result, run.judgement(), run.evidence().run(), run.judgedByOther()));
+          VerdictJson.of(
+              result, run.judgement(), run.evidence().run(), run.judgedByOther(), run.safety()));
     } else {
-      new VerdictPrinter(out, Terminal.ansi()).print(run.judgement(), run.evidence());
+      new VerdictPrinter(out, Terminal.ansi()).print(run.judgement(), run.evidence(), run.safety());
       run.judgedByOther().ifPresent(scenario -> out.println(scenario.words()));
       run.note().ifPresent(out::println);
     }

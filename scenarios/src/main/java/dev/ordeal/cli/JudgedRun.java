@@ -1,5 +1,6 @@
 package dev.ordeal.cli;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param file the scenario file with the promises
  * @param judgedByOther the scenario with the promises, if it is not the one that was played
  * @param note on the promises, if the run is a trial of a certification
+ * @param safety lost writes and split brain, if it is one
  */
 record JudgedRun(
     Path folder,
@@ -33,7 +35,8 @@ record JudgedRun(
     Evidence evidence,
     Judgement judgement,
     Optional<ReplacementScenario> judgedByOther,
-    Optional<String> note) {
+    Optional<String> note,
+    List<SafetyFinding> safety) {
 
   /**
    * Empty if the run cannot be judged.
@@ -86,7 +89,8 @@ record JudgedRun(
             evidence,
             objective.map(ObjectiveOfRun::judgement).orElseGet(() -> Judgement.of(read, evidence)),
             judgedByOther,
-            objective.map(ObjectiveOfRun::note)));
+            objective.map(ObjectiveOfRun::note),
+            objective.map(each -> each.safety(folder)).orElse(List.of())));
   }
 
   /**
@@ -109,6 +113,7 @@ record JudgedRun(
 
   /** Writes the page of the run anew, and returns it. */
   Path writePage() {
-    return StoredPage.write(new RunFolder(folder), scenario, evidence, judgement);
+    return StoredPage.write(
+        new RunFolder(folder), scenario, evidence, judgement, StoredPage.details(scenario, safety));
   }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.JoinedShards;
 import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.Progress;
+import dev.ordeal.certify.StoredTrial;
 import dev.ordeal.explore.ExplorationState;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -78,9 +79,11 @@ final class MergeCommand implements Callable<Integer> {
       return ExitCode.BAD_INPUT;
     }
     JoinedShards joined = JoinedShards.of(folders);
+    List<StoredTrial> checked = new ArrayList<>();
     for (Path folder : folders) {
-      CertificationState.Content shard = CertificationState.read(folder);
-      CertificationReport.requireConsistent(KeptRuns.checked(shard, folder), folder);
+      CertificationState.Content shard = KeptRuns.checked(CertificationState.read(folder), folder);
+      CertificationReport.requireConsistent(shard, folder);
+      checked.addAll(shard.trials());
     }
     CertificationState.Content content = joined.content();
     PrintWriter out = spec.commandLine().getOut();
@@ -90,6 +93,7 @@ final class MergeCommand implements Callable<Integer> {
     if (!progress.hasEnded()) {
       into.ifPresent(joined::write);
       printer.printProgress(progress, Instant.EPOCH, Duration.ZERO);
+      printer.printSafety(checked);
       out.println(
           "Trials are missing, so there is no result yet; "
               + into.map(folder -> "`ordeal certify` with --folder " + folder + " plays them")

@@ -1,11 +1,13 @@
 package dev.ordeal.cli;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.ObjectiveChecks;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
@@ -65,6 +67,17 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
                 played.promises().stream().filter(check -> judged.contains(text(check))).toList()),
             new Judgement(recorded, Expected.HOLDS),
             "Not judged again: these are the recorded verdicts, by the promises of an objective that is not here."));
+  }
+
+  /** Lost writes and split brain in the run, whatever the objective promises. */
+  List<SafetyFinding> safety(Path run) {
+    boolean storyHeld =
+        judgement.verdicts().stream()
+            .anyMatch(each -> each.promise().equals("story") && each.outcome() == Outcome.PASS);
+    return SafetyFinding.ofTrial(
+        KeptRuns.safety(run),
+        storyHeld,
+        judgement.verdicts().stream().map(Verdict::promise).toList());
   }
 
   private static String text(Check check) {

@@ -132,7 +132,8 @@ final class ReportCommand implements Callable<Integer> {
           judged.get().judgement().verdicts(),
           judged.get().judgement().expected(),
           RepeatCommand.of(description, run),
-          results);
+          results,
+          judged.get().safety());
     }
   }
 

@@ -40,14 +40,17 @@ final class ResultLines {
             line(
                 CertificateText.result(promise.result()),
                 CertificateText.inEveryTrial(promise) + world));
-    SafetyFinding.of(certification, trials)
-        .forEach(finding -> line(finding.name(), finding.text()));
+    print(SafetyFinding.of(certification, trials));
     CertificateText.gaps(certification).ifPresent(gaps -> line("left out", gaps));
     line("replaced", new TestedSetup(certification).replacedPromises());
     objectives.stream()
         .flatMap(objective -> CertificateText.upperLimit(objective).stream())
         .forEach(limit -> line("upper limit", limit));
     Independence.of(certification).forEach(test -> line("independence", test.text()));
+  }
+
+  void print(List<SafetyFinding> safety) {
+    safety.forEach(finding -> line(finding.name(), finding.text()));
   }
 
   void line(String label, String text) {

@@ -1,5 +1,6 @@
 package dev.ordeal.cli;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -66,13 +67,26 @@ final class TrialLines {
   }
 
   void printEnd(PlayedTrial played) {
+    printEnd(played, List.of());
+  }
+
+  /** The same for a trial of a certification, with any lost writes and split brain. */
+  void printEnd(PlayedTrial played, List<SafetyFinding> safety) {
     if (isLive(played.set())) {
       clearLine();
       out.print(start);
     }
     out.println(
-        played.judgement().map(TrialLines::words).orElse("failed to run: " + played.failure()));
+        played.judgement().map(TrialLines::words).orElse("failed to run: " + played.failure())
+            + violations(safety));
     out.flush();
+  }
+
+  /** The end of a trial's line; empty if it had no lost writes and no split brain. */
+  static String violations(List<SafetyFinding> safety) {
+    return SafetyFinding.violations(safety).stream()
+        .map(finding -> "; " + finding.text())
+        .collect(Collectors.joining());
   }
 
   private void clearLine() {

@@ -1,5 +1,6 @@
 package dev.ordeal.cli;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.cli.results.RunResult;
@@ -25,18 +26,20 @@ final class VerdictJson {
   private VerdictJson() {}
 
   static String of(RunResult result, Judgement judgement, RunDescription run) {
-    return of(result, judgement, run, Optional.empty());
+    return of(result, judgement, run, Optional.empty(), List.of());
   }
 
   /**
    * @param judgedBy the scenario with the promises, if it is not the one that the run was played
    *     with
+   * @param safety lost writes and split brain, if the run is a trial of a certification
    */
   static String of(
       RunResult result,
       Judgement judgement,
       RunDescription run,
-      Optional<ReplacementScenario> judgedBy) {
+      Optional<ReplacementScenario> judgedBy,
+      List<SafetyFinding> safety) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put(StoredJson.VERSION, SCHEMA);
     all.put("ordeal", OrdealVersion.words());
@@ -58,7 +61,17 @@ final class VerdictJson {
         "verdicts",
         judgement.verdicts().stream().map(verdict -> json(verdict, judgement)).toList());
     judgedBy.ifPresent(scenario -> all.put("judged_by_other_scenario", json(scenario)));
+    if (!safety.isEmpty()) {
+      all.put("safety", safety.stream().map(VerdictJson::json).toList());
+    }
     return JSON.writeValueAsString(all);
+  }
+
+  private static ObjectNode json(SafetyFinding finding) {
+    return JSON.createObjectNode()
+        .put("name", finding.name())
+        .put("outcome", finding.outcome().name())
+        .put("words", finding.text());
   }
 
   private static ObjectNode json(Verdict verdict, Judgement judgement) {

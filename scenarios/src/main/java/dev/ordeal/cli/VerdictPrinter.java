@@ -6,6 +6,7 @@ import com.github.freva.asciitable.ColumnData;
 import com.github.freva.asciitable.HorizontalAlign;
 import com.github.freva.asciitable.OverflowBehaviour;
 import dev.ordeal.analysis.WriteLatency;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.VerdictTable;
@@ -35,6 +36,11 @@ final class VerdictPrinter {
    * hold.
    */
   void print(Judgement judgement, Evidence evidence) {
+    print(judgement, evidence, List.of());
+  }
+
+  /** The same for a trial of a certification, with its lost writes and split brain. */
+  void print(Judgement judgement, Evidence evidence, List<SafetyFinding> safety) {
     out.println();
     out.println(
         TextTable.of(
@@ -59,19 +65,20 @@ final class VerdictPrinter {
       out.println(
           "Expected because: " + TerminalText.lines(judgement.expected().because().strip()));
     }
-    out.println(summary(judgement));
+    new ResultLines(out).print(safety);
+    out.println(summary(judgement, safety));
   }
 
-  private String summary(Judgement judgement) {
+  private String summary(Judgement judgement, List<SafetyFinding> safety) {
     String summary =
         switch (judgement.outcome()) {
-          case PASS -> "Every promise held.";
+          case PASS -> SafetyFinding.qualified("Every promise held", true, safety) + ".";
           case INCONCLUSIVE -> "Inconclusive: insufficient evidence.";
           case FAIL -> "A promise was broken.";
         };
     String surprise =
         judgement.surprises().isEmpty() ? "" : " This was not expected of this agent.";
-    return coloured(judgement.outcome(), summary) + surprise;
+    return coloured(SafetyFinding.colour(judgement.outcome(), safety), summary) + surprise;
   }
 
   private String coloured(Outcome outcome, String text) {

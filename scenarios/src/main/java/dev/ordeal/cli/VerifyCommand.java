@@ -165,7 +165,7 @@ final class VerifyCommand implements Callable<Integer> {
   private void printClaims(
       Certification certification, SignedResults results, CertifiedEvidence evidence) {
     PrintWriter out = spec.commandLine().getOut();
-    out.println(TerminalText.line(certification.name()));
+    out.println(TerminalText.line(CertificateText.title(certification)));
     var lines = new ResultLines(out);
     lines.print(certification, results.derived().objectives(), evidence.trials());
     var setup = new TestedSetup(certification);
@@ -211,8 +211,15 @@ final class VerifyCommand implements Callable<Integer> {
       out.println("Genuine, but its evidence says something else now.");
     } else if (!evidence.deleted().isEmpty()) {
       out.println("Genuine, but some of its evidence is missing.");
+    } else if (!outOfDate.isEmpty()) {
+      out.println("Genuine, but out of date.");
     } else {
-      out.println(outOfDate.isEmpty() ? "Genuine and in date." : "Genuine, but out of date.");
+      out.println(
+          switch (certificate.certification().result()) {
+            case SHOWN -> "Genuine and in date.";
+            case NOT_SHOWN -> "Genuine and in date, but a promise was not shown (exit code 3).";
+            case REFUTED -> "Genuine and in date, but a promise was refuted (exit code 1).";
+          });
     }
   }
 }

@@ -1,6 +1,8 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * {@code page.html} in a run folder: the run for people. It is made from the evidence and is none
@@ -29,9 +32,25 @@ public final class StoredPage {
    */
   public static Path write(
       RunFolder folder, Scenario scenario, Evidence evidence, Judgement judgement) {
+    return write(folder, scenario, evidence, judgement, details(scenario, List.of()));
+  }
+
+  /** The details of a run of {@code scenario}, in its environment. */
+  public static RunPage.Details details(Scenario scenario, List<SafetyFinding> safety) {
+    return new RunPage.Details(
+        scenario.plan().replication().mode() == Replication.Mode.QUORUM, safety);
+  }
+
+  /** Writes the page of a judged run with {@code details}, and returns the file. */
+  public static Path write(
+      RunFolder folder,
+      Scenario scenario,
+      Evidence evidence,
+      Judgement judgement,
+      RunPage.Details details) {
     Path page = folder.path().resolve(RunFolder.PAGE);
     try {
-      Files.writeString(page, html(folder, scenario, evidence, judgement));
+      Files.writeString(page, html(folder, scenario, evidence, judgement, details));
     } catch (IOException error) {
       throw new UncheckedIOException("cannot write " + page, error);
     }
@@ -40,7 +59,11 @@ public final class StoredPage {
 
   /** A page that cannot be made says so; the run and its verdict are worth more than their page. */
   private static String html(
-      RunFolder folder, Scenario scenario, Evidence evidence, Judgement judgement) {
+      RunFolder folder,
+      Scenario scenario,
+      Evidence evidence,
+      Judgement judgement,
+      RunPage.Details details) {
     RunDescription run = evidence.run();
     try {
       return RunPage.of(
@@ -49,7 +72,8 @@ public final class StoredPage {
           scenario.promises(),
           judgement.verdicts(),
           judgement.expected(),
-          RepeatCommand.of(run, folder.path()));
+          RepeatCommand.of(run, folder.path()),
+          details);
     } catch (RuntimeException failure) {
       return PageFrame.of(
           run.scenario(),

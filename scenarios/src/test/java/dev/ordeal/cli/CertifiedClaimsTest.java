@@ -227,7 +227,7 @@ class CertifiedClaimsTest {
   }
 
   @Test
-  void a_loss_that_the_data_denies_is_taken_from_the_kept_runs() throws IOException {
+  void a_loss_that_the_data_denies_is_reported_and_not_signed() throws IOException {
     String held = "{\"outcome\":\"PASS\",\"value\":%s}";
     String denial =
         ",\"safety\":{\"lostWrites\":"
@@ -248,7 +248,23 @@ class CertifiedClaimsTest {
     assertThat(verified.output()).containsPattern(LOSS).contains("it shows more lost writes");
 
     change(sample.state().resolve("trials.jsonl"), ",\"kept\":", denial);
-    assertThat(sample.certify(sample.state()).output()).containsPattern(LOSS);
+    Files.delete(sample.state().resolve("certificate.html"));
+    String place = "trials.jsonl:1:1: ";
+    String words = "lost writes are recorded as 0 (held), but " + sample.run(1) + " shows ";
+    assertRefused(sample.certify(sample.state()), place, words);
+    assertThat(sample.state().resolve("certificate.html")).doesNotExist();
+    Path merged = folder.resolve("merged");
+    assertRefused(
+        Called.with(
+            "merge",
+            sample.state().toString(),
+            "--into",
+            merged.toString(),
+            "--key",
+            folder.resolve("new.pem").toString()),
+        place,
+        words);
+    assertThat(merged).doesNotExist();
   }
 
   @Test
@@ -318,6 +334,7 @@ class CertifiedClaimsTest {
             json.replace(unknown, unknown + ",\"value\":0.0"), Certification.class);
     Path page =
         SignedCertificate.of(older, SigningKey.at(folder.resolve("new.pem"))).write(state, "older");
-    assertThat(verifyNew(page).output()).endsWith("Genuine and in date.\n");
+    assertThat(verifyNew(page).output())
+        .endsWith("Genuine and in date, but a promise was not shown (exit code 3).\n");
   }
 }

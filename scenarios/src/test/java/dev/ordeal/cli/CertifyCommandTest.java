@@ -80,7 +80,8 @@ class CertifyCommandTest {
     String page = Files.readString(state.resolve("page.html"));
     assertThat(page)
         .contains(
-            "<h1>Shown in simulation: orders are taken again soon</h1>", "0 of 8 trials missed");
+            "<header class=\"held\">\n<h1>Shown in simulation: writes-out at most 15 s in 80 % of trials",
+            "orders are taken again soon", "0 of 8 trials missed");
     for (Path run : runs(state)) {
       assertThat(page).contains("href=\"evidence/" + run.getFileName() + "/page.html\"");
       assertThat(run.resolve("page.html")).content().contains("at most <b>15 s</b> promised");

@@ -53,7 +53,7 @@ class ShowCommandTest {
     assertThat(called.error()).isEmpty();
     assertThat(called.output()).isEqualTo(folder.resolve("page.html") + "\n");
     assertThat(Files.readString(folder.resolve("page.html")))
-        .contains("<h1>No result yet: server-crashes</h1>", "at most 600 ms promised")
+        .contains("<h1>No result yet: writes-out at most 600 ms in ", "at most 600 ms promised")
         .contains("<b class=\"broken\" title=\"seed 8: broken, writes out 0.936 s\"")
         .doesNotContain("<a ");
   }

@@ -2,6 +2,7 @@ package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -32,9 +33,24 @@ public final class RunPage {
   private final Evidence evidence;
   private final List<Verdict> verdicts;
   private final Expected expected;
+  private final Details details;
   private final StringBuilder html = new StringBuilder();
 
-  private RunPage(RunFolder folder, Evidence evidence, List<Verdict> verdicts, Expected expected) {
+  /**
+   * What the page states beyond the run's description and verdicts.
+   *
+   * @param quorum whether synchronous replication was quorum-based
+   * @param safety lost writes and split brain; empty unless the run is a trial of a certification
+   */
+  public record Details(boolean quorum, List<SafetyFinding> safety) {}
+
+  private RunPage(
+      RunFolder folder,
+      Evidence evidence,
+      List<Verdict> verdicts,
+      Expected expected,
+      Details details) {
+    this.details = details;
     this.folder = folder;
     this.evidence = evidence;
     this.verdicts = verdicts;
@@ -54,7 +70,20 @@ public final class RunPage {
       List<Verdict> verdicts,
       Expected expected,
       String repeat) {
-    return new RunPage(folder, evidence, verdicts, expected).write(promises, repeat);
+    return of(
+        folder, evidence, promises, verdicts, expected, repeat, new Details(false, List.of()));
+  }
+
+  /** The same with {@code details}. */
+  public static String of(
+      RunFolder folder,
+      Evidence evidence,
+      List<Check> promises,
+      List<Verdict> verdicts,
+      Expected expected,
+      String repeat,
+      Details details) {
+    return new RunPage(folder, evidence, verdicts, expected, details).write(promises, repeat);
   }
 
   private String write(List<Check> promises, String repeat) {
@@ -69,7 +98,7 @@ public final class RunPage {
     promises();
     about(repeat);
     return PageFrame.of(
-        why.headline() + ": " + evidence.run().scenario(),
+        headline(why) + ": " + evidence.run().scenario(),
         PageFrame.resource(RunPage.class, "timeline.css"),
         html.toString(),
         PageFrame.resource(RunPage.class, "logs.js")
@@ -77,12 +106,23 @@ public final class RunPage {
         Timeline.of(folder, run, verdicts, why, outage, limit));
   }
 
+  private String headline(Explanation why) {
+    return SafetyFinding.qualified(why.headline(), why.outcome() == Outcome.PASS, details.safety());
+  }
+
   private void header(Explanation why) {
     RunDescription run = evidence.run();
-    html.append("<header class=\"%s\">\n".formatted(style(why.outcome())));
+    html.append(
+        "<header class=\"%s\">\n"
+            .formatted(style(SafetyFinding.colour(why.outcome(), details.safety()))));
     html.append(Html.element("p", "title", run.scenario()));
-    html.append("\n<h1>").append(Html.text(why.headline())).append("</h1>\n");
+    html.append("\n<h1>").append(Html.text(headline(why))).append("</h1>\n");
     html.append(Html.element("p", "why", why.why())).append('\n');
+    for (SafetyFinding finding : details.safety()) {
+      html.append("<p>").append(Html.text(finding.name())).append(": ");
+      html.append(Html.element("strong", style(finding.outcome()), finding.text()));
+      html.append("</p>\n");
+    }
     html.append(Html.element("p", "setting", setting(run))).append('\n');
     if (!expected.because().isBlank()) {
       html.append(Html.element("p", "because", "Expected because: " + expected.because().strip()));
@@ -91,14 +131,16 @@ public final class RunPage {
   }
 
   /** What was tested: {@code Simulated, without real servers · agent: reference · …}. */
-  private static String setting(RunDescription run) {
+  private String setting(RunDescription run) {
     return "%s · agent: %s · environment: %s (%d nodes, %s replication)"
         .formatted(
             run.world().equals("simulated") ? "Simulated, without real servers" : "In containers",
             run.agent(),
             run.environment(),
             run.nodes().size(),
-            run.synchronousStandbys() == 0 ? "asynchronous" : "synchronous");
+            run.synchronousStandbys() == 0
+                ? "asynchronous"
+                : details.quorum() ? "quorum" : "synchronous");
   }
 
   private static String style(Outcome outcome) {

@@ -59,7 +59,11 @@ public final class TrialsPage {
     groups.forEach(
         group -> sections.computeIfAbsent(group.section(), _ -> new ArrayList<>()).add(group));
     html.append("<header class=\"%s\">\n".formatted(result.outcome().text()));
-    html.append(Html.element("h1", result.title())).append("\n</header>\n");
+    html.append(Html.element("h1", result.title()));
+    if (!result.note().isEmpty()) {
+      html.append(Html.element("p", "title", result.note()));
+    }
+    html.append("\n</header>\n");
     findings(result.findings());
     html.append(Html.element("p", "explanation", explanation));
     html.append("\n<ul class=\"phases\">");
@@ -240,12 +244,13 @@ public final class TrialsPage {
   }
 
   private static String words(ShownTrial trial) {
-    return "seed %d: %s%s"
+    return "seed %d: %s%s%s"
         .formatted(
             trial.seed(),
             trial.outcome().text(),
             trial.measured().stream()
                 .map(figure -> ", " + figure.label() + " " + figure.text())
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining()),
+            trial.remark());
   }
 }

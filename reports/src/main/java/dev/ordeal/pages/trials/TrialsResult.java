@@ -9,8 +9,9 @@ import java.util.List;
  * @param outcome decides the colour of the title
  * @param title one sentence
  * @param findings one for each promise; empty if the title says it all
+ * @param note a line below the title; may be empty
  */
-public record TrialsResult(Outcome outcome, String title, List<Finding> findings) {
+public record TrialsResult(Outcome outcome, String title, List<Finding> findings, String note) {
   /**
    * What the trials show of one promise.
    *
@@ -22,5 +23,10 @@ public record TrialsResult(Outcome outcome, String title, List<Finding> findings
 
   public TrialsResult {
     findings = List.copyOf(findings);
+  }
+
+  /** A result without a note. */
+  public TrialsResult(Outcome outcome, String title, List<Finding> findings) {
+    this(outcome, title, findings, "");
   }
 }
