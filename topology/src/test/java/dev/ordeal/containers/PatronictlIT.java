@@ -116,7 +116,8 @@ class PatronictlIT {
             case Step.OnMember(String member, String script) -> stage.onMember(member, script);
           }
         } catch (RuntimeException | AssertionError e) {
-          throw new AssertionError(agent + " at '" + step + "':\n" + stage.listed(), e);
+          String last = said.isEmpty() ? "" : "after " + said.getLast() + "\n";
+          throw new AssertionError(agent + " at '" + step + "':\n" + last + stage.listed(), e);
         }
       }
     }
