@@ -18,10 +18,8 @@ compose:
       user: app
       password:
         file: adopt/mounted-files/patroni/db-a.yml
-        key: postgresql.authentication.superuser.password
+        key: postgresql.authentication.superuser.password # also within a variable
       database: orders
     superuser: { user: postgres, password: postgres }
-    rest-api:
-      user: admin
-      password: { variable: PATRONI_RESTAPI_PASSWORD }
+    rest-api: { user: admin, password: admin }
 agent: { kind: other }
