@@ -52,12 +52,16 @@ class ExplorationTest {
       Misbehaviour planted, String promise, String environment, long first) {
     ExplorationState state = explore(settings(List.of(environment), first, 200), planted);
 
-    assertThat(state.found()).isNotEmpty();
-    ExplorationState.Found found = state.found().getFirst();
+    // While one job shrinks its schedule, the other may find that the mistake breaks more promises.
+    assertThat(state.found()).extracting(ExplorationState.Found::promise).contains(promise);
+    ExplorationState.Found found =
+        state.found().stream()
+            .filter(each -> each.promise().equals(promise))
+            .findFirst()
+            .orElseThrow();
     System.out.printf(
         "%s: %s broken after %d schedules, %d steps; %s%n",
         planted, found.promise(), state.runs(), found.steps(), found.command());
-    assertThat(found.promise()).isEqualTo(promise);
     assertThat(found.steps()).isLessThanOrEqualTo(5);
     assertThat(found.words()).isNotBlank();
     long seed = Long.parseLong(found.command().replaceFirst(".*--seed ", ""));
