@@ -155,9 +155,9 @@ final class CertificatePage {
       page.append(Html.heading("Every trial of " + scenario));
       page.append(
           Html.paragraph(
-              "In the order in which they were played, shard by shard; none that ended was repeated."
-                  + " The seed decides the offset of the first fault and every other random"
-                  + " choice."));
+              "In the order in which they were played, shard by shard; none that ended was"
+                  + " repeated. The seed decides the offset of the first fault and every other"
+                  + " random choice."));
       page.append(
           TrialTable.of(
               promises.stream().filter(each -> each.scenario().equals(scenario)).toList(),
@@ -229,8 +229,9 @@ final class CertificatePage {
       page.append(
           Html.paragraph(
               "An older release of Ordeal signed the data. This page was made from it later, by"
-                  + " verify --page, with one-sided limits computed from the signed trials. A release"
-                  + " that makes other pages reports it as changed; the JSON file verifies with all."));
+                  + " verify --page, with one-sided limits computed from the signed trials. A"
+                  + " release that makes other pages reports it as changed; the JSON file verifies"
+                  + " with all."));
     }
     page.append(
         Html.paragraph(

@@ -95,7 +95,8 @@ public record Independence(String subject, int pairs, OptionalDouble correlation
     }
     return String.format(
         Locale.ROOT,
-        "%s for %s: successive trials have a rank correlation of %.2f (upper limit at the 5 %% level: %.2f)%s",
+        "%s for %s: successive trials have a rank correlation of %.2f (upper limit at the 5 %%"
+            + " level: %.2f)%s",
         isRejected() ? "rejected" : "not rejected",
         subject,
         correlation.getAsDouble(),

@@ -42,7 +42,8 @@ class WriteLatencyTest {
             .failing(39_000, 60_000, 100, ClientOutcome.DEFINITE);
     assertThat(words(run))
         .endsWith(
-            "median 2.0 ms, p99 infinite; 210 of 600 writes (35.00 %) were never acknowledged and count as infinitely slow.");
+            "median 2.0 ms, p99 infinite; 210 of 600 writes (35.00 %) were never acknowledged and"
+                + " count as infinitely slow.");
   }
 
   @Test

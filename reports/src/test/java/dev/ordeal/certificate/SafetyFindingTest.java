@@ -88,8 +88,10 @@ class SafetyFindingTest {
                 trial(found(Outcome.FAIL, 1), ONE_LEADER),
                 unrecorded("").with(Safety.UNKNOWN)))
         .containsExactly(
-            "FAIL 81 acknowledged writes were lost in 2 of 3 trials, up to 80 in one (the objective does not forbid it); unknown in 1 of 3 trials",
-            "FAIL more than one node acted as the primary in 1 of 3 trials; unknown in 1 of 3 trials");
+            "FAIL 81 acknowledged writes were lost in 2 of 3 trials, up to 80 in one (the objective"
+                + " does not forbid it); unknown in 1 of 3 trials",
+            "FAIL more than one node acted as the primary in 1 of 3 trials; unknown in 1 of 3"
+                + " trials");
   }
 
   @Test

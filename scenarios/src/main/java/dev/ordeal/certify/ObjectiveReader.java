@@ -315,7 +315,8 @@ public final class ObjectiveReader {
             problems.add(
                 promise.entry().key().position(),
                 "`" + promise.name() + "` is about reads, for which the proxy has no port",
-                "`ports: { reads: ... }` in the environment, or an objective without this promise"));
+                "`ports: { reads: ... }` in the environment, or an objective without this"
+                    + " promise"));
   }
 
   private static List<Objective.Promised> promises(

@@ -90,7 +90,8 @@ final class CertifyCommand implements Callable<Integer> {
       names = "--earlier-attempt",
       paramLabel = "TEXT",
       description =
-          "How an earlier certification of this objective ended; the certificate states it. Repeatable.")
+          "How an earlier certification of this objective ended; the certificate states it."
+              + " Repeatable.")
   private List<String> earlierAttempts = List.of();
 
   private final SequencedSet<String> notes = new LinkedHashSet<>();

@@ -60,7 +60,8 @@ final class JudgeCommand implements Callable<Integer> {
         .forEach(folder ->
             errors.add(
                 folder
-                    + ":1:1: this is a certification; `ordeal verify` judges its kept runs again, `ordeal show` opens its page"));
+                    + ":1:1: this is a certification; `ordeal verify` judges its kept runs again,"
+                    + " `ordeal show` opens its page"));
     if (!errors.isEmpty()) {
       return InputErrors.report(spec.commandLine(), errors);
     }

@@ -66,7 +66,8 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
                 played,
                 played.promises().stream().filter(check -> judged.contains(text(check))).toList()),
             new Judgement(recorded, Expected.HOLDS),
-            "Not judged again: these are the recorded verdicts, by the promises of an objective that is not here."));
+            "Not judged again: these are the recorded verdicts, by the promises of an objective"
+                + " that is not here."));
   }
 
   /** Lost writes and split brain in the run, whatever the objective promises. */

@@ -199,7 +199,8 @@ final class VerifyCommand implements Callable<Integer> {
     if (certificate.hasPageOfOtherVersion()) {
       lines.line(
           "page",
-          "as it was signed; another version of Ordeal made it, so go by the lines above, or write a new one with --page FILE");
+          "as it was signed; another version of Ordeal made it, so go by the lines above, or write"
+              + " a new one with --page FILE");
     }
     outOfDate.forEach(words -> lines.line("out of date", words));
     lines.line("signed", "by the key " + certificate.keyInside().fingerprint());

@@ -229,7 +229,8 @@ class AdoptionTest {
 
     assertThat(problems.notes())
         .containsExactly(
-            "docker-compose.yml:3:5: `privileged` of services a, b is not copied: it gives access to this machine");
+            "docker-compose.yml:3:5: `privileged` of services a, b is not copied: it gives access"
+                + " to this machine");
   }
 
   @Test
@@ -238,7 +239,8 @@ class AdoptionTest {
     write("shop/named/node.yml", "scope: shop\n");
     write("shop/data/PG_VERSION", "17\n");
     String mount =
-        ", 'command': ['patroni', '/conf/node.yml'], 'volumes': [{'type': 'bind', 'source': '%s', 'target': '/conf', 'read_only': %s}]";
+        ", 'command': ['patroni', '/conf/node.yml'], 'volumes': [{'type': 'bind', 'source': '%s',"
+            + " 'target': '/conf', 'read_only': %s}]";
 
     for (String name : List.of("shop/conf", "shop/named")) {
       Path source = folder.resolve(name);
@@ -278,15 +280,16 @@ class AdoptionTest {
   @Test
   void passwords_in_the_variable_with_the_configuration_are_not_copied() throws IOException {
     String node =
-        ", 'environment': {'PATRONI_CONFIGURATION': '{restapi: {authentication: {password: sesame}},"
-            + " postgresql: {authentication: {superuser: {password: horse}}}}'}";
+        ", 'environment': {'PATRONI_CONFIGURATION': '{restapi: {authentication: {password:"
+            + " sesame}}, postgresql: {authentication: {superuser: {password: horse}}}}'}";
 
     Adoption adoption = adopt(node, "", new Problems());
 
     assertThat(adoption.toString()).doesNotContain("horse", "sesame");
     assertThat(adoption.text())
         .contains(
-            "{ variable: PATRONI_CONFIGURATION, key: postgresql.authentication.superuser.password }",
+            "{ variable: PATRONI_CONFIGURATION, key: postgresql.authentication.superuser.password"
+                + " }",
             "{ variable: PATRONI_CONFIGURATION, key: restapi.authentication.password }");
   }
 

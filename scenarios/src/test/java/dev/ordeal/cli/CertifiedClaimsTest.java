@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What {@code certify} and {@code verify} state beside a result, and what they refuse. */
 class CertifiedClaimsTest {
   private static final String LOSS =
-      "\\d+ acknowledged writes were lost in 5 of 5 trials, up to \\d+ in one \\(the objective does not forbid it\\)";
+      "\\d+ acknowledged writes were lost in 5 of 5 trials, up to \\d+ in one \\(the objective does"
+          + " not forbid it\\)";
   private static final String REPLACED =
       "writes-out { at-most: 30s }, acknowledged-writes-lost { exactly: 0 }";
 
@@ -110,7 +111,8 @@ class CertifiedClaimsTest {
     "power-loss, 2026-12-22-power-loss, 0, lost writes  not recorded",
     "power-loss, 2026-12-22-power-loss, 0, 'in 99 % of trials (one-sided, confidence 95 %)'",
     "server-crash, 2026-12-23, 0, lost writes  none in 59 trials",
-    "switchover, 2026-12-23, 0, independence rejected for writes-out in switchover-under-load: successive trials have a rank correlation of 0.63",
+    "switchover, 2026-12-23, 0, independence rejected for writes-out in switchover-under-load:"
+        + " successive trials have a rank correlation of 0.63",
     "patroni-power-loss, 2026-12-22-patroni, 0, independence not rejected",
     "patroni-power-loss-within-5s, 2026-12-22-patroni, 1, split brain  not recorded"
   })
@@ -166,8 +168,10 @@ class CertifiedClaimsTest {
         "trials.jsonl|FAIL|PASS|trials.jsonl:4:1: |is recorded as held with 6.581 s",
         "trials.jsonl|\"seed\":5|\"seed\":6|trials.jsonl:5:1: |seed 6 was not planned",
         "trials.jsonl|5.518413705|1.5|trials.jsonl:2:1: |writes-out is not as in ",
-        "certification.json|\"missesAllowed\" : 1|\"missesAllowed\" : 2|certification.json:1:1: |but share and confidence give 5 trials (shown with up to 1 missed",
-        "certification.json|at most 6.5 s|at most 1 s|certification.json:1:1: |does not mean at most 1 s",
+        "certification.json|\"missesAllowed\" : 1|\"missesAllowed\" : 2|certification.json:1:1:"
+            + " |but share and confidence give 5 trials (shown with up to 1 missed",
+        "certification.json|at most 6.5 s|at most 1 s|certification.json:1:1: |does not mean at"
+            + " most 1 s",
         "certification.json|PT2160H|PT9999H|certification.json:1:1: |the time for which it is valid"
       })
   void an_edited_folder_is_neither_signed_nor_merged(

@@ -80,7 +80,8 @@ class CertifyCommandTest {
     String page = Files.readString(state.resolve("page.html"));
     assertThat(page)
         .contains(
-            "<header class=\"held\">\n<h1>Shown in simulation: writes-out at most 15 s in 80 % of trials",
+            "<header class=\"held\">\n"
+                + "<h1>Shown in simulation: writes-out at most 15 s in 80 % of trials",
             "orders are taken again soon", "0 of 8 trials missed");
     for (Path run : runs(state)) {
       assertThat(page).contains("href=\"evidence/" + run.getFileName() + "/page.html\"");

@@ -73,7 +73,8 @@ class StatedLossTest {
     Called signed = sample.certify(sample.state());
     assertThat(signed.exitCode()).as(signed.error()).isZero();
     String headline =
-        "<h1>Shown in simulation: writes-out at most 6.5 s in 50 % of trials, but acknowledged writes were lost</h1>";
+        "<h1>Shown in simulation: writes-out at most 6.5 s in 50 % of trials, but acknowledged"
+            + " writes were lost</h1>";
     String title = "own words and not checked: ";
     assertThat(sample.state().resolve("page.html"))
         .content()

@@ -184,7 +184,8 @@ class VerifyCommandTest {
       assertThat(called.error()).isEmpty();
       assertThat(called.output())
           .startsWith(
-              "Title, in the signer's own words and not checked: \"Crashes\"\nshown        crash: writes-out at most 20 s, in 50 % of trials")
+              "Title, in the signer's own words and not checked: \"Crashes\"\n"
+                  + "shown        crash: writes-out at most 20 s, in 50 % of trials")
           .contains("1 of 1 kept runs are here, unchanged, and were judged again")
           .contains("not covered  Anything about disks.")
           .endsWith("Genuine and in date.\n");

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SetupTest {
   private static final String TOOLS =
-      "awk bash cat cut dirname env flock grep gzip head id mkdir sed sha256sum sort tail tar timeout"
-          + " touch tr base64 rm";
+      "awk bash cat cut dirname env flock grep gzip head id mkdir sed sha256sum sort tail tar"
+          + " timeout touch tr base64 rm";
 
   @TempDir Path folder;
 
@@ -37,8 +37,7 @@ class SetupTest {
         for tool in $2; do printf '#!/bin/sh\\nexec %s "$@"\\n' "$(type -P "$tool")" >"commands/$tool"; done
         chmod +x commands/*
         """,
-        Home.folder().toAbsolutePath().toString(),
-        TOOLS);
+        Home.folder().toAbsolutePath().toString(), TOOLS);
     writeProgram("docker/find-jdk", "exit 1");
     writeProgram("docker/clear-networks", "exit 0");
     writeProgram("commands/sudo", "exec \"$@\"");

@@ -154,7 +154,8 @@ class CopiedProjectTest {
     add("patroni2", "{'image': 'db:1'}");
     add(
         "patroni3",
-        "{'image': 'missing:1', 'build': {'context': '/b', 'additional_contexts': {'base': 'service:haproxy'}}}");
+        "{'image': 'missing:1', 'build': {'context': '/b', 'additional_contexts': {'base':"
+            + " 'service:haproxy'}}}");
     add("haproxy", "{'pull_policy': 'always', 'build': {'context': '/c'}}");
 
     JsonNode services = project().model().path("services");
