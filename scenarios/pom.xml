@@ -57,6 +57,22 @@
             <surefire-plugin.version>${surefire-plugin.version}</surefire-plugin.version>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration><excludedGroups>alone</excludedGroups></configuration>
+          </execution>
+          <execution>
+            <!-- Tests that fail when another one takes the CPUs. The goal verify above covers their results too. -->
+            <id>alone</id>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <groups>alone</groups>
+              <forkCount>1</forkCount>
+              <reportNameSuffix>alone</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -75,7 +75,27 @@ class LibraryIT {
 
   @TestFactory
   Stream<DynamicTest> library() {
-    return scenarios.inFolder(LIBRARY, file -> ALL || isCanary(file) || GATE.contains(name(file)));
+    return scenarios.inFolder(LIBRARY, file -> isSelected(file) && !needsIdleCpus(file));
+  }
+
+  /** Runs after all other tests, see {@code pom.xml}. */
+  @TestFactory
+  @Tag("alone")
+  Stream<DynamicTest> library_on_idle_cpus() {
+    return scenarios.inFolder(LIBRARY, file -> isSelected(file) && needsIdleCpus(file));
+  }
+
+  private static boolean isSelected(Path file) {
+    return ALL || isCanary(file) || GATE.contains(name(file));
+  }
+
+  /**
+   * While another test starts its cluster, a lease of two seconds may expire, and a warm-up may
+   * open too few connections to judge their balance.
+   */
+  private static boolean needsIdleCpus(Path file) {
+    return file.getParent().endsWith("least-times")
+        || name(file).equals("rest-api-unreachable-for-the-proxy.yaml");
   }
 
   @TestFactory
