@@ -17,8 +17,8 @@ compose:
     clients:
       user: app
       password:
-        file: adopt/mounted-files/patroni/db-a.yml
-        key: postgresql.authentication.superuser.password # also within a variable
+        file: adopt/mounted-files/patroni/db-a.yml # or variable
+        key: postgresql.authentication.superuser.password
       database: orders
     superuser: { user: postgres, password: postgres }
     rest-api: { user: admin, password: admin }

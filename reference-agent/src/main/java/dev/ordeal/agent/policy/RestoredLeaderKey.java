@@ -20,8 +20,8 @@ public final class RestoredLeaderKey implements Rule {
   @Override
   public String sentence() {
     return "A leader key that a restored store has brought back promotes no node. The running"
-               + " primary takes it back; otherwise its holder releases it once no former leader"
-               + " can write.";
+        + " primary takes it back; otherwise its holder releases it once no former leader"
+        + " can write.";
   }
 
   @Override
