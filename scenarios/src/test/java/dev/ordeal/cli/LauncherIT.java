@@ -28,6 +28,8 @@ class LauncherIT {
   /** Creates what a build by the launcher leaves: its time stamp and Java's AOT cache. */
   @BeforeAll
   static void build() throws Exception {
+    // The mount point must exist in the read-only checkout, even if no other test has run yet.
+    Files.createDirectories(Home.folder().resolve("target"));
     String classes = CHECKOUT + "/scenarios/target/";
     runInContainer(
         "LC_ALL=C.UTF-8",
