@@ -1,5 +1,7 @@
 package dev.ordeal.certificate;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Safety;
@@ -242,6 +244,11 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
 
   static Cell splitBrainOf(TrialRecord trial) {
     return cell(state(trial, leadersIn(trial), SafetyFinding::isSplit), "yes", "no");
+  }
+
+  /** The end of a trial's line; empty if it had no lost writes and no split brain. */
+  public static String suffix(List<SafetyFinding> safety) {
+    return violations(safety).stream().map(each -> "; " + each.text()).collect(joining());
   }
 
   /** A finding in one trial. */

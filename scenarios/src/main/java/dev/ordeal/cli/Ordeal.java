@@ -1,6 +1,32 @@
 package dev.ordeal.cli;
 
+import dev.ordeal.cli.commands.AdoptCommand;
+import dev.ordeal.cli.commands.CalibrateCommand;
+import dev.ordeal.cli.commands.CertifyCommand;
+import dev.ordeal.cli.commands.CompareCommand;
+import dev.ordeal.cli.commands.DoctorCommand;
+import dev.ordeal.cli.commands.DownCommand;
+import dev.ordeal.cli.commands.ExploreCommand;
+import dev.ordeal.cli.commands.FaultCommand;
+import dev.ordeal.cli.commands.JudgeCommand;
+import dev.ordeal.cli.commands.ListCommand;
+import dev.ordeal.cli.commands.MergeCommand;
+import dev.ordeal.cli.commands.ReplayCommand;
+import dev.ordeal.cli.commands.ReportCommand;
+import dev.ordeal.cli.commands.RunCommand;
+import dev.ordeal.cli.commands.SchemaCommand;
+import dev.ordeal.cli.commands.ShowCommand;
+import dev.ordeal.cli.commands.SoakCommand;
+import dev.ordeal.cli.commands.TrialsCommand;
+import dev.ordeal.cli.commands.UpCommand;
+import dev.ordeal.cli.commands.ValidateCommand;
+import dev.ordeal.cli.commands.VerifyCommand;
+import dev.ordeal.cli.options.InputErrors;
+import dev.ordeal.cli.output.FailureText;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.terminal.EscapingPrinter;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.Terminal;
 import dev.ordeal.trials.JavaErrors;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
@@ -104,7 +130,7 @@ public final class Ordeal {
     return new EscapingPrinter(new OutputStreamWriter(to, to.charset()), coloured);
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     return new CommandLine(new Ordeal())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(InputErrors::report)

@@ -43,6 +43,8 @@ class TimeAndChanceTest {
               type.getPackageName().equals("dev.ordeal.world")
                   || type.getPackageName().startsWith("dev.ordeal.containers")
                   || type.getPackageName().startsWith("dev.ordeal.cli")
+                  || type.getPackageName().startsWith("dev.ordeal.host")
+                  || type.getPackageName().equals("dev.ordeal.terminal")
                   // A separate process, which must rely only on the clock of the machine.
                   || type.getPackageName().equals("dev.ordeal.agent.guardian"));
 

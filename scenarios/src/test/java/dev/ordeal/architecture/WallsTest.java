@@ -1,6 +1,7 @@
 package dev.ordeal.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -93,8 +94,20 @@ class WallsTest {
           .definedBy("dev.ordeal.certify..")
           .layer("adopt")
           .definedBy("dev.ordeal.adopt..")
+          .layer("terminal")
+          .definedBy("dev.ordeal.terminal..")
+          .layer("host")
+          .definedBy("dev.ordeal.host..")
+          .layer("benchmarks")
+          .definedBy("dev.ordeal.benchmarks..")
           .layer("cli")
           .definedBy("dev.ordeal.cli..")
+          .whereLayer("terminal")
+          .mayOnlyBeAccessedByLayers("host", "benchmarks", "cli")
+          .whereLayer("host")
+          .mayOnlyBeAccessedByLayers("cli")
+          .whereLayer("benchmarks")
+          .mayOnlyBeAccessedByLayers("cli")
           .whereLayer("adopt")
           .mayOnlyAccessLayers("environment")
           .whereLayer("cli")
@@ -104,21 +117,22 @@ class WallsTest {
           .whereLayer("certify")
           .mayOnlyBeAccessedByLayers("cli")
           .whereLayer("trials")
-          .mayOnlyBeAccessedByLayers("explore", "certify", "cli")
+          .mayOnlyBeAccessedByLayers("explore", "certify", "host", "benchmarks", "cli")
           .whereLayer("engine")
-          .mayOnlyBeAccessedByLayers("trials", "explore", "certify", "cli")
+          .mayOnlyBeAccessedByLayers("trials", "explore", "certify", "host", "cli")
           .whereLayer("workload")
-          .mayOnlyBeAccessedByLayers("engine", "trials", "explore", "cli")
+          .mayOnlyBeAccessedByLayers("engine", "trials", "explore", "benchmarks", "cli")
           .whereLayer("language")
-          .mayOnlyBeAccessedByLayers("workload", "engine", "trials", "explore", "certify", "cli")
+          .mayOnlyBeAccessedByLayers(
+              "workload", "engine", "trials", "explore", "certify", "host", "benchmarks", "cli")
           .whereLayer("containers")
-          .mayOnlyBeAccessedByLayers("trials", "cli")
+          .mayOnlyBeAccessedByLayers("trials", "host", "benchmarks", "cli")
           .whereLayer("simulation")
-          .mayOnlyBeAccessedByLayers("trials", "explore", "cli")
+          .mayOnlyBeAccessedByLayers("trials", "explore", "benchmarks", "cli")
           .whereLayer("sensors")
-          .mayOnlyBeAccessedByLayers("engine", "trials", "cli")
+          .mayOnlyBeAccessedByLayers("engine", "trials", "benchmarks", "cli")
           .whereLayer("pages")
-          .mayOnlyBeAccessedByLayers("trials", "certify", "cli")
+          .mayOnlyBeAccessedByLayers("trials", "certify", "benchmarks", "cli")
           .whereLayer("checks")
           .mayOnlyAccessLayers("evidence", "analysis")
           .whereLayer("analysis")
@@ -179,6 +193,18 @@ class WallsTest {
           .because(
               "the policy is pure, the cycle speaks to ports, and only main knows who stands"
                   + " behind them: a simulation puts its twins there");
+
+  @ArchTest
+  static final ArchRule the_policy_has_no_cycles =
+      slices().matching("dev.ordeal.agent.policy.(*)..").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule the_control_of_the_server_has_no_cycles =
+      slices().matching("dev.ordeal.agent.postgres.(*)..").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule the_command_line_has_no_cycles =
+      slices().matching("dev.ordeal.cli.(*)..").should().beFreeOfCycles();
 
   @Test
   void the_foundation_is_a_closed_list_of_three_packages() throws IOException {

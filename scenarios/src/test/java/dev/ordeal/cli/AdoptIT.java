@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan.DatabaseLogin;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** A real call of the command line, and what it printed. */
-record Called(int exitCode, String output, String error) {
-  static Called with(String... arguments) {
+public record Called(int exitCode, String output, String error) {
+  public static Called with(String... arguments) {
     var output = new ByteArrayOutputStream();
     var error = new ByteArrayOutputStream();
     int exitCode = Ordeal.call(to(output), to(error), arguments);

@@ -8,6 +8,7 @@ import dev.ordeal.certificate.SignedCertificate;
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certificate.StoredCertificate;
 import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

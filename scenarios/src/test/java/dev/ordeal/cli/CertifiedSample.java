@@ -2,6 +2,7 @@ package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.cli.commands.VerifyCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,8 +21,8 @@ import picocli.CommandLine;
  * trials lost writes, and the one with seed 4 missed the objective but kept the scenario's own
  * bound.
  */
-record CertifiedSample(Path folder) {
-  static CertifiedSample in(Path folder) throws IOException {
+public record CertifiedSample(Path folder) {
+  public static CertifiedSample in(Path folder) throws IOException {
     try (var zip =
         new ZipInputStream(
             Objects.requireNonNull(
@@ -35,16 +36,16 @@ record CertifiedSample(Path folder) {
     return new CertifiedSample(folder);
   }
 
-  Path state() {
+  public Path state() {
     return folder.resolve("state");
   }
 
-  Path run(int seed) {
+  public Path run(int seed) {
     return state().resolve("evidence/cut-reference-5-1-2-simulated-" + seed);
   }
 
   /** Certifies the objective in {@code state}, with a new key. */
-  Called certify(Path state) {
+  public Called certify(Path state) {
     return Called.with(
         "certify",
         folder.resolve("goal.yaml").toString(),
@@ -77,7 +78,7 @@ record CertifiedSample(Path folder) {
     return new Called(exitCode, output.toString(), error.toString());
   }
 
-  static void change(Path file, String from, String to) throws IOException {
+  public static void change(Path file, String from, String to) throws IOException {
     String text = Files.readString(file);
     assertThat(text).contains(from);
     Files.writeString(file, text.replace(from, to));

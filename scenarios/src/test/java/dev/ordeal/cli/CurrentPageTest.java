@@ -3,6 +3,7 @@ package dev.ordeal.cli;
 import static dev.ordeal.cli.CertifiedSample.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

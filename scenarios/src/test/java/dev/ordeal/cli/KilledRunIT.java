@@ -8,6 +8,7 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

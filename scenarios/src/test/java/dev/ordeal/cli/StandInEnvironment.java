@@ -26,17 +26,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A fake environment of three nodes: faults do nothing, and {@code node1} is always the leader. */
-final class StandInEnvironment implements Environment {
+public final class StandInEnvironment implements Environment {
   private static final NodeName LEADER = new NodeName("node1");
 
   private final World world;
   private final boolean faultsHaveEffect;
-  volatile boolean closed;
+  public volatile boolean closed;
 
   /**
    * @param faultsHaveEffect whether faults report an observed effect
    */
-  StandInEnvironment(World world, boolean faultsHaveEffect) {
+  public StandInEnvironment(World world, boolean faultsHaveEffect) {
     this.world = world;
     this.faultsHaveEffect = faultsHaveEffect;
   }

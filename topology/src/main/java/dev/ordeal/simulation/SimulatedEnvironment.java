@@ -1,6 +1,6 @@
 package dev.ordeal.simulation;
 
-import dev.ordeal.agent.policy.HaPolicy;
+import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;

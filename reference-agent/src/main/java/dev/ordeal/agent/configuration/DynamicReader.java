@@ -1,14 +1,14 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.DynamicSettings.Failover;
-import dev.ordeal.agent.policy.DynamicSettings.Postgresql;
-import dev.ordeal.agent.policy.DynamicSettings.Rewind;
-import dev.ordeal.agent.policy.DynamicSettings.Slots;
-import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
-import dev.ordeal.agent.policy.DynamicSettings.SynchronousReplication;
-import dev.ordeal.agent.policy.DynamicSettings.Timing;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings.Failover;
+import dev.ordeal.agent.policy.model.DynamicSettings.Postgresql;
+import dev.ordeal.agent.policy.model.DynamicSettings.Rewind;
+import dev.ordeal.agent.policy.model.DynamicSettings.Slots;
+import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.DynamicSettings.SynchronousReplication;
+import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;

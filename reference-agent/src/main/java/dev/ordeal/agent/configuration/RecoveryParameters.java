@@ -1,6 +1,6 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

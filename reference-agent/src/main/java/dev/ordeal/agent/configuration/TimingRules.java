@@ -1,6 +1,6 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.agent.policy.DynamicSettings.Timing;
+import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Action;
-import dev.ordeal.agent.policy.ClusterStatus;
-import dev.ordeal.agent.policy.Decision;
-import dev.ordeal.agent.policy.HistoryLine;
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.RestoredLeaderKey;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.rules.RestoredLeaderKey;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import java.time.Duration;

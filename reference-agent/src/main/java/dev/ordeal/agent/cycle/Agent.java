@@ -1,15 +1,15 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Action;
 import dev.ordeal.agent.policy.CyclePace;
-import dev.ordeal.agent.policy.Decision;
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.DynamicSettings.Timing;
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.SynchronousStandbyExit;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskFailed;

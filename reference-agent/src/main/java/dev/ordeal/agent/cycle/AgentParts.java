@@ -1,7 +1,7 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Policy;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.Policy;
+import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.world.World;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,11 +1,11 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.Observation.CopyOf;
-import dev.ordeal.agent.policy.PeerAnswer;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Observation.CopyOf;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;

@@ -1,12 +1,12 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.AgentMemory;
-import dev.ordeal.agent.policy.Job;
 import dev.ordeal.agent.policy.MemoryUpdate;
-import dev.ordeal.agent.policy.NameHolder;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.SlotRetention;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.NameHolder;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.replication.SlotRetention;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import java.time.Instant;

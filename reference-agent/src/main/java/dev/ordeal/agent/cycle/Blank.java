@@ -1,9 +1,9 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
-import dev.ordeal.agent.policy.RemotePrimary;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.replication.RemotePrimary;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,12 +1,12 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.ClusterStatus;
-import dev.ordeal.agent.policy.HistoryLine;
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.SyncState;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.TimelineClaim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.NameHolder;
-import dev.ordeal.agent.policy.PeerAnswer;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.NameHolder;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.ClusterStatus;
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.ManualFailover;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.PeerAnswer;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Job;
+import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;

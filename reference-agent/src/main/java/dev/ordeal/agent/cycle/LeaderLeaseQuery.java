@@ -1,8 +1,8 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.RemainingLease;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.RemainingLease;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.LeaseView;
+import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;

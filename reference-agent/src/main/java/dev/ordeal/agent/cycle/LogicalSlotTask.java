@@ -1,10 +1,10 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.PermanentSlots;
-import dev.ordeal.agent.policy.ReplicationSources;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.Upstream;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.replication.PermanentSlots;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import java.util.Optional;

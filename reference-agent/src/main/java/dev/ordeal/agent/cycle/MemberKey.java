@@ -1,7 +1,7 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Observation;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.SynchronousStandbyExit;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.names.Lsn;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
 import java.time.Instant;
@@ -108,7 +108,7 @@ public record NodeSnapshot(
   }
 
   /** All known members of the cluster except {@code name}. */
-  public List<dev.ordeal.agent.policy.Member> others(String name) {
+  public List<dev.ordeal.agent.policy.model.Member> others(String name) {
     return store.map(view -> view.membersBut(name)).orElse(List.of());
   }
 }

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.PeerAnswer;
+import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.names.Lsn;
 import java.time.Duration;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.Observation.CopyOf;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import java.util.Optional;
 
 /** Requests to this node that have not been carried out yet. */

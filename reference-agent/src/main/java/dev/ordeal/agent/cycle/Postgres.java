@@ -1,15 +1,15 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
-import dev.ordeal.agent.policy.HistoryLine;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Progress;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.Upstream;
-import dev.ordeal.agent.policy.WalFit;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Progress;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.model.WalFit;
 import dev.ordeal.names.Lsn;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.Progress;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.Stall;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Progress;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.Stall;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Optional;

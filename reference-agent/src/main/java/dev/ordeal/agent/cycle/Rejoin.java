@@ -1,11 +1,11 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.ReplicationSources;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.Upstream;
-import dev.ordeal.agent.policy.WalFit;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.world.Moment;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Observation;
+import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;

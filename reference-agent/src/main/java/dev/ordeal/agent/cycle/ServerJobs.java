@@ -1,11 +1,11 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.ClusterStatus;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.SlotNames;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.Upstream;
+import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import java.util.Map;
 
 /** Computes the effective settings from the key {@code config} and the local configuration. */

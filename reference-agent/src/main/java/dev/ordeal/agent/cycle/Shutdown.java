@@ -1,10 +1,10 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.NameHolder;
-import dev.ordeal.agent.policy.SlotNames;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.NameHolder;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.names.Lsn;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.SlotNames;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.names.Lsn;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.HistoryLine;
+import dev.ordeal.agent.policy.model.HistoryLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

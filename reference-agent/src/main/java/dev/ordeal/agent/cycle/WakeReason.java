@@ -1,6 +1,6 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Job;
+import dev.ordeal.agent.policy.model.Job;
 import java.util.Optional;
 
 /** Why a cycle starts early. */

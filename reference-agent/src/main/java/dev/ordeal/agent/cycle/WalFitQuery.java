@@ -1,10 +1,10 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.ReplicationSources;
-import dev.ordeal.agent.policy.Upstream;
-import dev.ordeal.agent.policy.WalFit;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.ordeal.agent.etcd;
 
 import dev.ordeal.agent.json.Json;
-import dev.ordeal.agent.policy.ClusterStatus;
-import dev.ordeal.agent.policy.HistoryLine;
-import dev.ordeal.agent.policy.SyncState;
+import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.SyncState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.ordeal.agent.main;
 import dev.ordeal.agent.configuration.GeneratedConfiguration;
 import dev.ordeal.agent.configuration.GeneratedConfiguration.Host;
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.postgres.RunningServerDescription;
+import dev.ordeal.agent.postgres.configuration.RunningServerDescription;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -6,7 +6,7 @@ import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.configuration.TagRules;
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.logging.AgentLogging;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.Tags;
 import java.io.IOException;
 
 /**

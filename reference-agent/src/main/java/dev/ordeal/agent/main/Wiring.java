@@ -12,7 +12,7 @@ import dev.ordeal.agent.configuration.RestApiSection;
 import dev.ordeal.agent.configuration.ServerUser;
 import dev.ordeal.agent.configuration.TlsFiles;
 import dev.ordeal.agent.etcd.EtcdSettings;
-import dev.ordeal.agent.postgres.ServerSettings;
+import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.rest.RestSettings;
 import dev.ordeal.agent.tls.ClientTls;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.ordeal.agent.peers;
 
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
-import dev.ordeal.agent.policy.PeerAnswer;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Lsn;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -3,7 +3,7 @@ package dev.ordeal.agent.peers;
 import dev.ordeal.agent.cycle.Peers;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.peers.PeerCalls.Reply;
-import dev.ordeal.agent.policy.PeerAnswer;
+import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;

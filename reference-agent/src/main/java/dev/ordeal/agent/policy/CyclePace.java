@@ -1,5 +1,11 @@
 package dev.ordeal.agent.policy;
 
+import dev.ordeal.agent.policy.model.LeaseView;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.RemainingLease;
+import dev.ordeal.agent.policy.model.TakeoverDelay;
+import dev.ordeal.agent.policy.rules.LeaderToBePromoted;
+import dev.ordeal.agent.policy.synchronous.SynchronousPace;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Optional;

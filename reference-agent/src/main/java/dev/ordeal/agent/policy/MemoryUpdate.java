@@ -1,10 +1,22 @@
 package dev.ordeal.agent.policy;
 
-import dev.ordeal.agent.policy.AgentMemory.FailedPromotion;
-import dev.ordeal.agent.policy.AgentMemory.Failures;
-import dev.ordeal.agent.policy.AgentMemory.LastLeader;
-import dev.ordeal.agent.policy.AgentMemory.OwnServer;
-import dev.ordeal.agent.policy.AgentMemory.Synchronous;
+import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.AgentMemory.FailedPromotion;
+import dev.ordeal.agent.policy.model.AgentMemory.Failures;
+import dev.ordeal.agent.policy.model.AgentMemory.LastLeader;
+import dev.ordeal.agent.policy.model.AgentMemory.OwnServer;
+import dev.ordeal.agent.policy.model.AgentMemory.Synchronous;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LastStoreRead;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.RemainingLease;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.TakeoverDelay;
+import dev.ordeal.agent.policy.rules.LeaderToBePromoted;
+import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import java.time.Duration;

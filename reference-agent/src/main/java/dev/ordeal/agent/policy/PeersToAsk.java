@@ -1,5 +1,12 @@
 package dev.ordeal.agent.policy;
 
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.rules.DiskFull;
+import dev.ordeal.agent.policy.rules.HandoverInProgress;
+import dev.ordeal.agent.policy.rules.JobInProgress;
+import dev.ordeal.agent.policy.rules.JobStalled;
+import dev.ordeal.agent.policy.rules.RestoredLeaderKey;
+import dev.ordeal.agent.policy.rules.ServerSilent;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package dev.ordeal.agent.rest;
 
 import dev.ordeal.agent.cycle.NodeSnapshot;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.StoreView;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

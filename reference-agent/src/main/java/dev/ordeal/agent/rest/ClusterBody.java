@@ -2,9 +2,9 @@ package dev.ordeal.agent.rest;
 
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
-import dev.ordeal.agent.policy.ManualFailover;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Lsn;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.rest;
 
-import dev.ordeal.agent.policy.HistoryLine;
+import dev.ordeal.agent.policy.model.HistoryLine;
 import java.util.ArrayList;
 import java.util.List;
 

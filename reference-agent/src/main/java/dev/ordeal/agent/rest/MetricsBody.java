@@ -3,7 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
-import dev.ordeal.agent.policy.ServerState;
+import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import java.math.BigDecimal;

@@ -2,8 +2,8 @@ package dev.ordeal.agent.rest;
 
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
 import java.util.Optional;

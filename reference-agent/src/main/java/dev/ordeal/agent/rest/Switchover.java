@@ -4,7 +4,7 @@ import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Requests;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.rest.SwitchoverRules.Action;
 import dev.ordeal.agent.rest.SwitchoverRules.Candidates;
 import dev.ordeal.agent.rest.SwitchoverRules.Reading;

@@ -1,9 +1,9 @@
 package dev.ordeal.agent.rest;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.PeerAnswer;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.StoreView;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package dev.ordeal.agent.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package dev.ordeal.agent.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.PatroniPage;
-import dev.ordeal.agent.policy.DynamicSettings.Timing;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
+import dev.ordeal.agent.policy.model.Tags;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;

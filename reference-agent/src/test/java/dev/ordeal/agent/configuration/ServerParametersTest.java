@@ -2,7 +2,7 @@ package dev.ordeal.agent.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

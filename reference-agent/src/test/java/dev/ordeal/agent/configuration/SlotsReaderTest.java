@@ -3,7 +3,7 @@ package dev.ordeal.agent.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.json.Json;
-import dev.ordeal.agent.policy.DynamicSettings.Slots;
+import dev.ordeal.agent.policy.model.DynamicSettings.Slots;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

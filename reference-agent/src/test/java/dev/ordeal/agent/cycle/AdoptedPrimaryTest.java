@@ -2,7 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.ServerState;
+import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;

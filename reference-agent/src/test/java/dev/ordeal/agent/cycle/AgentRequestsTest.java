@@ -3,8 +3,8 @@ package dev.ordeal.agent.cycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Requests.Outcome;
-import dev.ordeal.agent.policy.Observation.CopyOf;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.Observation.CopyOf;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;

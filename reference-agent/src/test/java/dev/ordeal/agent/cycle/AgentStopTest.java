@@ -2,14 +2,14 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.ClusterStatus;
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.SyncState;
-import dev.ordeal.agent.policy.SynchronousStandbyExit;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;

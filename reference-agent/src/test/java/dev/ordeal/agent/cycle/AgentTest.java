@@ -2,11 +2,11 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.Action;
-import dev.ordeal.agent.policy.Decision;
-import dev.ordeal.agent.policy.Policy;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Policy;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;

@@ -2,7 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.SimulatedWorld;

@@ -1,7 +1,7 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.Decision;
-import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.TaskGroup;

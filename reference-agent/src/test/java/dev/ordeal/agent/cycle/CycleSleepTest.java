@@ -2,8 +2,8 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;

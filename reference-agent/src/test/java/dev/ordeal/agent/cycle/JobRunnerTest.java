@@ -2,7 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.Job;
+import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.RealWorld;
 import java.time.Duration;

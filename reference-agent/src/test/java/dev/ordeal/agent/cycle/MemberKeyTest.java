@@ -3,10 +3,10 @@ package dev.ordeal.agent.cycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.json.Json;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;

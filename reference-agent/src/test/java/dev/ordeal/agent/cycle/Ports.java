@@ -1,10 +1,10 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.HaPolicy;
-import dev.ordeal.agent.policy.Policy;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Policy;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.world.World;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

@@ -2,12 +2,12 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.Progress;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.Stall;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Progress;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.Stall;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
 import java.time.Duration;

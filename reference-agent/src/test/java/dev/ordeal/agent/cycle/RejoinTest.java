@@ -2,15 +2,15 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.DynamicSettings.Rewind;
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.Tags;
-import dev.ordeal.agent.policy.WalFit;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings.Rewind;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.agent.policy.model.WalFit;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;

@@ -2,7 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.HistoryLine;
+import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.names.Lsn;
 import java.util.List;
 import java.util.Optional;

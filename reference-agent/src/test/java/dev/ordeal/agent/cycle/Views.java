@@ -1,9 +1,9 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.policy.LeaderKey;
-import dev.ordeal.agent.policy.ManualFailover;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.ordeal.agent.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.SyncState;
+import dev.ordeal.agent.policy.model.SyncState;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -6,7 +6,7 @@ import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.KnownParameters;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.configuration.ReadingLocal;
-import dev.ordeal.agent.postgres.ServerSettings;
+import dev.ordeal.agent.postgres.process.ServerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.ConfigurationReader;
 import dev.ordeal.agent.configuration.LocalConfiguration;
-import dev.ordeal.agent.postgres.ServerSettings;
+import dev.ordeal.agent.postgres.process.ServerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.ordeal.agent.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.PeerAnswer;
-import dev.ordeal.agent.policy.PeerAnswer.Streamed;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.PeerAnswer.Streamed;
 import org.junit.jupiter.api.Test;
 
 class PeerStatusTest {

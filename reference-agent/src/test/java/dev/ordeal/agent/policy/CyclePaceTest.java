@@ -2,6 +2,10 @@ package dev.ordeal.agent.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Optional;

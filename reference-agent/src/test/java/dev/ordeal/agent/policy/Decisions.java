@@ -2,12 +2,15 @@ package dev.ordeal.agent.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+
 /** Assertions on decisions. */
-final class Decisions {
+public final class Decisions {
   private Decisions() {}
 
   /** Asserts the deciding rule and exactly these actions. */
-  static void decides(Seen seen, String rule, Action... actions) {
+  public static void decides(Seen seen, String rule, Action... actions) {
     Decision decision = seen.decision();
     assertThat(decision.rule()).as(decision.reason()).isEqualTo(rule);
     assertThat(decision.actions()).containsExactly(actions);

@@ -3,12 +3,18 @@ package dev.ordeal.agent.policy;
 import static dev.ordeal.agent.policy.Decisions.decides;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** After a failed promotion a node lets another one lead. */
-class FailedPromotionTest {
+public class FailedPromotionTest {
   /** node2 was the leader; each of the two others could lead next with the vote of the other. */
   private static final Set<String> VOTERS = Set.of("node1", "node3");
 
@@ -17,7 +23,7 @@ class FailedPromotionTest {
       new Action.WriteSync(SyncState.of("node2", VOTERS, 1, 3));
 
   /** {@code before} after a promotion that has just failed. */
-  static AgentMemory failed(AgentMemory before, boolean refused) {
+  public static AgentMemory failed(AgentMemory before, boolean refused) {
     return MemoryUpdate.afterFailure(
         before,
         new Job(Job.Kind.PROMOTE, "promote", Seen.NOW),

@@ -2,6 +2,14 @@ package dev.ordeal.agent.policy;
 
 import static dev.ordeal.agent.policy.Decisions.decides;
 
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.Upstream;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.ordeal.agent.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

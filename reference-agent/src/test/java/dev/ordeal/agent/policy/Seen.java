@@ -1,6 +1,32 @@
 package dev.ordeal.agent.policy;
 
-import dev.ordeal.agent.policy.Observation.CopyOf;
+import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LastStoreRead;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseView;
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Observation.CopyOf;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.RemainingLease;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.SilentSince;
+import dev.ordeal.agent.policy.model.Stall;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
@@ -18,12 +44,12 @@ import java.util.TreeSet;
 /**
  * Builds observations of node1, one of three nodes, for tests; by default the cluster is healthy.
  */
-final class Seen {
-  static final Moment NOW = new Moment(Duration.ofSeconds(1000).toNanos());
+public final class Seen {
+  public static final Moment NOW = new Moment(Duration.ofSeconds(1000).toNanos());
   static final long LEASE = 7;
 
   /** The revision of the key {@code leader} until {@link #ledBy}. */
-  static final long LEADER_KEY = 5;
+  public static final long LEADER_KEY = 5;
 
   private DynamicSettings settings = DynamicSettings.DEFAULTS;
   private boolean reachable = true;
@@ -76,14 +102,14 @@ final class Seen {
   }
 
   /** node1 is a replica of node2. */
-  static Seen replica() {
+  public static Seen replica() {
     Seen seen = new Seen();
     seen.memory = seen.remembering(false);
     return seen;
   }
 
   /** node1 is the leader. */
-  static Seen leader() {
+  public static Seen leader() {
     Seen seen = new Seen();
     seen.leader = Optional.of(new LeaderKey("node1", LEASE, LEADER_KEY));
     seen.role = Optional.of(Role.PRIMARY);
@@ -125,23 +151,23 @@ final class Seen {
             Optional.of(new Lsn(1000)), Optional.of(1), Optional.of("streaming")));
   }
 
-  Seen offersItself(String name) {
+  public Seen offersItself(String name) {
     members.put(name, member(name, new Tags(Map.of("clonefrom", true))));
     return this;
   }
 
-  Seen without(String name) {
+  public Seen without(String name) {
     members.remove(name);
     return this;
   }
 
   /** A reference agent runs at {@code name}. */
-  Seen referenceAgent(String name) {
+  public Seen referenceAgent(String name) {
     return published(name, Map.of("agent", "reference"));
   }
 
   /** The member key of {@code name} has these fields. */
-  Seen published(String name, Map<String, Object> fields) {
+  public Seen published(String name, Map<String, Object> fields) {
     members.computeIfPresent(
         name,
         (_, member) ->
@@ -159,55 +185,55 @@ final class Seen {
   }
 
   /** The member key of {@code name} has another lease than before. */
-  Seen anotherLease(String name) {
+  public Seen anotherLease(String name) {
     members.computeIfPresent(name, (_, member) -> member.under(10));
     return this;
   }
 
   /** The leader retains these slots of absent members. */
-  Seen retaining(String... slots) {
+  public Seen retaining(String... slots) {
     retained = Set.of(slots);
     return this;
   }
 
-  Seen later(Duration by) {
+  public Seen later(Duration by) {
     now = NOW.plus(by);
     return this;
   }
 
-  Seen noLeader() {
+  public Seen noLeader() {
     leader = Optional.empty();
     return this;
   }
 
   /** The key {@code status} is absent. */
-  Seen neverLed() {
+  public Seen neverLed() {
     optime = Optional.empty();
     return this;
   }
 
-  Seen ledBy(String name) {
+  public Seen ledBy(String name) {
     leader = Optional.of(new LeaderKey(name, 9, 6));
     return this;
   }
 
   /** The store has just reported this remaining time of node2's lease. */
-  Seen leaseLeft(Duration left) {
+  public Seen leaseLeft(Duration left) {
     leaseLeft = Optional.of(RemainingLease.ofAnswer(8, left, now, now));
     return this;
   }
 
-  Seen storeUnreachable() {
+  public Seen storeUnreachable() {
     reachable = false;
     return this;
   }
 
-  Seen leaseRunOut() {
+  public Seen leaseRunOut() {
     lease = new LeaseView(lease.id(), NOW.minus(Duration.ofMillis(1)), NOW);
     return this;
   }
 
-  Seen withoutLease() {
+  public Seen withoutLease() {
     lease = new LeaseView(Optional.empty(), NOW, NOW);
     return this;
   }
@@ -218,89 +244,89 @@ final class Seen {
     return this;
   }
 
-  Seen settings(DynamicSettings changed) {
+  public Seen settings(DynamicSettings changed) {
     settings = changed;
     return this;
   }
 
-  Seen mode(SynchronousMode mode, boolean strict, int count) {
+  public Seen mode(SynchronousMode mode, boolean strict, int count) {
     settings = Settings.synchronous(mode, strict, count);
     return this;
   }
 
-  Seen sync(String by, Set<String> standbys, int quorum) {
+  public Seen sync(String by, Set<String> standbys, int quorum) {
     sync = SyncState.of(by, standbys, quorum, 3);
     return this;
   }
 
-  Seen server(ServerState now) {
+  public Seen server(ServerState now) {
     state = now;
     role = now == ServerState.RUNNING ? role : Optional.empty();
     return this;
   }
 
-  Seen primary() {
+  public Seen primary() {
     role = Optional.of(Role.PRIMARY);
     return this;
   }
 
-  Seen replicaServer() {
+  public Seen replicaServer() {
     role = Optional.of(Role.REPLICA);
     return this;
   }
 
-  Seen emptyData() {
+  public Seen emptyData() {
     data = Server.DataDirectory.EMPTY;
     return server(ServerState.STOPPED);
   }
 
-  Seen unfinishedData() {
+  public Seen unfinishedData() {
     data = Server.DataDirectory.UNFINISHED;
     return server(ServerState.STOPPED);
   }
 
-  Seen timeline(int id) {
+  public Seen timeline(int id) {
     timeline = id;
     return this;
   }
 
-  Seen at(long bytes) {
+  public Seen at(long bytes) {
     position = new Lsn(bytes);
     return this;
   }
 
   /** A reference agent has released the leader key since the last read. */
-  Seen released() {
+  public Seen released() {
     released++;
     return this;
   }
 
-  Seen claimed(int timeline, long revision) {
+  public Seen claimed(int timeline, long revision) {
     claim = new TimelineClaim(timeline, revision);
     return this;
   }
 
-  Seen history(HistoryLine... lines) {
+  public Seen history(HistoryLine... lines) {
     history = Optional.of(List.of(lines));
     return this;
   }
 
-  Seen uninitialized() {
+  public Seen uninitialized() {
     initialize = Optional.empty();
     return this;
   }
 
-  Seen initialize(String value) {
+  public Seen initialize(String value) {
     initialize = Optional.of(value);
     return this;
   }
 
-  Seen tagged(Map<String, Object> written) {
+  public Seen tagged(Map<String, Object> written) {
     tags = new Tags(written);
     return this;
   }
 
-  Seen failsafeList(Map<String, String> addresses) {
+  public Seen failsafeList(Map<String, String> addresses) {
     failsafe = addresses;
     return this;
   }
@@ -315,62 +341,62 @@ final class Seen {
     return this;
   }
 
-  Seen leftBehind() {
+  public Seen leftBehind() {
     fit = WalFit.LEFT_BEHIND;
     return this;
   }
 
-  Seen namesake() {
+  public Seen namesake() {
     fit = WalFit.NAMESAKE;
     return this;
   }
 
-  Seen diverged() {
+  public Seen diverged() {
     fit = WalFit.DIVERGED;
     return this;
   }
 
-  Seen watchdogFailed() {
+  public Seen watchdogFailed() {
     watchdogFailed = true;
     return this;
   }
 
-  Seen diskFull() {
+  public Seen diskFull() {
     diskFull = true;
     return this;
   }
 
   /** The disks of all members whose answers are added from now on are full. */
-  Seen peersFull() {
+  public Seen peersFull() {
     peersFull = true;
     return this;
   }
 
   /** What the answers added from now on show about their positions. */
-  Seen peersStreamed(PeerAnswer.Streamed evidence) {
+  public Seen peersStreamed(PeerAnswer.Streamed evidence) {
     streamed = evidence;
     return this;
   }
 
   /** The server has restarted, and the end of its WAL is unknown. */
-  Seen positionUnknown() {
+  public Seen positionUnknown() {
     positionKnown = false;
     return this;
   }
 
-  Seen failoverRequest(Optional<String> from, Optional<String> to) {
+  public Seen failoverRequest(Optional<String> from, Optional<String> to) {
     failover = Optional.of(new ManualFailover(from, to, Optional.empty(), 11));
     return this;
   }
 
-  Seen scheduledSwitchover(Instant when) {
+  public Seen scheduledSwitchover(Instant when) {
     failover =
         Optional.of(
             new ManualFailover(Optional.of("node1"), Optional.empty(), Optional.of(when), 11));
     return this;
   }
 
-  Seen job(Job.Kind kind) {
+  public Seen job(Job.Kind kind) {
     job = Optional.of(new Job(kind, "start", NOW));
     return this;
   }
@@ -388,12 +414,12 @@ final class Seen {
     return this;
   }
 
-  Seen stalled(Stall how) {
+  public Seen stalled(Stall how) {
     stall = Optional.of(how);
     return this;
   }
 
-  Seen wants(boolean restart, boolean reinitialize, boolean bootstrap) {
+  public Seen wants(boolean restart, boolean reinitialize, boolean bootstrap) {
     wanted =
         new Observation.Wanted(
             restart,
@@ -404,81 +430,81 @@ final class Seen {
   }
 
   /** The configuration has a method that creates replicas without a leader. */
-  Seen restores() {
+  public Seen restores() {
     wanted = wanted.restoring(true);
     return this;
   }
 
-  Seen wantsCopy(CopyOf source) {
+  public Seen wantsCopy(CopyOf source) {
     wanted = new Observation.Wanted(false, Optional.of(source), false, false);
     return this;
   }
 
-  Seen wantsToStop() {
+  public Seen wantsToStop() {
     wanted = new Observation.Wanted(false, Optional.empty(), false, true);
     return this;
   }
 
   /** node1 has been giving up its role as a synchronous standby for this time. */
-  Seen leavingFor(Duration time) {
+  public Seen leavingFor(Duration time) {
     memory = remembering(false, Optional.empty(), Optional.empty(), Optional.of(NOW.minus(time)));
     return this;
   }
 
-  Seen remembers(AgentMemory changed) {
+  public Seen remembers(AgentMemory changed) {
     memory = changed;
     return this;
   }
 
-  Seen upstream(Optional<Upstream> changed) {
+  public Seen upstream(Optional<Upstream> changed) {
     upstream = changed;
     return this;
   }
 
   /** The server has other synchronous names than the remembered ones. */
-  Seen namesNow(String text) {
+  public Seen namesNow(String text) {
     names = text;
     return this;
   }
 
   /** The agent has written these synchronous names since the server reported its own. */
-  Seen namesWritten(String text) {
+  public Seen namesWritten(String text) {
     memory = memory.withNamesWritten(text);
     return this;
   }
 
-  Seen standbySignal() {
+  public Seen standbySignal() {
     standbySignal = true;
     return this;
   }
 
-  Seen names(String text, long effectiveAt) {
+  public Seen names(String text, long effectiveAt) {
     names = text;
     memory =
         remembering(true, Optional.of(NOW), Optional.of(new Lsn(effectiveAt)), Optional.empty());
     return this;
   }
 
-  Seen standby(String name, String syncState, long flushed) {
+  public Seen standby(String name, String syncState, long flushed) {
     return standby(name, syncState, flushed, flushed);
   }
 
-  Seen standby(String name, String syncState, long flushed, long replayed) {
+  public Seen standby(String name, String syncState, long flushed, long replayed) {
     Lsn lsn = new Lsn(flushed);
     standbys.add(new Server.Standby(name, "streaming", syncState, lsn, lsn, new Lsn(replayed)));
     return this;
   }
 
-  Seen answers(String name, boolean primary, long bytes) {
+  public Seen answers(String name, boolean primary, long bytes) {
     return answers(name, primary, bytes, Tags.NONE);
   }
 
-  Seen answers(String name, boolean primary, long bytes, Tags with) {
+  public Seen answers(String name, boolean primary, long bytes, Tags with) {
     return answers(name, primary, bytes, 1, with);
   }
 
   /** A replica answers. */
-  Seen answersOn(int onTimeline, String name, long bytes, Tags with) {
+  public Seen answersOn(int onTimeline, String name, long bytes, Tags with) {
     return answers(name, false, bytes, onTimeline, with);
   }
 
@@ -499,19 +525,19 @@ final class Seen {
   }
 
   /** The server has not answered for this time. */
-  Seen serverSilentFor(Duration duration) {
+  public Seen serverSilentFor(Duration duration) {
     silentSince = new SilentSince(Optional.of(now.minus(duration)), silentSince.connections());
     return this;
   }
 
   /** The server has answered no new connection for this time, but queries in open sessions. */
-  Seen takesNoConnectionsFor(Duration duration) {
+  public Seen takesNoConnectionsFor(Duration duration) {
     silentSince = new SilentSince(silentSince.queries(), Optional.of(now.minus(duration)));
     return this;
   }
 
   /** The agent of {@code name} answers, but its server does not. */
-  Seen answersWithoutPosition(String name) {
+  public Seen answersWithoutPosition(String name) {
     peers.put(
         name,
         new PeerAnswer(
@@ -519,12 +545,12 @@ final class Seen {
     return this;
   }
 
-  Seen silent(String name) {
+  public Seen silent(String name) {
     peers.put(name, PeerAnswer.silent(name));
     return this;
   }
 
-  Observation now() {
+  public Observation now() {
     StoreView store =
         new StoreView(
             leader,
@@ -563,7 +589,7 @@ final class Seen {
         memory);
   }
 
-  Decision decision() {
+  public Decision decision() {
     return HaPolicy.STANDARD.decide(now());
   }
 }

@@ -1,11 +1,13 @@
 package dev.ordeal.agent.policy;
 
-import dev.ordeal.agent.policy.DynamicSettings.Failover;
-import dev.ordeal.agent.policy.DynamicSettings.Postgresql;
-import dev.ordeal.agent.policy.DynamicSettings.Rewind;
-import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
-import dev.ordeal.agent.policy.DynamicSettings.SynchronousReplication;
-import dev.ordeal.agent.policy.DynamicSettings.Timing;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings.Failover;
+import dev.ordeal.agent.policy.model.DynamicSettings.Postgresql;
+import dev.ordeal.agent.policy.model.DynamicSettings.Rewind;
+import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.DynamicSettings.SynchronousReplication;
+import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Settings for tests: the defaults, except for the given values. */
-final class Settings {
+public final class Settings {
   private static final DynamicSettings DEFAULTS = DynamicSettings.DEFAULTS;
 
   private Timing timing = DEFAULTS.timing();
@@ -34,7 +36,7 @@ final class Settings {
   }
 
   /** A synchronous standby that lags by more than {@code lag} is replaced. */
-  static DynamicSettings replacing(long lag, String synchronousCommit) {
+  public static DynamicSettings replacing(long lag, String synchronousCommit) {
     var settings = new Settings();
     settings.synchronous = new SynchronousReplication(SynchronousMode.ON, false, 1, lag);
     settings.postgresql = postgresql(Map.of("synchronous_commit", synchronousCommit), Map.of());
@@ -47,19 +49,19 @@ final class Settings {
         new TreeMap<>(parameters), new TreeMap<>(recoveryParameters), List.of(), List.of());
   }
 
-  static DynamicSettings rewinding(Rewind rewind) {
+  public static DynamicSettings rewinding(Rewind rewind) {
     var settings = new Settings();
     settings.rewind = rewind;
     return settings.made();
   }
 
-  static DynamicSettings paused() {
+  public static DynamicSettings paused() {
     var settings = new Settings();
     settings.paused = true;
     return settings.made();
   }
 
-  static DynamicSettings failsafe() {
+  public static DynamicSettings failsafe() {
     var settings = new Settings();
     settings.failsafe = true;
     return settings.made();
@@ -78,24 +80,24 @@ final class Settings {
     return settings.made();
   }
 
-  static DynamicSettings failingOverAtOnce() {
+  public static DynamicSettings failingOverAtOnce() {
     var settings = new Settings();
     settings.failover =
         new Failover(DEFAULTS.failover().maximumLag(), false, Duration.ZERO, Optional.empty());
     return settings.made();
   }
 
-  static DynamicSettings archive() {
+  public static DynamicSettings archive() {
     var settings = new Settings();
     settings.postgresql = postgresql(Map.of(), Map.of("restore_command", "cp /archive/%f %p"));
     return settings.made();
   }
 
-  static DynamicSettings checkingTimelines() {
+  public static DynamicSettings checkingTimelines() {
     return checkingTimelines(SynchronousMode.OFF);
   }
 
-  static DynamicSettings checkingTimelines(SynchronousMode mode) {
+  public static DynamicSettings checkingTimelines(SynchronousMode mode) {
     var settings = new Settings();
     settings.synchronous = new SynchronousReplication(mode, false, 1, -1);
     Failover defaults = DEFAULTS.failover();
@@ -104,7 +106,7 @@ final class Settings {
     return settings.made();
   }
 
-  static DynamicSettings timed(Duration timeToLive, Duration loopWait) {
+  public static DynamicSettings timed(Duration timeToLive, Duration loopWait) {
     var settings = new Settings();
     settings.timing = new Timing(timeToLive, loopWait, DEFAULTS.timing().retryTimeout());
     return settings.made();

@@ -3,7 +3,14 @@ package dev.ordeal.agent.policy;
 import static dev.ordeal.agent.policy.Decisions.decides;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.names.Lsn;
 import java.util.List;
 import java.util.Map;

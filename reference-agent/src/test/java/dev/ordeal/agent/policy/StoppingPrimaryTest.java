@@ -3,6 +3,11 @@ package dev.ordeal.agent.policy;
 import static dev.ordeal.agent.policy.Decisions.decides;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StopMode;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,9 @@ package dev.ordeal.agent.postgres;
 
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.CustomMethod;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.names.Lsn;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,16 +17,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Server settings for tests. */
-final class Servers {
+public final class Servers {
   private Servers() {}
 
   /** A server with all files and tools in {@code folder}. */
-  static ServerSettings in(Path folder, BootstrapSection bootstrap) {
+  public static ServerSettings in(Path folder, BootstrapSection bootstrap) {
     return in(folder, bootstrap, List.of());
   }
 
   /** As {@link #in(Path, BootstrapSection)}, with {@code methods} before pg_basebackup. */
-  static ServerSettings in(Path folder, BootstrapSection bootstrap, List<CustomMethod> methods) {
+  public static ServerSettings in(
+      Path folder, BootstrapSection bootstrap, List<CustomMethod> methods) {
     return in(
         folder,
         bootstrap,
@@ -36,7 +38,7 @@ final class Servers {
   }
 
   /** As {@link #in(Path, BootstrapSection)}, reached by a socket in a folder instead of by TCP. */
-  static ServerSettings onSocket(Path folder, BootstrapSection bootstrap) {
+  public static ServerSettings onSocket(Path folder, BootstrapSection bootstrap) {
     return in(
         folder,
         bootstrap,
@@ -49,7 +51,7 @@ final class Servers {
   /**
    * As {@link #in(Path, BootstrapSection)}, with another configuration file or {@code custom_conf}.
    */
-  static ServerSettings in(
+  public static ServerSettings in(
       Path folder, BootstrapSection bootstrap, Path configuration, Optional<String> custom) {
     return in(folder, bootstrap, List.of(), configuration, custom, false);
   }
@@ -80,7 +82,7 @@ final class Servers {
   }
 
   /** A custom bootstrap method that runs {@code command}. */
-  static BootstrapSection by(
+  public static BootstrapSection by(
       String command,
       boolean keepExistingRecoveryConf,
       Map<String, String> recovery,
@@ -108,12 +110,12 @@ final class Servers {
    *
    * @return the obstacle; delete it to allow writing again
    */
-  static Path blockPasswordFile(Path folder) throws IOException {
+  public static Path blockPasswordFile(Path folder) throws IOException {
     return Files.createDirectories(folder.resolve("pgpass.new/in-the-way"));
   }
 
   /** A replica as in its DCS key. */
-  static Member member(String name, Map<String, Object> tags) {
+  public static Member member(String name, Map<String, Object> tags) {
     return new Member(
         name,
         "postgres://" + name + ":5432/postgres",

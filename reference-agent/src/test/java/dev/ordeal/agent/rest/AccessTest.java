@@ -3,9 +3,9 @@ package dev.ordeal.agent.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Requests.Outcome;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.rest.RestSettings.Credentials;
 import java.io.IOException;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.json.Json;
-import dev.ordeal.agent.policy.ManualFailover;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.SyncState;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.ordeal.agent.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Requests.Outcome;
-import dev.ordeal.agent.policy.SynchronousMode;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.agent.policy.model.Tags;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -3,11 +3,11 @@ package dev.ordeal.agent.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.ServerStatus;
-import dev.ordeal.agent.policy.Job;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.SyncState;
-import dev.ordeal.agent.policy.SynchronousMode;
-import dev.ordeal.agent.policy.Tags;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Role;
 import java.time.Duration;
 import java.util.List;

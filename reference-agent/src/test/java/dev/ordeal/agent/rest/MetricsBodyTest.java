@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.ServerStatus;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.SyncState;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.ordeal.agent.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.ManualFailover;
+import dev.ordeal.agent.policy.model.ManualFailover;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

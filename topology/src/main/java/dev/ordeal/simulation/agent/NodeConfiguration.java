@@ -5,7 +5,7 @@ import dev.ordeal.agent.configuration.ConfigurationReader;
 import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.cycle.SettingsReader;
-import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;

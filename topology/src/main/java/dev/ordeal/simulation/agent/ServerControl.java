@@ -1,9 +1,9 @@
 package dev.ordeal.simulation.agent;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.Upstream;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.postgres.SimulatedServer;

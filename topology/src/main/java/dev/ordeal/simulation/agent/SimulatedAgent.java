@@ -6,7 +6,7 @@ import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.Watchdog;
 import dev.ordeal.agent.etcd.EtcdDcs;
 import dev.ordeal.agent.peers.RestPeers;
-import dev.ordeal.agent.policy.HaPolicy;
+import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.rest.RestApi;
 import dev.ordeal.agent.rest.RestSettings;
 import dev.ordeal.environment.ServicePorts;

@@ -1,6 +1,6 @@
 package dev.ordeal.simulation.agent;
 
-import dev.ordeal.agent.postgres.UnansweredConnections;
+import dev.ordeal.agent.postgres.connection.UnansweredConnections;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;

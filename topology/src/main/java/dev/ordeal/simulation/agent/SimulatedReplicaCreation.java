@@ -1,8 +1,8 @@
 package dev.ordeal.simulation.agent;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Upstream;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.simulation.delays.Delay;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.delays.DrawnDelays;

@@ -1,7 +1,7 @@
 package dev.ordeal.simulation.agent;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Upstream;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import java.util.LinkedHashMap;
 import java.util.Map;

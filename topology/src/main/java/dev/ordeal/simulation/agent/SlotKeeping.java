@@ -1,8 +1,8 @@
 package dev.ordeal.simulation.agent;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.postgres.PhysicalSlots;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.postgres.slots.PhysicalSlots;
 import dev.ordeal.simulation.postgres.ReplicationSlots;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import java.util.Set;

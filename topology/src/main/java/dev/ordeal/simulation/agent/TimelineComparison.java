@@ -1,12 +1,12 @@
 package dev.ordeal.simulation.agent;
 
-import dev.ordeal.agent.policy.HistoryLine;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.Upstream;
-import dev.ordeal.agent.policy.WalFit;
-import dev.ordeal.agent.postgres.Divergence;
-import dev.ordeal.agent.postgres.TimelineFork;
-import dev.ordeal.agent.postgres.WrittenTimeline;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.postgres.creation.Divergence;
+import dev.ordeal.agent.postgres.storage.TimelineFork;
+import dev.ordeal.agent.postgres.storage.WrittenTimeline;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.postgres.SimulatedServer;

@@ -1,12 +1,12 @@
 package dev.ordeal.simulation.mistakes;
 
-import dev.ordeal.agent.policy.ClusterStatus;
-import dev.ordeal.agent.policy.LeaseView;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.Observation.PeerReport;
-import dev.ordeal.agent.policy.Observation.StoreReport;
-import dev.ordeal.agent.policy.PeerAnswer;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.LeaseView;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Observation.PeerReport;
+import dev.ordeal.agent.policy.model.Observation.StoreReport;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.StoreView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.ordeal.simulation.mistakes;
 
-import dev.ordeal.agent.policy.Action;
-import dev.ordeal.agent.policy.Decision;
-import dev.ordeal.agent.policy.HaPolicy;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.Policy;
-import dev.ordeal.agent.policy.TakeoverDelay;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Policy;
+import dev.ordeal.agent.policy.model.TakeoverDelay;
+import dev.ordeal.agent.policy.rules.HaPolicy;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

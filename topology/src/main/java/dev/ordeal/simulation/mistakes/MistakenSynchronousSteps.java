@@ -1,10 +1,10 @@
 package dev.ordeal.simulation.mistakes;
 
-import dev.ordeal.agent.policy.Action;
-import dev.ordeal.agent.policy.Decision;
-import dev.ordeal.agent.policy.Observation;
-import dev.ordeal.agent.policy.SyncState;
-import dev.ordeal.agent.policy.SynchronousNames;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.synchronous.SynchronousNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

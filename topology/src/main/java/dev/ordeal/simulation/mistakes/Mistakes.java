@@ -1,8 +1,8 @@
 package dev.ordeal.simulation.mistakes;
 
 import dev.ordeal.agent.cycle.AgentParts;
-import dev.ordeal.agent.policy.HaPolicy;
-import dev.ordeal.agent.policy.Policy;
+import dev.ordeal.agent.policy.model.Policy;
+import dev.ordeal.agent.policy.rules.HaPolicy;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

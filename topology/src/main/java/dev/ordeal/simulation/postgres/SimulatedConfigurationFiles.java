@@ -1,6 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
-import dev.ordeal.agent.policy.Upstream;
+import dev.ordeal.agent.policy.model.Upstream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

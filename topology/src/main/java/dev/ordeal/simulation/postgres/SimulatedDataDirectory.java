@@ -1,6 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
-import dev.ordeal.agent.postgres.ControlData;
+import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.names.Lsn;
 import java.util.Map;
 import java.util.Optional;

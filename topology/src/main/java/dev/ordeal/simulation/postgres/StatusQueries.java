@@ -1,8 +1,8 @@
 package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.agent.cycle.ServerStatus;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.ServerState;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
-import dev.ordeal.agent.policy.HistoryLine;
+import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.names.Lsn;
 import java.util.ArrayList;
 import java.util.List;

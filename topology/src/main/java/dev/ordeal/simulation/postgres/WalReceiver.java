@@ -1,6 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
-import dev.ordeal.agent.policy.Upstream;
+import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.environment.Link;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Connection;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.ManualFailover;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.SyncState;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.TimelineClaim;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

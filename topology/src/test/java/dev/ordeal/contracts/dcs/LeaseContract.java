@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.StoreView;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;

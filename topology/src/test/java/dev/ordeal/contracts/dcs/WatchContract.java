@@ -3,7 +3,7 @@ package dev.ordeal.contracts.dcs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Dcs;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;

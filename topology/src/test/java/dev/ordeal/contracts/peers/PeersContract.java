@@ -3,7 +3,7 @@ package dev.ordeal.contracts.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Peers;
-import dev.ordeal.agent.policy.PeerAnswer;
+import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;

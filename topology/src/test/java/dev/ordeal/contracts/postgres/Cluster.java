@@ -2,8 +2,8 @@ package dev.ordeal.contracts.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StopMode;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.contracts.postgres.ServerFixture.Commit;
 import dev.ordeal.contracts.postgres.ServerFixture.Node;
 import dev.ordeal.contracts.postgres.ServerFixture.Place;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.WalFit;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.WalFit;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

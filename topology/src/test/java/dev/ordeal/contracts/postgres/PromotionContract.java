@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.HistoryLine;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.WalFit;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.WalFit;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.TaskGroup;

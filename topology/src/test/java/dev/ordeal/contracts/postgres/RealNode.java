@@ -3,7 +3,7 @@ package dev.ordeal.contracts.postgres;
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.postgres.PostgresServer;
-import dev.ordeal.agent.postgres.ServerSettings;
+import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.contracts.postgres.ServerFixture.Commit;
 import dev.ordeal.contracts.postgres.ServerFixture.Node;
 import dev.ordeal.world.TaskGroup;

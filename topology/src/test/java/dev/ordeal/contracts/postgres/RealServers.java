@@ -1,6 +1,6 @@
 package dev.ordeal.contracts.postgres;
 
-import dev.ordeal.agent.policy.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.World;
 import java.io.IOException;

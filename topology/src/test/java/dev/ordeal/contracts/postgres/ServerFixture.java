@@ -1,10 +1,10 @@
 package dev.ordeal.contracts.postgres;
 
 import dev.ordeal.agent.cycle.Postgres;
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Tags;
-import dev.ordeal.agent.policy.Upstream;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;

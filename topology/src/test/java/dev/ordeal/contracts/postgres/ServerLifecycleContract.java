@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StopMode;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Task;

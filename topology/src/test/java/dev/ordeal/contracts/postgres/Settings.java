@@ -1,9 +1,9 @@
 package dev.ordeal.contracts.postgres;
 
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.DynamicSettings.Postgresql;
-import dev.ordeal.agent.policy.DynamicSettings.SynchronousReplication;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings.Postgresql;
+import dev.ordeal.agent.policy.model.DynamicSettings.SynchronousReplication;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -3,9 +3,9 @@ package dev.ordeal.contracts.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Postgres;
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

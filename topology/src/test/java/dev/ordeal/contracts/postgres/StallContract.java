@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
-import dev.ordeal.agent.policy.Progress;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.Progress;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Task;
 import java.nio.file.Files;

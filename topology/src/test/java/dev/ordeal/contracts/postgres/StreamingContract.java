@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.Member;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.ServerState;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.StoreView;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Lsn;
 import java.util.Optional;
 import java.util.Set;

@@ -3,10 +3,10 @@ package dev.ordeal.contracts.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Postgres;
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.SynchronousMode;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.world.Mailbox;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.ordeal.contracts.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.Server;
-import dev.ordeal.agent.policy.StopMode;
-import dev.ordeal.agent.policy.WalFit;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.WalFit;
 import dev.ordeal.names.Lsn;
 import java.nio.file.Files;
 import java.nio.file.Path;

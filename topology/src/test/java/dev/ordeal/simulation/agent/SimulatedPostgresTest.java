@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.DynamicSettings;
-import dev.ordeal.agent.policy.Server.DataDirectory;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Server.DataDirectory;
 import dev.ordeal.contracts.postgres.PostgresContract;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Network;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.etcd.EtcdDcs;
 import dev.ordeal.agent.etcd.EtcdMemberApi;
-import dev.ordeal.agent.policy.TimelineClaim;
+import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.contracts.dcs.DcsContract;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.Probes.LeaderKey;

@@ -1,6 +1,0 @@
-package dev.ordeal.agent.policy;
-
-/** Decides what an agent does. Pure: the same observation gives the same decision. */
-public interface Policy {
-  Decision decide(Observation seen);
-}

@@ -1,0 +1,88 @@
+package dev.ordeal.agent.policy.election;
+
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.names.Lsn;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Whether another node could lead (contract, section 4.3). Pure. */
+public final class CandidateFitness {
+  private CandidateFitness() {}
+
+  public static boolean anotherCouldLead(Observation seen) {
+    return seen.answers().stream().anyMatch(answer -> fit(seen, answer));
+  }
+
+  /** Reachable, allowed, not too far behind; in synchronous mode a synchronous standby. */
+  public static boolean fit(Observation seen, PeerAnswer answer) {
+    return couldLead(seen, answer)
+        && (!seen.settings().isSynchronous() || seen.store().sync().isStandby(answer.name()));
+  }
+
+  /** As {@link #fit}, synchronous or not. */
+  public static boolean couldLead(Observation seen, PeerAnswer answer) {
+    return answer.isAble()
+        && !answer.primary()
+        && !lagsTooMuch(seen, answer.position())
+        && !isBehindInTimeline(seen, answer.timeline());
+  }
+
+  /**
+   * Whether {@code position} is unknown, or lags the last published one by more than {@code
+   * maximum_lag_on_failover}.
+   */
+  static boolean lagsTooMuch(Observation seen, Optional<Lsn> position) {
+    long limit = seen.settings().failover().maximumLag();
+    return position.isEmpty()
+        || seen.store()
+            .status()
+            .optime()
+            .filter(published -> published.minus(position.get()) > limit)
+            .isPresent();
+  }
+
+  /**
+   * Whether {@code check_timeline} keeps a node on {@code timeline} from leading: the cluster is on
+   * a later one. Both the store's history and any node fit to lead can show that: a leader cut off
+   * from the store during its promotion wrote no history, but its replicas have the writes that it
+   * acknowledged. A standby cluster starts no timelines itself.
+   */
+  static boolean isBehindInTimeline(Observation seen, Optional<Integer> timeline) {
+    return seen.settings().failover().checkTimeline()
+        && !seen.isStandbyCluster()
+        && (timeline.isEmpty() || timeline.get() < newestTimeline(seen));
+  }
+
+  /** Ignores nodes that may not lead: waiting for them would leave the cluster without a leader. */
+  private static int newestTimeline(Observation seen) {
+    IntStream answered =
+        seen.answers().stream()
+            .filter(PeerAnswer::reachable)
+            .filter(answer -> mayLead(seen, answer.name(), answer.tags()))
+            .filter(answer -> !lagsTooMuch(seen, answer.position()))
+            .flatMap(answer -> answer.timeline().stream())
+            .mapToInt(Integer::intValue);
+    IntStream own =
+        mayLead(seen, seen.me(), seen.tags()) && !lagsTooMuch(seen, seen.server().wal().position())
+            ? seen.server().wal().timeline().stream().mapToInt(Integer::intValue)
+            : IntStream.empty();
+    return IntStream.concat(answered, own).reduce(seen.store().timeline(), Math::max);
+  }
+
+  /** Whether tags, the key {@code sync} and the failsafe list let {@code name} lead. */
+  static boolean mayLead(Observation seen, String name, Tags tags) {
+    SyncState sync = seen.store().sync();
+    boolean isSynchronous = !seen.settings().isSynchronous() || !sync.exists() || sync.names(name);
+    return isSynchronous && !tags.noFailover() && !isOutOfFailsafe(seen, name);
+  }
+
+  /** In failsafe mode only members on the last leader's list may lead. */
+  public static boolean isOutOfFailsafe(Observation seen, String name) {
+    return seen.settings().failsafeMode()
+        && !seen.store().failsafe().isEmpty()
+        && !seen.store().failsafe().containsKey(name);
+  }
+}

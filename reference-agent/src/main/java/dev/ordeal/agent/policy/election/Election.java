@@ -1,0 +1,246 @@
+package dev.ordeal.agent.policy.election;
+
+import dev.ordeal.agent.policy.election.Votes.Voter;
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.agent.policy.model.TakeoverDelay;
+import java.util.Optional;
+
+/**
+ * Whether this node stands for election while the leader key is free (contract, section 4.2). Pure.
+ *
+ * <p>The store ensures a single winner: the key is created, never overwritten. This class ensures
+ * that the winner is fit and that no reachable member is a better candidate.
+ */
+public final class Election {
+  private Election() {}
+
+  /** Why this node does not stand; empty when it does. */
+  public static Optional<String> against(Observation seen) {
+    return standing(seen)
+        .or(() -> synchronous(seen))
+        .or(() -> request(seen))
+        .or(() -> position(seen))
+        .or(() -> others(seen))
+        .or(() -> TakeoverDelay.against(seen))
+        .or(() -> votes(seen));
+  }
+
+  private static Optional<String> standing(Observation seen) {
+    if (seen.settings().paused() && !isCandidate(seen)) {
+      return Optional.of(
+          "PAUSE: waiting for a primary; no replica is promoted in maintenance mode");
+    }
+    if (seen.lease().id().isEmpty()) {
+      return Optional.of("waiting for a lease of my own");
+    }
+    if (!seen.lease().holds(seen.now())) {
+      return Optional.of("waiting: my lease was not renewed in time, a leader under it must stop");
+    }
+    if (seen.memory().isOutAfterFailedPromotion(seen.now())) {
+      return Optional.of("waiting: I failed to be promoted a moment ago");
+    }
+    if (seen.tags().noFailover()) {
+      return notAllowed();
+    }
+    if (seen.node().watchdogFailed()) {
+      return Optional.of("not allowed to be promoted: the watchdog device cannot be used");
+    }
+    if (CandidateFitness.isOutOfFailsafe(seen, seen.me())) {
+      return Optional.of("not allowed to be promoted: I am not in the failsafe list");
+    }
+    return Optional.empty();
+  }
+
+  /** In synchronous mode only nodes with every acknowledged write may stand. */
+  private static Optional<String> synchronous(Observation seen) {
+    return isSynchronousEnough(seen, seen.me()) ? Optional.empty() : notAllowed();
+  }
+
+  /** A failover, other than a switchover, may name a node that is not synchronous. */
+  private static boolean isSynchronousEnough(Observation seen, String name) {
+    SyncState sync = seen.store().sync();
+    return seen.settings().synchronous().mode() != SynchronousMode.ON
+        || !sync.exists()
+        || sync.names(name)
+        || (isCandidate(seen, name)
+            && seen.store().failover().filter(request -> !request.isSwitchover()).isPresent());
+  }
+
+  private static boolean isCandidate(Observation seen) {
+    return isCandidate(seen, seen.me());
+  }
+
+  private static boolean isCandidate(Observation seen, String name) {
+    return seen.store()
+        .failover()
+        .flatMap(ManualFailover::candidate)
+        .filter(name::equals)
+        .isPresent();
+  }
+
+  /**
+   * A fit requested candidate goes first, the former leader last. A node does not wait for one that
+   * lacks votes, may not be promoted, or itself waits for a node that is ahead: the two would wait
+   * for each other.
+   */
+  private static Optional<String> request(Observation seen) {
+    Optional<ManualFailover> request = seen.store().failover();
+    if (request.isEmpty() || isCandidate(seen)) {
+      return Optional.empty();
+    }
+    Optional<String> candidate = request.get().candidate();
+    boolean candidateIsFit =
+        candidate
+            .flatMap(seen::answer)
+            .filter(answer -> CandidateFitness.couldLead(seen, answer))
+            .filter(answer -> !CandidateFitness.isOutOfFailsafe(seen, answer.name()))
+            .filter(answer -> isSynchronousEnough(seen, answer.name()))
+            .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
+            .isPresent();
+    if (candidateIsFit) {
+      return Optional.of(
+          "manual failover: waiting for " + candidate.orElse("") + " to take the key");
+    }
+    boolean wasLeader = request.get().leader().filter(seen.me()::equals).isPresent();
+    boolean anotherIsFit =
+        seen.answers().stream()
+            .filter(answer -> CandidateFitness.fit(seen, answer))
+            .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
+            .anyMatch(answer -> seen.store().sync().exists() || isLevel(seen, answer));
+    return wasLeader && anotherIsFit
+        ? Optional.of("manual failover: I was the leader and another node is fit")
+        : Optional.empty();
+  }
+
+  private static boolean isLevel(Observation seen, PeerAnswer answer) {
+    return compareToMine(seen, answer).filter(ahead -> ahead >= 0).isPresent();
+  }
+
+  /**
+   * The requested candidate may lag, but not be on an old timeline: a leader that refused to hand
+   * over to it, and died before it could clear the request, leaves the request behind.
+   */
+  private static Optional<String> position(Observation seen) {
+    if (seen.server().wal().position().isEmpty()) {
+      return Optional.of(
+          "not allowed to promote: the end of my WAL is unknown, or recovery follows a timeline"
+              + " that my WAL has diverged from");
+    }
+    if (!isCandidate(seen) && CandidateFitness.lagsTooMuch(seen, seen.server().wal().position())) {
+      return Optional.of("My wal position exceeds maximum replication lag");
+    }
+    return CandidateFitness.isBehindInTimeline(seen, seen.server().wal().timeline())
+        ? Optional.of("My timeline is behind the last known timeline of the cluster")
+        : Optional.empty();
+  }
+
+  private static Optional<String> others(Observation seen) {
+    for (PeerAnswer answer : seen.answers()) {
+      Optional<String> better = better(seen, answer);
+      if (better.isPresent()) {
+        return better;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> better(Observation seen, PeerAnswer answer) {
+    if (!answer.reachable()) {
+      return Optional.empty();
+    }
+    if (answer.primary()) {
+      return Optional.of("Primary (" + answer.name() + ") is still alive");
+    }
+    boolean formerLeader = lastLeader(seen).filter(answer.name()::equals).isPresent();
+    Optional<Integer> compared = compareToMine(seen, answer);
+    // A node without a position does not stand, so waiting for it could take forever.
+    if (isCandidate(seen) || !mayStand(seen, answer) || compared.isEmpty()) {
+      return Optional.empty();
+    }
+    Voter me = Voter.me(seen);
+    Voter peer = Voter.of(answer);
+    if (isAbandoned(seen, peer) && isOnNewerTimeline(seen, me, peer)) {
+      return Optional.empty();
+    }
+    if (isAbandoned(seen, me)
+        && isOnNewerTimeline(seen, peer, me)
+        && standsDespiteMe(seen, answer)) {
+      return Optional.of("My WAL has diverged from the cluster's, which " + answer.name() + " has");
+    }
+    int ahead = compared.get();
+    if (ahead > 0 && !(formerLeader && seen.store().sync().exists())) {
+      return Optional.of("Wal position of " + answer.name() + " is ahead of my wal position");
+    }
+    long priority = answer.tags().failoverPriority();
+    long mine = seen.tags().failoverPriority();
+    return ahead == 0 && !formerLeader && priority > mine
+        ? Optional.of(
+            answer.name()
+                + " has equally tolerable WAL position and priority "
+                + priority
+                + ", while this node has priority "
+                + mine)
+        : Optional.empty();
+  }
+
+  /**
+   * Positions on two branches cannot be compared: the one that the cluster has taken goes first.
+   */
+  private static boolean isAbandoned(Observation seen, Voter node) {
+    return !seen.isStandbyCluster()
+        && seen.store().showsDivergence(node.timeline(), node.position());
+  }
+
+  private static boolean isOnNewerTimeline(Observation seen, Voter node, Voter than) {
+    return !isAbandoned(seen, node)
+        && !ManualPromotion.isOn(seen, node.timeline())
+        && node.timeline().flatMap(its -> than.timeline().filter(other -> its > other)).isPresent();
+  }
+
+  /** Patroni compares positions only, and would wait for this node in turn. */
+  private static boolean standsDespiteMe(Observation seen, PeerAnswer answer) {
+    return CandidateFitness.couldLead(seen, answer)
+        && Votes.suffice(seen, Voter.of(answer))
+        && seen.store().member(answer.name()).filter(Member::isReferenceAgent).isPresent();
+  }
+
+  /** Prefers the key {@code sync}, which is known to a restarted agent too. */
+  private static Optional<String> lastLeader(Observation seen) {
+    return seen.store().sync().leader().or(() -> seen.memory().lastLeader().name());
+  }
+
+  /**
+   * Ignores nodes that will not stand themselves: waiting for them would leave the cluster without
+   * a leader.
+   */
+  private static boolean mayStand(Observation seen, PeerAnswer answer) {
+    return CandidateFitness.mayLead(seen, answer.name(), answer.tags())
+        && !(seen.settings().isQuorum() && ManualPromotion.isOn(seen, answer.timeline()))
+        && !CandidateFitness.isBehindInTimeline(seen, answer.timeline());
+  }
+
+  private static Optional<String> votes(Observation seen) {
+    Voter me = Voter.me(seen);
+    return Votes.suffice(seen, me)
+        ? Optional.empty()
+        : Optional.of(
+            "not enough votes: "
+                + Votes.count(seen, seen.store().sync(), me)
+                + " of "
+                + seen.store().sync().quorum());
+  }
+
+  /** Compares a peer's position with this node's; empty if one of them is unknown. */
+  private static Optional<Integer> compareToMine(Observation seen, PeerAnswer answer) {
+    return answer.position().flatMap(its -> seen.server().wal().position().map(its::compareTo));
+  }
+
+  private static Optional<String> notAllowed() {
+    return Optional.of("following a different leader because I am not allowed to promote");
+  }
+}

@@ -1,0 +1,72 @@
+package dev.ordeal.agent.policy.election;
+
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Server;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** How a leader checks the key {@code failover} (contract, section 4.3). Pure. */
+public final class Switchovers {
+  private Switchovers() {}
+
+  /** Why the request is rejected and cleared; empty if it is valid. */
+  public static Optional<String> against(Observation seen, ManualFailover request) {
+    if (request.leader().filter(name -> !name.equals(seen.me())).isPresent()) {
+      return Optional.of(
+          "manual failover: leader name does not match: "
+              + request.leader().orElse("")
+              + " != "
+              + seen.me());
+    }
+    if (request.candidate().filter(seen.me()::equals).isPresent()) {
+      return Optional.of("manual failover: I am already the leader, no need to failover");
+    }
+    if (seen.settings().paused() && request.candidate().isEmpty()) {
+      return Optional.of("manual failover: only to a specific candidate in maintenance mode");
+    }
+    if (request.leader().isEmpty() && request.candidate().isEmpty()) {
+      return Optional.of("manual failover: no candidate is named");
+    }
+    Duration stale = seen.settings().timing().loopWait().multipliedBy(3).dividedBy(2);
+    return request.scheduledAt().filter(at -> at.plus(stale).isBefore(seen.wallClock())).isPresent()
+        ? Optional.of("manual failover: the scheduled time has passed, it is stale")
+        : Optional.empty();
+  }
+
+  /** Whether its time has come. */
+  public static boolean isDue(Observation seen, ManualFailover request) {
+    Instant now = seen.wallClock();
+    return request.scheduledAt().map(at -> !now.isBefore(at)).orElse(true);
+  }
+
+  /** Members that could take over; only the named candidate, if there is one. */
+  public static List<String> fit(Observation seen, ManualFailover request) {
+    return seen.answers().stream()
+        .filter(answer -> request.candidate().map(answer.name()::equals).orElse(true))
+        .filter(answer ->
+            request.isSwitchover() || request.candidate().isEmpty()
+                ? CandidateFitness.fit(seen, answer)
+                : CandidateFitness.couldLead(seen, answer))
+        .map(PeerAnswer::name)
+        .toList();
+  }
+
+  /**
+   * Whether one of {@code candidates} receives the leader's WAL until it stops. Shortly after a
+   * restart no replica streams, and handing over then would lose acknowledged writes. A cascading
+   * replica counts as streaming, since the leader cannot see it.
+   */
+  public static boolean anyStreams(Observation seen, List<String> candidates) {
+    return seen.answers().stream()
+        .filter(answer -> candidates.contains(answer.name()))
+        .anyMatch(answer ->
+            answer.tags().replicateFrom().isPresent()
+                || seen.server().replication().standbys().stream()
+                    .filter(Server.Standby::isStreaming)
+                    .anyMatch(standby -> standby.name().equalsIgnoreCase(answer.name())));
+  }
+}

@@ -1,0 +1,153 @@
+package dev.ordeal.agent.policy.model;
+
+import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What the agent remembers between cycles. Everything else is observed again in each cycle.
+ *
+ * @param lastRead when the store was last read; empty before the first time
+ * @param vacancy set while the leader key is free
+ * @param takeUnanswered whether a request for the free key timed out; the store may still apply it
+ */
+public record AgentMemory(
+    OwnServer server,
+    Failures failures,
+    LastLeader lastLeader,
+    Optional<LastStoreRead> lastRead,
+    Optional<TakeoverDelay> vacancy,
+    boolean takeUnanswered,
+    Synchronous synchronous) {
+
+  /**
+   * This agent's server.
+   *
+   * @param wasPrimary whether it was a primary when last seen running, and this node the leader
+   * @param startedAt when it began to start
+   * @param steppedDown whether this agent has stopped it so that another node may lead
+   */
+  public record OwnServer(boolean wasPrimary, Optional<Moment> startedAt, boolean steppedDown) {}
+
+  /**
+   * What failed when it was last tried.
+   *
+   * @param start whether the server failed to start
+   * @param rejoin why it failed to rejoin the cluster
+   */
+  public record Failures(
+      boolean start, Optional<String> rejoin, Optional<FailedPromotion> promotion) {}
+
+  /**
+   * A promotion that failed.
+   *
+   * @param standAgain when this node may stand for election again
+   * @param refused whether the promotion certainly never reached the server
+   */
+  public record FailedPromotion(Moment standAgain, boolean refused) {}
+
+  /**
+   * The last known leader, present or former.
+   *
+   * @param members API addresses of the members while it held the key
+   * @param leaseLeft last known remaining time of its lease; empty if this node is the leader
+   * @param unpromotedSince when it was first seen while it is not promoted yet
+   */
+  public record LastLeader(
+      Optional<String> name,
+      SortedMap<String, String> members,
+      Optional<RemainingLease> leaseLeft,
+      Optional<Moment> unpromotedSince) {}
+
+  /**
+   * Synchronous replication.
+   *
+   * @param names {@code synchronous_standby_names} as last seen
+   * @param namesSince when this value was first seen
+   * @param namesEffectiveAt WAL position by which they were in effect in every server process
+   * @param leavingSince when this node began to give up its role as a synchronous standby
+   * @param keyReplaced the key {@code sync}; after this node has restricted promotion to itself,
+   *     the value before that; empty once its server may have taken writes
+   * @param written the names last written to the configuration while {@code names} were in effect
+   */
+  public record Synchronous(
+      String names,
+      Optional<Moment> namesSince,
+      Optional<Lsn> namesEffectiveAt,
+      Optional<Moment> leavingSince,
+      Optional<SyncState> keyReplaced,
+      Optional<String> written) {
+
+    /** Names that are written, but that {@code server} has not loaded yet. */
+    public Optional<String> pending(Server server) {
+      String loaded = server.replication().synchronousNames();
+      return written.filter(
+          text -> server.isRunning() && loaded.equals(names) && !loaded.equals(text));
+    }
+  }
+
+  public static final AgentMemory NONE =
+      new AgentMemory(
+          new OwnServer(false, Optional.empty(), false),
+          new Failures(false, Optional.empty(), Optional.empty()),
+          new LastLeader(Optional.empty(), new TreeMap<>(), Optional.empty(), Optional.empty()),
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          new Synchronous(
+              "",
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
+
+  /** A copy that records new {@code synchronous_standby_names} in the configuration. */
+  public AgentMemory withNamesWritten(String names) {
+    Synchronous known = synchronous;
+    return new AgentMemory(
+        server,
+        failures,
+        lastLeader,
+        lastRead,
+        vacancy,
+        takeUnanswered,
+        new Synchronous(
+            known.names,
+            known.namesSince,
+            known.namesEffectiveAt,
+            known.leavingSince,
+            known.keyReplaced,
+            Optional.of(names)));
+  }
+
+  /** A copy that records an unanswered request for the free key. */
+  public AgentMemory withTakeUnanswered() {
+    return new AgentMemory(server, failures, lastLeader, lastRead, vacancy, true, synchronous);
+  }
+
+  /** A copy that records that this agent stops its server for another leader. */
+  public AgentMemory withSteppedDown() {
+    OwnServer stopping = new OwnServer(server.wasPrimary, server.startedAt, true);
+    return new AgentMemory(
+        stopping, failures, lastLeader, lastRead, vacancy, takeUnanswered, synchronous);
+  }
+
+  public AgentMemory with(Failures latest) {
+    return new AgentMemory(
+        server, latest, lastLeader, lastRead, vacancy, takeUnanswered, synchronous);
+  }
+
+  /** Whether a recent promotion failed, so that other members go first. */
+  public boolean isOutAfterFailedPromotion(Moment now) {
+    return failures.promotion.filter(failed -> now.isBefore(failed.standAgain())).isPresent();
+  }
+
+  /** As {@link #isOutAfterFailedPromotion}, where the server cannot become a primary any more. */
+  public boolean isOutAfterRefusedPromotion(Moment now) {
+    return isOutAfterFailedPromotion(now)
+        && failures.promotion.filter(FailedPromotion::refused).isPresent();
+  }
+}

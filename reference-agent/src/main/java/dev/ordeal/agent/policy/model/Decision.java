@@ -1,0 +1,24 @@
+package dev.ordeal.agent.policy.model;
+
+import java.util.List;
+
+/**
+ * The actions of one cycle and their reason.
+ *
+ * @param rule name of the deciding rule
+ * @param reason text for log, REST API and evidence; as in the contract where that defines one
+ */
+public record Decision(String rule, String reason, List<Action> actions) {
+  public Decision {
+    actions = List.copyOf(actions);
+  }
+
+  /** Whether the rule decided to do nothing. */
+  public boolean isNothing() {
+    return actions.isEmpty();
+  }
+
+  public boolean promotes() {
+    return actions.stream().anyMatch(Action.Promote.class::isInstance);
+  }
+}

@@ -1,0 +1,41 @@
+package dev.ordeal.agent.policy.model;
+
+import dev.ordeal.world.Moment;
+
+/**
+ * Long work in progress: a clone, a start, a stop.
+ *
+ * @param what as the contract's answers name it, {@code restart} for instance
+ */
+public record Job(Kind kind, String what, Moment since) {
+  /**
+   * Whether the job only waits for the server to start. That may never end, so newer decisions
+   * replace the job.
+   */
+  public boolean onlyWaitsFor(Server server) {
+    return switch (kind) {
+      case START, REJOIN, CLONE, RESTART -> server.state() == ServerState.STARTING;
+      case BOOTSTRAP, HAND_OVER, DEMOTE, PROMOTE -> false;
+    };
+  }
+
+  /**
+   * How it failed.
+   *
+   * @param refused whether the job certainly had no effect
+   */
+  public record Failure(String why, boolean refused) {}
+
+  /** Work that runs beside the cycles because it takes long. */
+  public enum Kind {
+    BOOTSTRAP,
+    CLONE,
+    START,
+    REJOIN,
+    /** The part of a switchover in which the server still takes writes; a demotion follows. */
+    HAND_OVER,
+    DEMOTE,
+    PROMOTE,
+    RESTART
+  }
+}

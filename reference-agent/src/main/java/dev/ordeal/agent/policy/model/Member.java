@@ -1,0 +1,87 @@
+package dev.ordeal.agent.policy.model;
+
+import dev.ordeal.names.Lsn;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A member's published state, key {@code members/<name>}.
+ *
+ * @param connectUrl {@code conn_url}: {@code postgres://host:port/postgres}, without credentials
+ * @param apiUrl {@code api_url}: address of its REST API
+ * @param state as in the contract, {@code running} for instance
+ * @param role {@code primary}, {@code replica} and so on; {@code master} is read as primary
+ * @param written the whole value as stored, for fields that no rule reads
+ * @param lease id of the lease that holds the member key; 0 for none
+ */
+public record Member(
+    String name,
+    String connectUrl,
+    String apiUrl,
+    String state,
+    String role,
+    Tags tags,
+    Replication replication,
+    Map<String, Object> written,
+    long lease) {
+
+  /**
+   * How far it has come.
+   *
+   * @param position last known WAL position: flushed on a primary; the greater of received and
+   *     replayed on a replica
+   * @param state {@code streaming}, {@code in archive recovery}; absent on a primary
+   */
+  public record Replication(
+      Optional<Lsn> position, Optional<Integer> timeline, Optional<String> state) {
+    static final Replication UNKNOWN =
+        new Replication(Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  public Member {
+    written = Collections.unmodifiableMap(new LinkedHashMap<>(written));
+  }
+
+  public Member(
+      String name,
+      String connectUrl,
+      String apiUrl,
+      String state,
+      String role,
+      Tags tags,
+      Replication replication) {
+    this(name, connectUrl, apiUrl, state, role, tags, replication, Map.of(), 0);
+  }
+
+  /** This member with its key under the lease {@code number}. */
+  public Member under(long number) {
+    return lease == number
+        ? this
+        : new Member(name, connectUrl, apiUrl, state, role, tags, replication, written, number);
+  }
+
+  /** A member of which only the name is known: a leader without a member key. */
+  public static Member unknown(String name) {
+    return new Member(name, "", "", "", "", Tags.NONE, Replication.UNKNOWN);
+  }
+
+  public boolean isRunning() {
+    return state.equals("running");
+  }
+
+  /** Whether a reference agent wrote it; Patroni writes no {@code agent} field. */
+  public boolean isReferenceAgent() {
+    return written.containsKey("agent");
+  }
+
+  public boolean isStreaming() {
+    return replication.state().filter("streaming"::equals).isPresent();
+  }
+
+  /** Whether the member has published an address for replication. */
+  public boolean hasAddress() {
+    return !connectUrl.isEmpty();
+  }
+}

@@ -1,0 +1,200 @@
+package dev.ordeal.agent.policy.model;
+
+import dev.ordeal.world.Moment;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Everything that an agent knows in one cycle: the only input of a decision.
+ *
+ * @param now monotonic time, which clock faults do not change; all deadlines use it
+ * @param wallClock only for schedules that users wrote
+ * @param job the running job
+ * @param wanted pending requests to this node
+ */
+public record Observation(
+    Moment now,
+    Instant wallClock,
+    ThisNode node,
+    DynamicSettings settings,
+    StoreReport fromStore,
+    ServerReport fromServer,
+    PeerReport fromPeers,
+    Optional<Job> job,
+    Wanted wanted,
+    AgentMemory memory) {
+
+  /**
+   * This member.
+   *
+   * @param watchdogFailed whether it needs a watchdog device to lead and has none
+   */
+  public record ThisNode(String name, Tags tags, boolean watchdogFailed, NameHolder nameHolder) {
+    public ThisNode(String name, Tags tags, boolean watchdogFailed) {
+      this(name, tags, watchdogFailed, NameHolder.THIS_NODE);
+    }
+  }
+
+  /**
+   * What the store said.
+   *
+   * @param reachable whether it was read in this cycle
+   * @param view as read in this cycle, or as last read while it is unreachable
+   * @param lease this node's own
+   * @param leaderLease last known remaining time of another leader's lease; empty without another
+   *     leader or without an answer
+   */
+  public record StoreReport(
+      boolean reachable, StoreView view, LeaseView lease, Optional<RemainingLease> leaderLease) {}
+
+  /**
+   * What this node's server said.
+   *
+   * @param walFit how its WAL fits its leader's; for a stopped server, at the last failed start
+   * @param stall of this node's work as the leader; empty if it has none
+   */
+  public record ServerReport(
+      Server server, SilentSince silentSince, WalFit walFit, Optional<Stall> stall) {
+    public ServerReport(Server server, SilentSince silentSince, WalFit walFit) {
+      this(server, silentSince, walFit, Optional.empty());
+    }
+  }
+
+  /**
+   * What the other members said.
+   *
+   * @param answers in this cycle, by name; empty if none had to be asked
+   * @param failsafeLeader the leader by a recent {@code POST /failsafe}
+   * @param failsafeAgreed whether all members of the failsafe list accepted this node as leader in
+   *     this cycle; false if they were not asked
+   */
+  public record PeerReport(
+      SortedMap<String, PeerAnswer> answers,
+      Optional<String> failsafeLeader,
+      boolean failsafeAgreed) {
+    public PeerReport {
+      answers = Collections.unmodifiableSortedMap(new TreeMap<>(answers));
+    }
+  }
+
+  /**
+   * Pending requests to this node, and what its configuration file allows.
+   *
+   * @param restart the server is to be restarted now
+   * @param reinitialize the data directory is to be copied again, and its source
+   * @param bootstrap whether the configuration file says how to bootstrap a cluster
+   * @param restore whether the configuration file has a way to create a replica without a leader
+   * @param stop the agent and its server are about to stop
+   */
+  public record Wanted(
+      boolean restart,
+      Optional<CopyOf> reinitialize,
+      boolean bootstrap,
+      boolean restore,
+      boolean stop) {
+    public static final Wanted NOTHING = new Wanted(false, Optional.empty(), false, false);
+
+    public Wanted(boolean restart, Optional<CopyOf> reinitialize, boolean bootstrap, boolean stop) {
+      this(restart, reinitialize, bootstrap, false, stop);
+    }
+
+    /** A copy that says whether a replica can be created without a leader. */
+    public Wanted restoring(boolean can) {
+      return new Wanted(restart, reinitialize, bootstrap, can, stop);
+    }
+  }
+
+  /** The source of a new copy of the data directory. */
+  public enum CopyOf {
+    /** A replica with the tag {@code clonefrom}, otherwise the leader. */
+    ANY_MEMBER,
+    /** The leader alone, by pg_basebackup: Patroni's {@code from_leader}. */
+    LEADER
+  }
+
+  /** This member's name. */
+  public String me() {
+    return node.name();
+  }
+
+  /** Whether the keys with this member's name belong to this node, or are absent. */
+  public boolean hasItsName() {
+    return node.nameHolder() == NameHolder.THIS_NODE;
+  }
+
+  public Tags tags() {
+    return node.tags();
+  }
+
+  public StoreView store() {
+    return fromStore.view();
+  }
+
+  public boolean storeReachable() {
+    return fromStore.reachable();
+  }
+
+  /** This node's own lease. */
+  public LeaseView lease() {
+    return fromStore.lease();
+  }
+
+  public Server server() {
+    return fromServer.server();
+  }
+
+  /**
+   * The settings for the server's configuration files. When synchronous mode is turned off, commits
+   * must wait for the standbys in the key {@code sync} until the leader has deleted that key.
+   */
+  public DynamicSettings serverSettings() {
+    return !settings.isSynchronous()
+            && !isStandbyCluster()
+            && isNamedLeader()
+            && store().sync().exists()
+        ? settings.withMode(SynchronousMode.ON)
+        : settings;
+  }
+
+  public boolean isStandbyCluster() {
+    return settings.standbyCluster().isPresent();
+  }
+
+  /** Whether the store names this node as leader and its lease has not run out. */
+  public boolean leads() {
+    return isNamedLeader() && lease().holds(now);
+  }
+
+  /**
+   * Whether the members that need slots are known: from the store or, in failsafe mode, without it.
+   */
+  public boolean knowsSlots() {
+    return fromStore.reachable()
+        || fromPeers.failsafeAgreed()
+        || fromPeers.failsafeLeader().isPresent();
+  }
+
+  /** Whether the store names this node as leader, with or without a valid lease. */
+  public boolean isNamedLeader() {
+    return hasItsName() && store().isLeader(me());
+  }
+
+  /** The leader, unless that is this node. */
+  public Optional<Member> otherLeader() {
+    return isNamedLeader() ? Optional.empty() : store().leaderMember();
+  }
+
+  /** The answer of the member {@code name}, if it was asked. */
+  public Optional<PeerAnswer> answer(String name) {
+    return Optional.ofNullable(fromPeers.answers().get(name));
+  }
+
+  /** The answers of other members, by name. */
+  public List<PeerAnswer> answers() {
+    return List.copyOf(fromPeers.answers().values());
+  }
+}

@@ -1,0 +1,93 @@
+package dev.ordeal.agent.policy.model;
+
+import dev.ordeal.names.Lsn;
+import java.util.Optional;
+
+/**
+ * Another agent's answer to {@code GET /patroni}, asked before an election or a handover.
+ *
+ * @param reachable whether it answered at all
+ * @param primary whether its server is, or very recently was, a primary
+ * @param position the greater of received and replayed position; empty if unknown
+ * @param watchdogFailed whether it cannot lead because its watchdog does not work
+ */
+public record PeerAnswer(
+    String name,
+    boolean reachable,
+    boolean primary,
+    Optional<Lsn> position,
+    Optional<Integer> timeline,
+    Tags tags,
+    boolean watchdogFailed,
+    boolean diskFull,
+    Streamed streamed) {
+
+  /** What shows that a standby has streamed since its start, and so has no older WAL to replay. */
+  public enum Streamed {
+    UNKNOWN,
+    /** It has replayed a commit made after its start; this relies on the clocks of two machines. */
+    REPLAYED_NEWER_COMMIT,
+    RECEIVED_MORE_THAN_REPLAYED
+  }
+
+  /** An answer that does not show whether the standby has streamed since its start. */
+  public PeerAnswer(
+      String name,
+      boolean reachable,
+      boolean primary,
+      Optional<Lsn> position,
+      Optional<Integer> timeline,
+      Tags tags,
+      boolean watchdogFailed,
+      boolean diskFull) {
+    this(
+        name,
+        reachable,
+        primary,
+        position,
+        timeline,
+        tags,
+        watchdogFailed,
+        diskFull,
+        Streamed.UNKNOWN);
+  }
+
+  /**
+   * Whether it has all WAL up to and including the record at {@code end}. On a later timeline,
+   * after a manual promotion, or on an unknown one, its position does not show that.
+   *
+   * @param of timeline of that WAL, if known
+   */
+  public boolean hasAll(Lsn end, Optional<Integer> of) {
+    boolean follows = of.flatMap(mine -> timeline.filter(its -> its <= mine)).isPresent();
+    return !primary && follows && position.filter(at -> at.compareTo(end) > 0).isPresent();
+  }
+
+  /** This answer with the timeline of its member key, if it has none: Patroni's may lack it. */
+  public PeerAnswer orTimeline(Optional<Integer> published) {
+    return new PeerAnswer(
+        name,
+        reachable,
+        primary,
+        position,
+        timeline.or(() -> published),
+        tags,
+        watchdogFailed,
+        diskFull,
+        streamed);
+  }
+
+  /** Whether it answered and its tags, watchdog and disk let it lead. */
+  public boolean isAble() {
+    return reachable && !tags.noFailover() && !watchdogFailed && !diskFull;
+  }
+
+  public boolean isReplica() {
+    return reachable && !primary;
+  }
+
+  public static PeerAnswer silent(String name) {
+    return new PeerAnswer(
+        name, false, false, Optional.empty(), Optional.empty(), Tags.NONE, false, false);
+  }
+}

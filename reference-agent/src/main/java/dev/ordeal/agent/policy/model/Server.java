@@ -1,0 +1,136 @@
+package dev.ordeal.agent.policy.model;
+
+import dev.ordeal.names.Lsn;
+import dev.ordeal.names.Role;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The last known state of this agent's server.
+ *
+ * @param state as named in the contract
+ * @param role as the server reports it; absent while it does not answer
+ */
+public record Server(
+    ServerState state, Optional<Role> role, Data data, Wal wal, Replication replication) {
+
+  /**
+   * Its data directory.
+   *
+   * @param directory whether it can be started
+   * @param cleanlyStopped whether the last stop was clean, by the control file
+   * @param standbySignal whether it would start as a replica
+   * @param diskFull whether there is no space for another WAL segment, or for as much data
+   */
+  public record Data(
+      DataDirectory directory,
+      Optional<String> systemIdentifier,
+      boolean cleanlyStopped,
+      boolean standbySignal,
+      boolean diskFull) {}
+
+  /**
+   * How far its WAL reaches.
+   *
+   * @param timeline of the server, or, while it is down, of its control file
+   * @param position flushed on a primary; on a replica the greater of received and replayed, empty
+   *     while the end of its WAL is unknown; while it is down, the end of its last checkpoint
+   * @param received by a replica, also before its last start
+   * @param replayed by a replica
+   */
+  public record Wal(
+      Optional<Integer> timeline,
+      Optional<Lsn> position,
+      Optional<Lsn> received,
+      Optional<Lsn> replayed) {}
+
+  /**
+   * Where its WAL comes from and goes to.
+   *
+   * @param upstream configured upstream of a replica
+   * @param streaming whether its WAL receiver streams now
+   * @param standbys replicas that stream from this server
+   * @param synchronousNames {@code synchronous_standby_names} as in effect now
+   */
+  public record Replication(
+      Optional<Upstream> upstream,
+      boolean streaming,
+      List<Standby> standbys,
+      String synchronousNames) {
+    public Replication {
+      standbys = List.copyOf(standbys);
+    }
+
+    private Replication promoted() {
+      return new Replication(upstream, false, standbys, synchronousNames);
+    }
+  }
+
+  /** State of the data directory. */
+  public enum DataDirectory {
+    EMPTY,
+    VALID,
+    /** Left by an interrupted copy or rewind. */
+    UNFINISHED,
+    BROKEN
+  }
+
+  /**
+   * A row of {@code pg_stat_replication}.
+   *
+   * @param name application_name
+   * @param state {@code streaming}, {@code catchup} and so on
+   * @param syncState {@code sync}, {@code quorum}, {@code potential} or {@code async}
+   */
+  public record Standby(
+      String name, String state, String syncState, Lsn written, Lsn flushed, Lsn replayed) {
+    public boolean isStreaming() {
+      return state.equals("streaming");
+    }
+  }
+
+  /** Whether the server needs a copy before it can start. */
+  public boolean isWithoutData() {
+    return data.directory == DataDirectory.EMPTY || data.directory == DataDirectory.UNFINISHED;
+  }
+
+  public boolean isRunning() {
+    return state == ServerState.RUNNING;
+  }
+
+  /** This state after a promotion; values not reported since stay. */
+  public Server promoted() {
+    return new Server(state, Optional.of(Role.PRIMARY), data, wal, replication.promoted());
+  }
+
+  /** This state in maintenance mode, where a crashed server counts as stopped by an operator. */
+  public Server underMaintenance() {
+    return state == ServerState.CRASHED
+        ? new Server(ServerState.STOPPED, role, data, wal, replication)
+        : this;
+  }
+
+  public boolean isPrimary() {
+    return isRunning() && role.filter(Role.PRIMARY::equals).isPresent();
+  }
+
+  /**
+   * Whether the server takes writes, or will without another decision of the agent: one that was
+   * started as a primary and has not answered yet.
+   */
+  public boolean mayTakeWrites() {
+    return isPrimary() || (state == ServerState.STARTING && !data.standbySignal);
+  }
+
+  public boolean isReplica() {
+    return isRunning() && role.filter(Role.REPLICA::equals).isPresent();
+  }
+
+  /** Whether no process of the server runs. */
+  public boolean isDown() {
+    return switch (state) {
+      case STOPPED, CRASHED, START_FAILED, INITDB_FAILED, CUSTOM_BOOTSTRAP_FAILED -> true;
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,192 @@
+package dev.ordeal.agent.policy.model;
+
+import dev.ordeal.world.Moment;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * How long a free leader key must not be taken. A lease is no fence: a store may end it early (a
+ * member that was stuck revokes valid leases, etcd issue 15247), and a leader that does not learn
+ * of that writes until its own deadline. So a node takes over at once only if it knows that no
+ * former leader can still write: the lease expired on time, or the key was released. Otherwise it
+ * waits for a time to live, by when every leader has stopped, even if that leader reports its
+ * server as down or a replica: it may be about to promote or restart it.
+ *
+ * <p>If the lease ended without a release, the leader's member key, which has the same lease, is
+ * gone too or already under another lease.
+ *
+ * <p>If the lease expired on time, a missed renewal was seen before. Limit: this is wrong if that
+ * renewal arrived late, between two queries, and the store ended the lease before the second.
+ *
+ * @param until the former leader may still write until then
+ */
+public record TakeoverDelay(Moment until) {
+  /** How late a cycle may be without missing a change. */
+  private static final Duration LATE = Duration.ofSeconds(1);
+
+  /** The delay after {@code seen}; empty while the key is held. */
+  public static Optional<TakeoverDelay> after(Observation seen) {
+    Optional<TakeoverDelay> before = seen.memory().vacancy();
+    if (!seen.storeReachable()) {
+      return before;
+    }
+    if (seen.store().leader().isPresent()) {
+      return Optional.empty();
+    }
+    return before
+        .filter(_ -> !wasClaimed(seen))
+        .map(known -> isWaitedFor(seen.memory()) && stillRenewsLease(seen) ? waiting(seen) : known)
+        .or(() -> Optional.of(new TakeoverDelay(until(seen))));
+  }
+
+  /**
+   * Whether the delay was still running when the store was last read. It may be over by now: a
+   * cycle with unreachable peers takes long.
+   */
+  public static boolean isWaitedFor(AgentMemory memory) {
+    return memory
+        .vacancy()
+        .flatMap(known -> memory.lastRead().filter(read -> read.at().isBefore(known.until)))
+        .isPresent();
+  }
+
+  private static TakeoverDelay waiting(Observation seen) {
+    return new TakeoverDelay(seen.now().plus(seen.settings().timing().timeToLive()));
+  }
+
+  /**
+   * The key is gone, but its leader still renews the lease: the key was deleted from outside, and a
+   * leader with slow cycles has not noticed yet.
+   */
+  private static boolean stillRenewsLease(Observation seen) {
+    return seen.fromStore()
+            .leaderLease()
+            .filter(left -> left.until().isAfter(seen.now()))
+            .isPresent()
+        && seen.memory()
+            .lastLeader()
+            .name()
+            .filter(leader -> noLongerLeads(seen, leader))
+            .isEmpty();
+  }
+
+  /** By its answer or its member key. Its server may still be about to be promoted or restarted. */
+  private static boolean noLongerLeads(Observation seen, String leader) {
+    return seen.answer(leader).filter(PeerAnswer::isReplica).isPresent()
+        || seen.store()
+            .member(leader)
+            .filter(member -> !member.isRunning() || !member.role().equals("primary"))
+            .isPresent();
+  }
+
+  /** Why no node may take over yet; empty if one may. */
+  public static Optional<String> against(Observation seen) {
+    return after(seen)
+        .map(TakeoverDelay::until)
+        .filter(seen.now()::isBefore)
+        .map(end ->
+            String.format(
+                Locale.ROOT,
+                "waiting: %s may go on to lead for %.1f s without the key",
+                seen.memory().lastLeader().name().orElse("the former leader"),
+                end.since(seen.now()).toMillis() / 1e3));
+  }
+
+  private static Moment until(Observation seen) {
+    if (neverLed(seen) || isMine(seen)) {
+      return seen.now();
+    }
+    boolean missedNothing =
+        seen.memory().lastRead().filter(read -> isRecent(seen, read.at())).isPresent()
+            && !wasClaimed(seen);
+    if (missedNothing && wasReleased(seen)) {
+      return seen.now();
+    }
+    return seen.memory()
+        .lastLeader()
+        .leaseLeft()
+        .filter(left -> missedNothing && isRecent(seen, left.asked()))
+        .filter(
+            left -> left.isOverdue(seen.settings().timing()) && !seen.now().isBefore(left.until()))
+        .map(RemainingLease::atMost)
+        .orElse(seen.now().plus(seen.settings().timing().timeToLive()));
+  }
+
+  /** Whether a member took the key for a promotion since the previous read. */
+  private static boolean wasClaimed(Observation seen) {
+    long claim = seen.store().timelines().claim().revision();
+    return seen.memory().lastRead().filter(read -> read.claimRevision() != claim).isPresent();
+  }
+
+  /**
+   * Neither the store nor this agent knows of any leader. The store may have lost all keys, so a
+   * replica does not count: it is a copy of a present or former leader.
+   */
+  private static boolean neverLed(Observation seen) {
+    Server server = seen.server();
+    boolean isCopy = server.isReplica() || server.data().standbySignal();
+    return seen.store().status().optime().isEmpty()
+        && seen.memory().lastLeader().name().isEmpty()
+        && (!isCopy || seen.isStandbyCluster());
+  }
+
+  /**
+   * Whether this node was the last leader, by its own memory or by the store; then it may lead
+   * again. Any later leader has claimed a newer timeline before its promotion.
+   */
+  private static boolean isMine(Observation seen) {
+    StoreView store = seen.store();
+    Optional<String> promoted =
+        store
+            .timelines()
+            .history()
+            .filter(lines -> !lines.isEmpty())
+            .flatMap(lines -> lines.getLast().newLeader());
+    Optional<String> recorded =
+        store.sync().leader().or(() -> promoted).or(() -> seen.memory().lastLeader().name());
+    return store.timelines().claim().timeline() <= seen.server().wal().timeline().orElse(0)
+        && recorded.map(seen.me()::equals).orElseGet(() -> hasBootstrappedCluster(seen));
+  }
+
+  /**
+   * The store names no leader before the first promotion. Until then the leader is the node that
+   * bootstrapped the cluster, whose data directory is no copy; its agent may have been restarted.
+   */
+  public static boolean hasBootstrappedCluster(Observation seen) {
+    Server server = seen.server();
+    return server.data().directory() == Server.DataDirectory.VALID
+        && !server.isReplica()
+        && !server.data().standbySignal()
+        && server.wal().timeline().filter(timeline -> timeline == 1).isPresent()
+        && TimelineClaim.next(seen).timeline() == 2;
+  }
+
+  /**
+   * Whether the leader released the key itself. It may also have been deleted by an operator while
+   * the leader keeps running, restarts or is promoted. A reference agent records the release in the
+   * request that frees the key. Patroni has stopped its server by then, and its member key still
+   * exists under the lease of the former leader key.
+   */
+  private static boolean wasReleased(Observation seen) {
+    return seen.memory()
+        .lastRead()
+        .filter(read ->
+            seen.store().released() > read.released()
+                || seen.memory()
+                    .lastLeader()
+                    .name()
+                    .flatMap(seen.store()::member)
+                    .filter(member ->
+                        member.lease() == read.leaderLease() && !member.isReferenceAgent())
+                    .isPresent())
+        .isPresent();
+  }
+
+  /** Whether {@code when} is so recent that a lease renewed on schedule has not expired since. */
+  private static boolean isRecent(Observation seen, Moment when) {
+    Duration cycle = seen.settings().timing().loopWait().plus(LATE);
+    Duration lease = RemainingLease.leastLeft(seen.settings().timing());
+    return seen.now().since(when).compareTo(cycle.compareTo(lease) > 0 ? cycle : lease) <= 0;
+  }
+}

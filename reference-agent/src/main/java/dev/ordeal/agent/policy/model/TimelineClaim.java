@@ -1,0 +1,56 @@
+package dev.ordeal.agent.policy.model;
+
+import java.util.Optional;
+
+/**
+ * The key {@code timeline}, which only reference agents use: the newest timeline claimed for a
+ * promotion. PostgreSQL numbers a new timeline by its local history files. A replica that does not
+ * know its leader's timeline yet would reuse the same number, and neither pg_rewind nor streaming
+ * could tell the two timelines apart.
+ *
+ * @param timeline 0 before the first claim
+ * @param revision of the key; 0 while it is absent
+ */
+public record TimelineClaim(int timeline, long revision) {
+  public static final TimelineClaim NONE = new TimelineClaim(0, 0);
+
+  /**
+   * The claim that has to precede a promotion: greater than all timelines claimed before, in the
+   * key {@code history}, and of any member or the server itself.
+   */
+  public static TimelineClaim next(Observation seen) {
+    return next(seen, seen.store());
+  }
+
+  /**
+   * As {@link #next(Observation)}.
+   *
+   * @param store a newer read of the store
+   */
+  public static TimelineClaim next(Observation seen, StoreView store) {
+    int newest =
+        store.members().values().stream()
+            .mapToInt(member -> member.replication().timeline().orElse(0))
+            .reduce(seen.server().wal().timeline().orElse(0), Math::max);
+    newest = Math.max(newest, Math.max(store.timeline(), store.timelines().claim().timeline()));
+    return new TimelineClaim(newest + 1, store.timelines().claim().revision());
+  }
+
+  /**
+   * The claim made in the request that gave this node the leader key. Empty if it was seen in an
+   * earlier cycle: the server may have been promoted to that timeline since.
+   */
+  public static Optional<TimelineClaim> withKey(Observation seen) {
+    TimelineClaim claim = seen.store().timelines().claim();
+    boolean isNew =
+        seen.memory()
+            .lastRead()
+            .filter(read -> read.claimRevision() != claim.revision())
+            .isPresent();
+    return seen.store()
+        .leader()
+        .filter(key -> isNew && key.name().equals(seen.me()))
+        .filter(key -> key.modRevision() == claim.revision())
+        .map(_ -> claim);
+  }
+}

@@ -1,0 +1,20 @@
+package dev.ordeal.agent.policy.model;
+
+/** How the WAL of a replica that does not stream fits its leader's. */
+public enum WalFit {
+  /**
+   * The leader was not asked in this cycle, did not answer, or is a standby on an older timeline.
+   */
+  UNKNOWN,
+  /** The leader can send the next WAL. */
+  CONTINUES,
+  /** It has diverged from the leader's and must be rewound. */
+  DIVERGED,
+  /**
+   * Both have written to different timelines with the same number. pg_rewind and streaming cannot
+   * tell them apart, so only a new copy helps.
+   */
+  NAMESAKE,
+  /** The leader has removed the next WAL or never had it: only a new copy helps. */
+  LEFT_BEHIND
+}

@@ -1,0 +1,65 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import java.util.Optional;
+
+/**
+ * Contract, section 4.1 (7). A replica initializes the cluster only if it has seen a leader here,
+ * which means that the keys were deleted; otherwise its primary may belong to another cluster.
+ * Without this exception the cluster would stay without a leader if no primary runs at that moment.
+ * With synchronous replication the deleted keys no longer tell which members have every
+ * acknowledged write. The last leader has them if all others answer and none is ahead of it: no
+ * member has led since. Otherwise a primary has to return.
+ */
+final class ClusterUninitialized implements Rule {
+  @Override
+  public String name() {
+    return "cluster-uninitialized";
+  }
+
+  @Override
+  public String sentence() {
+    return "Where no cluster is known, this data directory becomes it; that of a replica only where"
+        + " it has seen the cluster led and, with synchronous replication, led it last.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (seen.store().initialize().isPresent()) {
+      return silent();
+    }
+    Optional<String> mine = seen.server().data().systemIdentifier();
+    if (mine.isEmpty()) {
+      return silent();
+    }
+    if (seen.server().isReplica()
+        && !seen.isStandbyCluster()
+        && !seen.memory().server().wasPrimary()
+        && !hasLostItsKeys(seen)
+        && seen.store().leader().isEmpty()) {
+      return say("waiting: the cluster has no system identifier and this node is a replica");
+    }
+    return say("the cluster takes my system identifier", new Action.CreateInitialize(mine.get()));
+  }
+
+  private static boolean hasLostItsKeys(Observation seen) {
+    Optional<String> last = seen.memory().lastLeader().name();
+    return seen.settings().isSynchronous()
+        ? last.filter(seen.me()::equals).isPresent()
+            && seen.answers().stream().allMatch(answer -> isNotAhead(seen, answer))
+        : last.isPresent();
+  }
+
+  private static boolean isNotAhead(Observation seen, PeerAnswer answer) {
+    return answer.isReplica()
+        && isAtMost(answer.timeline(), seen.server().wal().timeline())
+        && isAtMost(answer.position(), seen.server().wal().position());
+  }
+
+  private static <T extends Comparable<T>> boolean isAtMost(Optional<T> its, Optional<T> mine) {
+    return its.isPresent() && mine.isPresent() && its.get().compareTo(mine.get()) <= 0;
+  }
+}

@@ -1,0 +1,55 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.election.Switchovers;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Beyond the contract: a server with a full disk still answers and passes every proxy check, but
+ * cannot commit anything that needs a new page. A switchover keeps the committed writes; after a
+ * PANIC for lack of WAL space there is no running server to hand over from.
+ */
+public final class DiskFull implements Rule {
+  @Override
+  public String name() {
+    return "disk-full";
+  }
+
+  @Override
+  public String sentence() {
+    return "A primary whose disk is full asks for a switchover where another node is fit.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!concerns(seen) || isAlreadyRequested(seen)) {
+      return silent();
+    }
+    List<String> fit =
+        seen.answers().stream()
+            .filter(answer -> CandidateFitness.fit(seen, answer))
+            .map(PeerAnswer::name)
+            .toList();
+    return Switchovers.anyStreams(seen, fit)
+        ? say("my disk is full: another node is to lead", new Action.AskForSwitchover())
+        : silent();
+  }
+
+  /** Whether this rule needs the answers of other members. */
+  public static boolean concerns(Observation seen) {
+    return seen.leads()
+        && seen.server().isPrimary()
+        && seen.server().data().diskFull()
+        && !seen.settings().paused();
+  }
+
+  /** A switchover scheduled for later does not count. */
+  private static boolean isAlreadyRequested(Observation seen) {
+    return seen.store().failover().filter(request -> Switchovers.isDue(seen, request)).isPresent();
+  }
+}

@@ -1,0 +1,94 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Policy;
+import java.util.List;
+import java.util.Optional;
+
+/** An ordered list of rules; the first one that returns a decision wins. */
+public final class HaPolicy implements Policy {
+  private static final List<Rule> LADDER =
+      List.of(
+          new NameInUse(),
+          new RestoredLeaderKey(),
+          new LeadershipLost(),
+          new ReplicaStarting(),
+          new JobStalled(),
+          new JobInProgress(),
+          new StoreUnreachable(),
+          new Reinitialization(),
+          new DataDirectoryEmpty(),
+          new ForeignCluster(),
+          new ClusterUninitialized(),
+          new LeaderToBePromoted(),
+          new KeyUnderOldLease(),
+          new RestartRequested(),
+          new ServerDown(),
+          new ServerStarting(),
+          new WatchdogMissing(),
+          new PrimaryWithoutKey(),
+          new LeaderRace(),
+          new LeaseExpired(),
+          new ServerSilent(),
+          new PausedReplicaLeads(),
+          new ClusterDemoted(),
+          new Promotion(),
+          new HandoverInProgress(),
+          new DiskFull(),
+          new WalDiverged(),
+          new WalMissing(),
+          new StandbyLeader(),
+          new LeaderDuties(),
+          new FollowLeader(),
+          new WaitForLeader());
+
+  /** The policy of the reference agent. */
+  public static final HaPolicy STANDARD = new HaPolicy(LADDER);
+
+  private final List<Rule> rules;
+
+  private HaPolicy(List<Rule> rules) {
+    this.rules = List.copyOf(rules);
+  }
+
+  /**
+   * The policy without one of its rules: a deliberate defect, to test whether the checks detect it.
+   *
+   * @throws IllegalArgumentException where it has no such rule
+   */
+  public HaPolicy without(String name) {
+    List<Rule> others = rules.stream().filter(rule -> !rule.name().equals(name)).toList();
+    if (others.size() == rules.size()) {
+      throw new IllegalArgumentException("no rule is called " + name);
+    }
+    return new HaPolicy(others);
+  }
+
+  @Override
+  public Decision decide(Observation seen) {
+    for (Rule rule : rules) {
+      Optional<Decision> opinion = rule.opinion(seen);
+      if (opinion.isPresent()) {
+        return opinion.get();
+      }
+    }
+    throw new IllegalStateException("the last rule of the ladder had no opinion");
+  }
+
+  /** The names of the rules, in the order of the ladder. */
+  public static List<String> names() {
+    return LADDER.stream().map(Rule::name).toList();
+  }
+
+  /** The rules in order with their sentences, one a line, for review. */
+  public static String printed() {
+    var text = new StringBuilder();
+    int number = 10;
+    for (Rule rule : LADDER) {
+      text.append("%4d  %-22s  %s%n".formatted(number, rule.name(), rule.sentence()));
+      number += 10;
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.election.Switchovers;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Observation;
+import java.util.List;
+import java.util.Optional;
+
+/** Contract, section 4.3. */
+public final class HandoverInProgress implements Rule {
+  @Override
+  public String name() {
+    return "handing-over";
+  }
+
+  @Override
+  public String sentence() {
+    return "On request the leader hands over to another node, if one is fit.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!seen.leads() || !leadsByServer(seen)) {
+      return silent();
+    }
+    return seen.store().failover().flatMap(request -> answer(seen, request));
+  }
+
+  /** Whether the server runs in a leader's role: as primary, or as replica in a standby cluster. */
+  public static boolean leadsByServer(Observation seen) {
+    return seen.server().isPrimary() || seen.isStandbyCluster() && seen.server().isReplica();
+  }
+
+  private Optional<Decision> answer(Observation seen, ManualFailover request) {
+    Optional<String> stale = Switchovers.against(seen, request);
+    if (stale.isPresent()) {
+      return say(stale.get(), new Action.ClearFailover(request.revision()));
+    }
+    if (!Switchovers.isDue(seen, request)) {
+      return silent();
+    }
+    List<String> fit = Switchovers.fit(seen, request);
+    if (fit.isEmpty()) {
+      return say(
+          "manual failover: no healthy members found, failover is not possible",
+          new Action.ClearFailover(request.revision()));
+    }
+    if (request.isSwitchover() && seen.server().isPrimary() && !Switchovers.anyStreams(seen, fit)) {
+      return silent();
+    }
+    return say(
+        "manual failover: demoting myself",
+        seen.server().isPrimary() ? new Action.HandOver(fit) : new Action.ReleaseLeaderKey());
+  }
+}

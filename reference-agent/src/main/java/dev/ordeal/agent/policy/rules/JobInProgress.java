@@ -1,0 +1,44 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Observation;
+import java.util.Optional;
+
+/** A cycle neither waits for a running job nor begins a second one. */
+public final class JobInProgress implements Rule {
+  @Override
+  public String name() {
+    return "job-under-way";
+  }
+
+  @Override
+  public String sentence() {
+    return "While something long is under way, nothing else is done; but a primary that is about to"
+        + " hand over stops before its lease runs out or where it answers nothing, as any other.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    return seen.job()
+        .filter(job -> job.kind() != Job.Kind.HAND_OVER || mayGoOn(seen))
+        .filter(job -> !isOvertaken(seen, job))
+        .flatMap(job -> say(job.what() + " in progress"));
+  }
+
+  /**
+   * Operator requests and a start that exceeds its limit replace a job that only waits for the
+   * server.
+   */
+  public static boolean isOvertaken(Observation seen, Job job) {
+    boolean requested =
+        Reinitialization.isRequested(seen)
+            || seen.wanted().restart() && job.kind() != Job.Kind.RESTART;
+    return job.onlyWaitsFor(seen.server()) && (requested || ServerStarting.takesTooLong(seen));
+  }
+
+  private static boolean mayGoOn(Observation seen) {
+    return (seen.lease().holds(seen.now()) || seen.settings().paused())
+        && !ServerSilent.concerns(seen);
+  }
+}

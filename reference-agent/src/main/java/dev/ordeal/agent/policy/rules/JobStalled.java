@@ -1,0 +1,142 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.election.Votes;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.Stall;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The deadline for a leader's job that makes no progress. A server that is starting has its own,
+ * see {@link ServerStarting}.
+ */
+public final class JobStalled implements Rule {
+  /** On busy disks and processors a healthy server may stand still for seconds. */
+  private static final Duration LEAST_PATIENCE = Duration.ofSeconds(5);
+
+  private static final int MOST_DOUBLINGS = 10;
+
+  @Override
+  public String name() {
+    return "job-stalled";
+  }
+
+  @Override
+  public String sentence() {
+    return "A leader's job that makes no progress for a time to live, 5 s at least, is ended: a"
+        + " promotion if another node can lead, a switchover's checkpoint and a stop in any case.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    return overdue(seen).flatMap(stall -> decide(seen, stall));
+  }
+
+  /** Whether this rule needs the answers of other members. */
+  public static boolean needsPeers(Observation seen) {
+    return overdue(seen)
+        .filter(stall -> stall.kind() == Job.Kind.PROMOTE || stall.kind() == Job.Kind.REJOIN)
+        .isPresent();
+  }
+
+  private Optional<Decision> decide(Observation seen, Stall stall) {
+    String stalled = " has made no progress for " + patience(seen, stall).toSeconds() + " s";
+    return switch (stall.kind()) {
+      case PROMOTE -> promotion(seen, (stall.script() ? "pre_promote" : "the promotion") + stalled);
+      case HAND_OVER -> checkpoint(seen, "switchover canceled: the checkpoint" + stalled);
+      case DEMOTE, RESTART ->
+          seen.server().state() == ServerState.STOPPING
+              ? say(
+                  (stall.script() ? "before_stop" : "the shutdown") + stalled + "; interrupting it",
+                  new Action.InterruptJob())
+              : silent();
+      // The job starts a replica, so it can go on without the key.
+      case REJOIN ->
+          seen.server().isDown() && CandidateFitness.anotherCouldLead(seen)
+              ? say("removed leader key: the start" + stalled, new Action.ReleaseLeaderKey())
+              : silent();
+      case START, CLONE, BOOTSTRAP -> silent();
+    };
+  }
+
+  private Optional<Decision> promotion(Observation seen, String reason) {
+    if (seen.server().isPrimary()) {
+      return silent();
+    }
+    if (seen.answers().stream().anyMatch(answer -> couldLeadInstead(seen, answer))) {
+      return say(reason + "; aborting the promotion", new Action.AbortPromotion());
+    }
+    // Without a job, a later rule tries again.
+    return seen.job().flatMap(_ -> say(reason + "; waiting, since no other node can lead"));
+  }
+
+  /** The request is cleared first, or the next cycle would begin the switchover again. */
+  private Optional<Decision> checkpoint(Observation seen, String reason) {
+    if (!seen.leads() || !seen.storeReachable() || ServerSilent.concerns(seen)) {
+      return silent();
+    }
+    List<Action> actions = new ArrayList<>();
+    seen.store()
+        .failover()
+        .ifPresent(request -> actions.add(new Action.ClearFailover(request.revision())));
+    actions.add(new Action.InterruptJob());
+    return say(reason, actions);
+  }
+
+  /**
+   * With synchronous replication this node has restricted the key {@code sync} to itself. The
+   * earlier value counts if it will be restored, see {@link SynchronousSteps#afterFailedPromotion}.
+   */
+  private static boolean couldLeadInstead(Observation seen, PeerAnswer answer) {
+    Optional<SyncState> sync =
+        seen.store().sync().namesOnly(seen.me())
+            ? seen.memory()
+                .synchronous()
+                .keyReplaced()
+                .filter(_ -> seen.server().data().standbySignal())
+            : Optional.of(seen.store().sync());
+    return CandidateFitness.couldLead(seen, answer)
+        && !CandidateFitness.isOutOfFailsafe(seen, answer.name())
+        && (!seen.settings().isSynchronous()
+            || sync.filter(state -> state.names(answer.name()))
+                .filter(state -> Votes.suffice(seen, state, Votes.Voter.of(answer)))
+                .isPresent());
+  }
+
+  private static Optional<Stall> overdue(Observation seen) {
+    return seen.fromServer()
+        .stall()
+        .filter(_ -> seen.isNamedLeader() && !seen.settings().paused())
+        .filter(stall -> !seen.now().isBefore(stall.since().plus(patience(seen, stall))));
+  }
+
+  /**
+   * {@code pre_promote} and a rewind show no progress, so they get {@code primary_start_timeout}.
+   * The time doubles with each failed promotion: if the archive is slow for every node, one of them
+   * must be allowed to finish.
+   */
+  private static Duration patience(Observation seen, Stall stall) {
+    Duration patience = longer(seen.settings().timing().timeToLive(), LEAST_PATIENCE);
+    boolean promotes = stall.kind() == Job.Kind.PROMOTE;
+    if ((promotes && stall.script()) || stall.kind() == Job.Kind.REJOIN) {
+      patience = longer(patience, seen.settings().failover().primaryStartTimeout());
+    }
+    return promotes
+        ? patience.multipliedBy(1L << Math.min(stall.failedPromotions(), MOST_DOUBLINGS))
+        : patience;
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return one.compareTo(other) > 0 ? one : other;
+  }
+}

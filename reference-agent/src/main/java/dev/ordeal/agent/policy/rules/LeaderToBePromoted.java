@@ -1,0 +1,58 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Replicas follow a new leader only after its promotion: PostgreSQL starts each connection at the
+ * beginning of a WAL segment, so connecting earlier transfers the segment twice. The promotion
+ * changes the key {@code history}, which wakes all members. With synchronous replication replicas
+ * connect at once, so that the first commit finds its standbys.
+ */
+public final class LeaderToBePromoted implements Rule {
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  @Override
+  public String name() {
+    return "leader-to-be-promoted";
+  }
+
+  @Override
+  public String sentence() {
+    return "A leader that is yet to be promoted is left alone for a second, unless its commits will"
+        + " wait for standbys.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    return waitsUntil(seen).isPresent()
+        ? say("waiting until " + seen.otherLeader().map(Member::name).orElse("") + " is promoted")
+        : silent();
+  }
+
+  /** Until when this node waits for a new leader's promotion; empty if it does not wait. */
+  public static Optional<Moment> waitsUntil(Observation seen) {
+    boolean wait =
+        !seen.settings().paused() && !seen.settings().isSynchronous() && !seen.isStandbyCluster();
+    return since(seen)
+        .map(since -> since.plus(PATIENCE))
+        .filter(until -> wait && seen.now().isBefore(until));
+  }
+
+  /** When this node first saw the present leader, while that is not promoted yet. */
+  public static Optional<Moment> since(Observation seen) {
+    StoreView store = seen.store();
+    Optional<Member> leader =
+        seen.otherLeader()
+            .filter(_ -> store.timelines().claim().timeline() > store.timeline())
+            .filter(member -> !member.role().equals("primary"));
+    boolean isKnown = leader.map(Member::name).equals(seen.memory().lastLeader().name());
+    return leader.map(_ ->
+        seen.memory().lastLeader().unpromotedSince().filter(_ -> isKnown).orElseGet(seen::now));
+  }
+}

@@ -1,0 +1,52 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StopMode;
+import java.util.Optional;
+
+/**
+ * Contract, section 4.1: the key was lost to another node. In maintenance mode the server keeps
+ * running.
+ */
+final class LeadershipLost implements Rule {
+  @Override
+  public String name() {
+    return "leadership-lost";
+  }
+
+  @Override
+  public String sentence() {
+    return "A primary that another node leads stops at once.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!mayTakeWrites(seen) || seen.settings().paused()) {
+      return silent();
+    }
+    return seen.otherLeader()
+        .flatMap(leader ->
+            say(
+                "demoting self because I do not have the lock and I was a leader; "
+                    + leader.name()
+                    + " has it",
+                new Action.Demote(StopMode.IMMEDIATE, false)));
+  }
+
+  /** A server that starts or is promoted may take writes before the next cycle. */
+  static boolean mayTakeWrites(Observation seen) {
+    return seen.job()
+        .map(job ->
+            switch (job.kind()) {
+              case PROMOTE -> true;
+              // During its restart a replica reports no role.
+              case START, RESTART ->
+                  !seen.server().isReplica() && !seen.server().data().standbySignal();
+              case HAND_OVER -> seen.server().isPrimary();
+              case BOOTSTRAP, CLONE, REJOIN, DEMOTE -> false;
+            })
+        .orElse(seen.server().mayTakeWrites());
+  }
+}

@@ -1,0 +1,32 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StopMode;
+import java.util.Optional;
+
+/** The deadline counts from the sending of the last successful renewal: design, "The agent". */
+final class LeaseExpired implements Rule {
+  @Override
+  public String name() {
+    return "lease-ran-out";
+  }
+
+  @Override
+  public String sentence() {
+    return "A primary whose lease is about to run out stops before it does.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!seen.isNamedLeader() || !seen.server().isPrimary() || seen.settings().paused()) {
+      return silent();
+    }
+    return seen.lease().holds(seen.now())
+        ? silent()
+        : say(
+            "demoted self because failed to update leader lock in DCS",
+            new Action.Demote(StopMode.FAST, true));
+  }
+}

@@ -1,0 +1,50 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.election.ManualPromotion;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.StopMode;
+import java.util.Optional;
+
+/** Contract, section 4.2. */
+final class PrimaryWithoutKey implements Rule {
+  @Override
+  public String name() {
+    return "primary-without-key";
+  }
+
+  @Override
+  public String sentence() {
+    return "A running primary takes a free key at once, unless the cluster is on a later timeline,"
+        + " or it was promoted by hand and may lack acknowledged writes.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (seen.store().leader().isPresent() || !seen.server().isPrimary()) {
+      return silent();
+    }
+    int mine = seen.server().wal().timeline().orElse(0);
+    if (mine < seen.store().timeline()) {
+      return say(
+          "demoting self because my timeline "
+              + mine
+              + " is behind the cluster's "
+              + seen.store().timeline(),
+          new Action.Demote(StopMode.IMMEDIATE, false));
+    }
+    if (seen.answers().stream().anyMatch(PeerAnswer::primary)) {
+      return say(
+          "demoting self because another node is primary and I do not have the lock",
+          new Action.Demote(StopMode.IMMEDIATE, false));
+    }
+    if (!seen.settings().paused() && ManualPromotion.mayLackWrites(seen)) {
+      return say(
+          "demoting self because I was promoted by hand and may lack acknowledged writes",
+          new Action.Demote(StopMode.IMMEDIATE, false));
+    }
+    return say("acquired session lock as a leader", new Action.TakeLeaderKey());
+  }
+}

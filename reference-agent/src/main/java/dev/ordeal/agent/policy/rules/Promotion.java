@@ -1,0 +1,56 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Contract, sections 4.2 and 5: the key {@code sync} first, then {@code synchronous_standby_names},
+ * then the promotion; the failover request is cleared afterwards, to save time. A key gained by a
+ * request that had timed out is released: the members' fitness may have changed since.
+ */
+final class Promotion implements Rule {
+  @Override
+  public String name() {
+    return "promotion";
+  }
+
+  @Override
+  public String sentence() {
+    return "The leader whose server is a replica promotes it, after the synchronous state names"
+        + " it; in a standby cluster once it follows no other cluster any more. A node that is"
+        + " forbidden to be promoted gives the key back.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!seen.leads() || !seen.server().isReplica() || seen.isStandbyCluster()) {
+      return silent();
+    }
+    if (seen.memory().isOutAfterRefusedPromotion(seen.now())) {
+      return say(
+          "removed leader key: the promotion was refused",
+          SynchronousSteps.afterFailedPromotion(seen));
+    }
+    if (seen.memory().takeUnanswered()) {
+      return say(
+          "released the key, which may have come by a request that was given up: looking anew",
+          new Action.ReleaseLeaderKey());
+    }
+    return say("promoting self, having acquired the session lock", actions(seen));
+  }
+
+  /** Actions of the key's holder, in this order. */
+  static List<Action> actions(Observation seen) {
+    List<Action> actions = new ArrayList<>(SynchronousSteps.beforePromotion(seen));
+    actions.add(new Action.Promote());
+    seen.store()
+        .failover()
+        .ifPresent(request -> actions.add(new Action.ClearFailover(request.revision())));
+    return actions;
+  }
+}

@@ -1,0 +1,42 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Observation.CopyOf;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
+import java.util.Optional;
+
+/** Contract, section 3.4: POST /reinitialize. */
+final class Reinitialization implements Rule {
+  @Override
+  public String name() {
+    return "reinitialization";
+  }
+
+  @Override
+  public String sentence() {
+    return "On request a node that does not lead copies its data directory anew.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!isRequested(seen) || LeaderToBePromoted.waitsUntil(seen).isPresent()) {
+      return silent();
+    }
+    boolean fromLeader = seen.wanted().reinitialize().filter(CopyOf.LEADER::equals).isPresent();
+    Optional<Member> offered = fromLeader ? Optional.empty() : ReplicationSources.cloneFrom(seen);
+    return seen.otherLeader()
+        .filter(Member::hasAddress)
+        .flatMap(leader ->
+            say(
+                "reinitialize in progress",
+                new Action.Clone(
+                    offered.orElse(leader), ReplicationSources.upstream(seen), fromLeader)));
+  }
+
+  static boolean isRequested(Observation seen) {
+    return seen.wanted().reinitialize().isPresent() && !seen.isNamedLeader();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
+import java.util.Optional;
+
+/**
+ * A standby accepts no connections before it reaches a consistent state, and it may need WAL from
+ * the present leader for that. Waiting for the start to finish before changing the upstream could
+ * therefore take forever. Contract, section 4.7.
+ */
+final class ReplicaStarting implements Rule {
+  @Override
+  public String name() {
+    return "replica-starting";
+  }
+
+  @Override
+  public String sentence() {
+    return "A replica that is starting is told who leads now.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    boolean starts =
+        seen.server().state() == ServerState.STARTING
+            && seen.server().data().standbySignal()
+            && (!seen.isNamedLeader() || seen.isStandbyCluster());
+    Optional<Upstream> wanted = ReplicationSources.upstream(seen);
+    return starts && wanted.isPresent() && !wanted.equals(seen.server().replication().upstream())
+        ? say(
+            "following " + wanted.get().name() + " while postgres is starting",
+            new Action.Follow(wanted))
+        : silent();
+  }
+}

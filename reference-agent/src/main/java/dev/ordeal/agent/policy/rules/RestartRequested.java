@@ -1,0 +1,57 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
+import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
+import java.util.Optional;
+
+/** Contract, section 4.9; how a synchronous standby leaves is in {@link SynchronousStandbyExit}. */
+final class RestartRequested implements Rule {
+  @Override
+  public String name() {
+    return "restart-wanted";
+  }
+
+  @Override
+  public String sentence() {
+    return "On request the server is restarted, or in maintenance mode started; the lease is kept"
+        + " meanwhile. A synchronous standby first waits until no commit waits for it.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!seen.wanted().restart() || !canBeStarted(seen)) {
+      return silent();
+    }
+    return SynchronousStandbyExit.waits(seen)
+        ? say("restart: waiting until I am no synchronous standby any more")
+        : say("restart in progress", restart(seen));
+  }
+
+  /**
+   * A stopped server can be started on request in maintenance mode only; otherwise it is started
+   * anyway.
+   */
+  private static boolean canBeStarted(Observation seen) {
+    Server server = seen.server();
+    return server.isRunning()
+        || server.state() == ServerState.STARTING
+        || server.isDown()
+            && server.data().directory() == Server.DataDirectory.VALID
+            && seen.settings().paused();
+  }
+
+  private static Action restart(Observation seen) {
+    Server server = seen.server();
+    if (server.isRunning()) {
+      return new Action.Restart(server.isPrimary(), server.replication().upstream());
+    }
+    boolean anotherLeads = seen.otherLeader().isPresent();
+    return new Action.Restart(
+        !server.data().standbySignal() && !anotherLeads, ReplicationSources.upstream(seen));
+  }
+}

@@ -1,0 +1,97 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.NewestLeaderKey;
+import dev.ordeal.agent.policy.model.NewestLeaderKey.Restored;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A store that was restored from a snapshot may name a former leader, while the present one still
+ * takes writes. The member that it names has won no election and must not be promoted.
+ */
+public final class RestoredLeaderKey implements Rule {
+  RestoredLeaderKey() {}
+
+  @Override
+  public String name() {
+    return "store-restored";
+  }
+
+  @Override
+  public String sentence() {
+    return "A leader key that a restored store has brought back promotes no node. The running"
+        + " primary takes it back; otherwise its holder releases it once no former leader"
+        + " can write.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (mayTakeBack(seen)) {
+      return seen.lease().id().isPresent()
+          ? say("the store was restored; taking the leader key back", new Action.TakeLeaderKey())
+          : say("the store was restored; waiting for a lease to take the leader key back");
+    }
+    return heldSince(seen).flatMap(restored -> holding(seen, restored));
+  }
+
+  private Optional<Decision> holding(Observation seen, Restored restored) {
+    boolean allReport =
+        seen.answer(restored.lastLeader()).isPresent()
+            && seen.answers().stream()
+                .allMatch(answer -> answer.isReplica() && answer.position().isPresent());
+    if (!allReport
+        && seen.now().isBefore(restored.noticed().plus(seen.settings().timing().timeToLive()))) {
+      return say(
+          "the store was restored with my former leader key; waiting, because "
+              + restored.lastLeader()
+              + " may still take writes");
+    }
+    List<Action> actions = new ArrayList<>();
+    SyncState sync = seen.store().sync();
+    if (sync.exists()) {
+      // The restored key names this node, and may exclude the members that have the last commits.
+      actions.add(new Action.DeleteSync(sync.revision()));
+    }
+    actions.add(new Action.ReleaseLeaderKey());
+    return say("the store was restored with my former leader key; releasing it", actions);
+  }
+
+  /**
+   * Whether this node led until the restore and may overwrite the key. The holder must be a
+   * reference agent that has claimed no timeline since: only these write to the store before a
+   * promotion, so that either the claim or the overwrite fails.
+   */
+  public static boolean mayTakeBack(Observation seen) {
+    StoreView store = seen.store();
+    int known = Math.max(store.timeline(), store.timelines().claim().timeline());
+    return restored(seen)
+            .filter(restored -> restored.lastLeader().equals(seen.me()))
+            .map(restored -> restored.noticed().plus(seen.settings().timing().retryTimeout()))
+            .filter(seen.now()::isBefore)
+            .isPresent()
+        && seen.server().isPrimary()
+        && seen.job().isEmpty()
+        && seen.now().isBefore(seen.lease().demoteBy())
+        && seen.server().wal().timeline().filter(mine -> mine > known).isPresent()
+        && seen.otherLeader().filter(Member::isReferenceAgent).isPresent();
+  }
+
+  /** The restore that has made this node the holder of the key; empty if there was none. */
+  public static Optional<Restored> heldSince(Observation seen) {
+    boolean takesOver = seen.job().filter(job -> job.kind() == Job.Kind.PROMOTE).isPresent();
+    return restored(seen).filter(_ -> seen.isNamedLeader() && !takesOver);
+  }
+
+  private static Optional<Restored> restored(Observation seen) {
+    boolean applies = seen.storeReachable() && seen.store().leader().isPresent();
+    return NewestLeaderKey.after(seen).filter(_ -> applies).flatMap(NewestLeaderKey::restored);
+  }
+}

@@ -1,0 +1,127 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
+import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
+import java.util.Optional;
+
+/** Contract, section 4.4. */
+final class ServerDown implements Rule {
+  @Override
+  public String name() {
+    return "server-down";
+  }
+
+  @Override
+  public String sentence() {
+    return "A server that is down is started: in place where it was the primary a moment ago, as a"
+        + " replica otherwise. A node that failed to be promoted gives the key back, and lets"
+        + " others lead again where it took no write.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!seen.server().isDown() || seen.server().data().directory() != Server.DataDirectory.VALID) {
+      return silent();
+    }
+    if (seen.settings().paused()) {
+      return paused(seen);
+    }
+    if (seen.isNamedLeader()) {
+      return leading(seen);
+    }
+    return rejoin(seen);
+  }
+
+  /**
+   * A server stopped by an operator stays down; one stopped by this agent for a switchover starts
+   * again.
+   */
+  private Optional<Decision> paused(Observation seen) {
+    if (seen.isNamedLeader()) {
+      return say(
+          "PAUSE: released leader key because postgres is not running",
+          new Action.ReleaseLeaderKey());
+    }
+    return seen.memory().server().steppedDown() && seen.otherLeader().isPresent()
+        ? rejoin(seen)
+        : say("PAUSE: postgres is not running");
+  }
+
+  private Optional<Decision> leading(Observation seen) {
+    if (seen.memory().failures().start()) {
+      return say(
+          "removed leader key after trying and failing to start postgres",
+          new Action.ReleaseLeaderKey());
+    }
+    if (!seen.memory().server().wasPrimary()
+        && seen.memory().isOutAfterFailedPromotion(seen.now())) {
+      return say(
+          "removed leader key after failing to be promoted",
+          SynchronousSteps.afterFailedPromotion(seen));
+    }
+    if (seen.node().watchdogFailed()) {
+      return say(
+          "removed leader key because the watchdog could not be activated",
+          new Action.ReleaseLeaderKey());
+    }
+    boolean another = CandidateFitness.anotherCouldLead(seen);
+    if (seen.settings().failover().primaryStartTimeout().isZero() && another) {
+      return say(
+          "primary is down and another node is fit; failing over at once",
+          new Action.ReleaseLeaderKey());
+    }
+    if (seen.isStandbyCluster()) {
+      return standbyLeader(seen);
+    }
+    if (seen.memory().server().wasPrimary()
+        && !seen.server().data().standbySignal()
+        && seen.leads()) {
+      return say("starting primary after failure", new Action.StartAsPrimary());
+    }
+    return say(
+        "starting as a replica in order to be promoted", new Action.Rejoin(Optional.empty()));
+  }
+
+  private Optional<Decision> standbyLeader(Observation seen) {
+    return seen.memory()
+        .failures()
+        .rejoin()
+        .flatMap(why -> say(why + "; removed leader key", new Action.ReleaseLeaderKey()))
+        .or(() ->
+            say(
+                "starting as a standby leader",
+                new Action.Rejoin(ReplicationSources.remote(seen))));
+  }
+
+  private Optional<Decision> rejoin(Observation seen) {
+    Optional<Member> leader = seen.otherLeader();
+    if (leader.isEmpty()) {
+      return say("starting as a secondary", new Action.Rejoin(ReplicationSources.remote(seen)));
+    }
+    if (seen.memory().failures().rejoin().isPresent()) {
+      return again(seen, leader.get());
+    }
+    return say(
+        "starting as a secondary of " + leader.get().name(),
+        new Action.Rejoin(ReplicationSources.upstream(seen)));
+  }
+
+  private Optional<Decision> again(Observation seen, Member leader) {
+    String why = seen.memory().failures().rejoin().orElse("");
+    WalFit fit = seen.fromServer().walFit();
+    boolean diverged = fit == WalFit.DIVERGED || fit == WalFit.NAMESAKE;
+    if (diverged && seen.settings().rewind().mayRemoveData()) {
+      return say(
+          why + "; reinitializing from " + leader.name(),
+          new Action.Clone(leader, ReplicationSources.upstream(seen)));
+    }
+    return say(why + "; trying again", new Action.Rejoin(ReplicationSources.upstream(seen)));
+  }
+}

@@ -1,0 +1,62 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Patroni does not renew the key while its server answers no query (contract, section 4.1). So here
+ * too such a leader is replaced after a time to live, like a dead one; a server that answers again
+ * earlier keeps its role. Unlike Patroni, the same goes for a server that answers in open sessions
+ * but takes no new connection, since only its postmaster hangs.
+ */
+public final class ServerSilent implements Rule {
+  /** On busy disks and processors a healthy server may take seconds to answer. */
+  private static final Duration QUERIES = Duration.ofSeconds(5);
+
+  /** For a new connection a busy server has to start a process first, and clients try again. */
+  private static final Duration CONNECTIONS = Duration.ofSeconds(10);
+
+  @Override
+  public String name() {
+    return "server-silent";
+  }
+
+  @Override
+  public String sentence() {
+    return "A leader whose server has answered no query for a time to live, 5 s at least, or no new"
+        + " connection, 10 s at least, ends it and gives the key back where another node is fit.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    // During a handover the candidates have been found fit already and are not asked again.
+    return concerns(seen) && (seen.job().isPresent() || CandidateFitness.anotherCouldLead(seen))
+        ? say(
+            isSilent(seen, seen.fromServer().silentSince().queries(), QUERIES)
+                ? "demoting self because postgres does not answer"
+                : "demoting self because postgres takes no new connections",
+            new Action.Demote(StopMode.IMMEDIATE, true))
+        : silent();
+  }
+
+  /** Whether this rule needs the answers of other members. */
+  public static boolean concerns(Observation seen) {
+    return seen.leads()
+        && HandoverInProgress.leadsByServer(seen)
+        && !seen.settings().paused()
+        && (isSilent(seen, seen.fromServer().silentSince().queries(), QUERIES)
+            || isSilent(seen, seen.fromServer().silentSince().connections(), CONNECTIONS));
+  }
+
+  private static boolean isSilent(Observation seen, Optional<Moment> since, Duration least) {
+    Duration lease = seen.settings().timing().timeToLive();
+    Duration patience = lease.compareTo(least) > 0 ? lease : least;
+    return since.filter(begun -> !seen.now().isBefore(begun.plus(patience))).isPresent();
+  }
+}

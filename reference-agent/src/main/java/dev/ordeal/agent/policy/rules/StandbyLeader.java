@@ -1,0 +1,48 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Contract, section 6: the leader of a standby cluster is a replica, and the others follow it. */
+final class StandbyLeader implements Rule {
+  @Override
+  public String name() {
+    return "standby-leader";
+  }
+
+  @Override
+  public String sentence() {
+    return "The leader of a standby cluster streams from the remote primary and publishes how far"
+        + " it is.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (!seen.isNamedLeader() || !seen.isStandbyCluster() || !seen.server().isReplica()) {
+      return silent();
+    }
+    List<Action> actions = new ArrayList<>();
+    Optional<Upstream> wanted = ReplicationSources.upstream(seen);
+    if (!wanted.equals(seen.server().replication().upstream())) {
+      actions.add(new Action.Follow(wanted));
+    }
+    Housekeeping.standbyLeader(seen, actions);
+    return say("no action. I am (" + seen.me() + "), the standby leader with the lock", actions);
+  }
+
+  /** Actions of a node that takes the free key of a standby cluster, in this order. */
+  static List<Action> takingOver(Observation seen) {
+    List<Action> actions = new ArrayList<>(List.of(new Action.TakeLeaderKey()));
+    seen.store()
+        .failover()
+        .ifPresent(request -> actions.add(new Action.ClearFailover(request.revision())));
+    actions.add(new Action.Follow(ReplicationSources.remote(seen)));
+    return actions;
+  }
+}

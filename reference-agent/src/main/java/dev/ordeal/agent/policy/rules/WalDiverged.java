@@ -1,0 +1,56 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
+import java.util.Optional;
+
+/**
+ * A running replica cannot switch to another branch of the WAL: it is stopped and rewound.
+ * Contract, section 6.
+ */
+final class WalDiverged implements Rule {
+  @Override
+  public String name() {
+    return "log-diverged";
+  }
+
+  @Override
+  public String sentence() {
+    return "A replica whose log has left the leader's, in a standby cluster the remote primary's,"
+        + " is rewound to it.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    if (seen.fromServer().walFit() != WalFit.DIVERGED
+        || !seen.server().isReplica()
+        || seen.settings().paused()) {
+      return silent();
+    }
+    Optional<Upstream> upstream = ReplicationSources.upstream(seen);
+    return ReplicationSources.authority(seen, upstream)
+        .flatMap(authority ->
+            repair(seen, upstream, "my WAL has diverged from that of " + authority.name()));
+  }
+
+  private Optional<Decision> repair(Observation seen, Optional<Upstream> upstream, String problem) {
+    DynamicSettings.Rewind rewind = seen.settings().rewind();
+    if (rewind.used()) {
+      return say(problem + "; rewinding", new Action.Rejoin(upstream));
+    }
+    Optional<Member> leader = seen.otherLeader().filter(Member::hasAddress);
+    if (rewind.removeDataOnDivergedTimelines() && leader.isPresent()) {
+      return say(problem + "; reinitializing", new Action.Clone(leader.get(), upstream));
+    }
+    // The rules below still apply: another leader may be one that this WAL has not diverged from.
+    return upstream.equals(seen.server().replication().upstream()) && !seen.isNamedLeader()
+        ? say(problem + " and use_pg_rewind is off; reinitialize this member")
+        : silent();
+  }
+}

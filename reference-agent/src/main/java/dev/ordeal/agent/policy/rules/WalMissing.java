@@ -1,0 +1,46 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
+import java.util.Optional;
+
+/**
+ * A leader that was itself cloned has no WAL from before its copy, and any leader removes WAL that
+ * no slot holds. A replica that needs such WAL can get it from no member, and it has no data that
+ * its leader lacks. A manually promoted server may have begun a timeline with the same number as
+ * its leader's. Patroni leaves both cases until an operator reinitializes the member.
+ */
+final class WalMissing implements Rule {
+  @Override
+  public String name() {
+    return "log-left-behind";
+  }
+
+  @Override
+  public String sentence() {
+    return "A replica whose leader does not have the WAL that it needs next is copied anew, unless"
+        + " there is an archive that may have it; always where both have written to a timeline of"
+        + " the same number.";
+  }
+
+  @Override
+  public Optional<Decision> opinion(Observation seen) {
+    WalFit fit = seen.fromServer().walFit();
+    boolean namesake = fit == WalFit.NAMESAKE;
+    boolean lost = namesake || (fit == WalFit.LEFT_BEHIND && !seen.settings().hasArchive());
+    Optional<Member> leader = seen.otherLeader().filter(Member::hasAddress);
+    if (!lost || !seen.server().isReplica() || seen.settings().paused() || leader.isEmpty()) {
+      return silent();
+    }
+    String name = leader.get().name();
+    return say(
+        namesake
+            ? "my timeline and that of " + name + " are two of one number; copying its data anew"
+            : name + " does not have the WAL that I need; copying its data anew",
+        new Action.Clone(leader.get(), ReplicationSources.upstream(seen)));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.ordeal.agent.policy.synchronous;
+
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreView;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * How a synchronous standby gives up its role before its server restarts or stops (contract,
+ * sections 4.9 and 5): it publishes the tag {@code nosync}, waits until the leader has removed it
+ * from the key {@code sync}, and only then stops, so that no commit waits for it. Pure.
+ */
+public final class SynchronousStandbyExit {
+  private SynchronousStandbyExit() {}
+
+  /** Whether this node, not the leader, restarts or stops now or soon. */
+  public static boolean isLeaving(Observation seen) {
+    boolean requested = seen.wanted().restart() || seen.wanted().stop();
+    boolean restarts = seen.job().filter(job -> job.kind() == Job.Kind.RESTART).isPresent();
+    return (requested || restarts) && seen.settings().isSynchronous() && !seen.isNamedLeader();
+  }
+
+  /**
+   * Whether commits still wait for this node and another leader can change that. Without a leader
+   * there are no commits, and no member could remove it from the key.
+   */
+  public static boolean isHeld(DynamicSettings settings, StoreView store, String me) {
+    boolean anotherLeads = store.leader().isPresent() && !store.isLeader(me);
+    return settings.isSynchronous() && anotherLeads && store.sync().isStandby(me);
+  }
+
+  /** The longest time that it waits for its removal. */
+  public static Duration patience(Timing timing) {
+    return timing.loopWait().multipliedBy(2);
+  }
+
+  public static boolean waits(Observation seen) {
+    return isHeld(seen.settings(), seen.store(), seen.me())
+        && seen.memory()
+            .synchronous()
+            .leavingSince()
+            .map(since -> seen.now().isBefore(since.plus(patience(seen.settings().timing()))))
+            .orElse(true);
+  }
+
+  public static Map<String, Object> tags(Observation seen) {
+    if (!isLeaving(seen)) {
+      return seen.tags().written();
+    }
+    Map<String, Object> tags = new LinkedHashMap<>(seen.tags().written());
+    tags.put("nosync", true);
+    tags.replace("sync_priority", 0);
+    return tags;
+  }
+}

@@ -1,0 +1,270 @@
+package dev.ordeal.agent.postgres.configuration;
+
+import dev.ordeal.agent.configuration.ConnectionStrings;
+import dev.ordeal.agent.configuration.CustomMethod;
+import dev.ordeal.agent.configuration.HostAndPort;
+import dev.ordeal.agent.configuration.ListenAddress;
+import dev.ordeal.agent.configuration.RecoveryParameters;
+import dev.ordeal.agent.configuration.ServerParameters;
+import dev.ordeal.agent.configuration.ServerUser;
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.agent.postgres.storage.DataDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Writes the configuration files that the agent manages (contract, section 1.6). */
+public final class ConfigurationFiles {
+  private final ServerSettings settings;
+  private final Path directory;
+  private final ConfigurationFolder folder;
+  private final OriginalFiles original;
+  private final RefusedParameters refused;
+  private SortedMap<String, String> written = new TreeMap<>();
+
+  public ConfigurationFiles(ServerSettings settings) {
+    this.settings = settings;
+    this.directory = settings.dataDirectory();
+    this.folder = new ConfigurationFolder(settings);
+    this.original = new OriginalFiles(settings);
+    this.refused = new RefusedParameters(settings);
+  }
+
+  /**
+   * Writes all files.
+   *
+   * @param upstream the server that a replica streams from
+   * @param replica whether the server is one, or starts as one
+   * @param synchronousNames value set by the agent; empty if the user sets it
+   * @return whether any file changed
+   */
+  boolean write(
+      DynamicSettings dynamic,
+      boolean replica,
+      Optional<Upstream> upstream,
+      Optional<String> synchronousNames) {
+    try {
+      preserveOriginal();
+      // Includes the command-line values: if the original file has another value, the server would
+      // report a pending restart after a reload.
+      SortedMap<String, String> values = wanted(dynamic, synchronousNames);
+      if (replica) {
+        values.putAll(recovery(dynamic, upstream));
+      }
+      boolean changed = writeMain(values);
+      changed |= writeRules(settings.hostRules(), dynamic.postgresql().hba());
+      changed |= writeRules(settings.userRules(), dynamic.postgresql().ident());
+      upstream.ifPresent(this::writePassword);
+      changed |= removeRecoveryFromAutoConf();
+      original.copy();
+      return changed;
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot write the server's configuration: " + e, e);
+    }
+  }
+
+  /**
+   * Writes all files for the first start after a custom bootstrap method. The server recovers as
+   * the method configures and then accepts writes.
+   */
+  public void writeForRecovery(
+      DynamicSettings dynamic, CustomMethod method, Optional<String> synchronousNames) {
+    try {
+      preserveOriginal();
+      SortedMap<String, String> values = wanted(dynamic, synchronousNames);
+      if (!method.keepExistingRecoveryConf()) {
+        values.putAll(RecoveryParameters.ofBootstrap(method.recoveryConf()));
+        DataDirectory data = new DataDirectory(directory);
+        data.writeStandbySignal(false);
+        data.writeRecoverySignal(!method.recoveryConf().isEmpty());
+        removeRecoveryFromAutoConf();
+      }
+      writeMain(values);
+      writeRules(settings.hostRules(), dynamic.postgresql().hba());
+      writeRules(settings.userRules(), dynamic.postgresql().ident());
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot write the server's configuration: " + e, e);
+    }
+  }
+
+  private boolean writeMain(SortedMap<String, String> values) throws IOException {
+    String include = folder.custom().orElse(String.valueOf(folder.base().getFileName()));
+    written = refused.omitRejectedFrom(values);
+    return folder.write(folder.main(), ServerParameters.text(include, written));
+  }
+
+  /**
+   * Omits the parameters with which the server has just failed to start.
+   *
+   * @param commandLine the arguments of that start
+   * @return whether a parameter was omitted, so that another start may succeed
+   */
+  boolean omitRejected(List<String> commandLine) {
+    try {
+      return refused.find(written, commandLine) && writeMain(written);
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot write the server's configuration: " + e, e);
+    }
+  }
+
+  private boolean removeRecoveryFromAutoConf() throws IOException {
+    Path autoConf = directory.resolve("postgresql.auto.conf");
+    return Files.exists(autoConf)
+        && replace(autoConf, withoutRecovery(Files.readAllBytes(autoConf)));
+  }
+
+  /** ISO 8859-1 keeps every byte: values may be in any database encoding. */
+  private static byte[] withoutRecovery(byte[] text) {
+    return RecoveryParameters.dropFrom(new String(text, StandardCharsets.ISO_8859_1))
+        .getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  private void preserveOriginal() throws IOException {
+    if (folder.custom().isEmpty()) {
+      original.keepBase();
+    }
+    original.restore();
+  }
+
+  /**
+   * Arguments for {@code postgres}, which take precedence over ALTER SYSTEM.
+   *
+   * @param control pg_controldata's output, for a replica: some parameters must not be lower than
+   *     on its primary
+   */
+  List<String> commandLine(DynamicSettings dynamic, Optional<ControlData> control) {
+    ServerParameters.CommandLine wanted = onCommandLine(dynamic);
+    return control
+        .map(data -> ServerParameters.ofReplica(wanted, data.lines()))
+        .orElse(wanted)
+        .words(folder.main());
+  }
+
+  /**
+   * Arguments for pg_rewind, which starts the server of a crashed target and expects its
+   * configuration in the data directory. Before PostgreSQL 15 no other path can be given; an empty
+   * file is enough.
+   */
+  List<String> forRewind() {
+    if (settings.isConfiguredInData()) {
+      return List.of();
+    }
+    if (majorVersion() >= 15) {
+      return List.of("--config-file=" + folder.main());
+    }
+    try {
+      replace(directory.resolve("postgresql.conf"), "");
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot write a configuration for pg_rewind: " + e, e);
+    }
+    return List.of();
+  }
+
+  /** All configured parameters, in the file or on the command line. */
+  SortedMap<String, String> wanted(DynamicSettings dynamic, Optional<String> synchronousNames) {
+    SortedMap<String, String> wanted = new TreeMap<>(onCommandLine(dynamic).values());
+    wanted.putAll(
+        ServerParameters.inFile(
+            dynamic.postgresql().parameters(),
+            settings.hostRules(),
+            settings.userRules(),
+            synchronousNames));
+    if (!dynamic.logicalSlots().isEmpty()) {
+      // Otherwise the primary removes catalog rows that logical slots on a replica still need. Set
+      // on a primary too, since it may become a replica.
+      wanted.put("hot_standby_feedback", "on");
+    }
+    return refused.omitRejectedFrom(wanted);
+  }
+
+  private ServerParameters.CommandLine onCommandLine(DynamicSettings dynamic) {
+    var listen =
+        new ListenAddress(
+            List.of(settings.address().listenAddresses().split(",", -1)),
+            settings.address().port());
+    return ServerParameters.commandLine(
+        dynamic.postgresql().parameters(), listen, settings.scope());
+  }
+
+  private Map<String, String> recovery(DynamicSettings dynamic, Optional<Upstream> upstream) {
+    ServerSettings.User user = settings.logins().replication();
+    return RecoveryParameters.of(
+        dynamic,
+        upstream.map(each ->
+            new RecoveryParameters.Source(new HostAndPort(each.host(), each.port()), each.slot())),
+        new ServerUser(Optional.of(user.name()), user.password(), user.connection()),
+        settings.logins().pgpass(),
+        settings.name(),
+        settings.logins().database(),
+        majorVersion());
+  }
+
+  private int majorVersion() {
+    try {
+      return Integer.parseInt(Files.readString(directory.resolve("PG_VERSION")).strip());
+    } catch (IOException | NumberFormatException e) {
+      throw new PortFailure.Refused("the data directory does not say its version: " + e, e);
+    }
+  }
+
+  /** Writes the password file for replication: one line for each upstream host. */
+  private void writePassword(Upstream upstream) {
+    ServerSettings.User user = settings.logins().replication();
+    String lines =
+        upstream.hosts().stream()
+            .map(host ->
+                ConnectionStrings.passwordLine(
+                    new HostAndPort(host, upstream.port()),
+                    user.name(),
+                    user.password().orElse("")))
+            .map(line -> line + "\n")
+            .collect(Collectors.joining());
+    try {
+      replace(settings.logins().pgpass(), lines);
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot write " + settings.logins().pgpass() + ": " + e, e);
+    }
+  }
+
+  private boolean writeRules(Path file, List<String> lines) throws IOException {
+    return !lines.isEmpty() && folder.write(file, ServerParameters.text(lines));
+  }
+
+  public static boolean replace(Path file, String text) throws IOException {
+    return replace(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static boolean replace(Path file, byte[] text) throws IOException {
+    return replace(file, text, "rw-------");
+  }
+
+  /** Replaces the file by rename; returns whether its content changed. */
+  static boolean replace(Path file, byte[] text, String permissions) throws IOException {
+    if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), text)) {
+      return false;
+    }
+    Path newFile = file.resolveSibling(file.getFileName() + ".new");
+    Files.deleteIfExists(newFile);
+    Files.createFile(
+        newFile,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Files.write(newFile, text);
+    Files.setPosixFilePermissions(newFile, PosixFilePermissions.fromString(permissions));
+    Files.move(newFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    return true;
+  }
+}

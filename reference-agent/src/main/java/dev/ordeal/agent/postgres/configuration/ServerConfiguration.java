@@ -1,0 +1,159 @@
+package dev.ordeal.agent.postgres.configuration;
+
+import dev.ordeal.agent.configuration.CustomMethod;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.agent.postgres.process.SocketDirectory;
+import dev.ordeal.agent.postgres.storage.ControlData;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The desired configuration of the server: dynamic settings, upstream and synchronous standbys. It
+ * reaches the server by files and command-line arguments. Writes are synchronized because several
+ * tasks write the files: the HA loop and those that start, promote or re-point the server.
+ */
+public final class ServerConfiguration {
+  private final ServerSettings settings;
+  private final ConfigurationFiles files;
+
+  private volatile DynamicSettings dynamic = DynamicSettings.DEFAULTS;
+  private volatile Optional<Upstream> upstream = Optional.empty();
+  private volatile Optional<String> synchronousNames = Optional.empty();
+  private volatile boolean upstreamIsKnown;
+  private boolean unread;
+
+  public ServerConfiguration(ServerSettings settings) {
+    this.settings = settings;
+    this.files = new ConfigurationFiles(settings);
+  }
+
+  public DynamicSettings dynamic() {
+    return dynamic;
+  }
+
+  public void use(DynamicSettings fresh) {
+    dynamic = fresh;
+  }
+
+  public Optional<Upstream> upstream() {
+    return upstream;
+  }
+
+  /**
+   * @param source empty for a primary and for a replica without an upstream
+   */
+  public void streamFrom(Optional<Upstream> source) {
+    upstream = source;
+    upstreamIsKnown = true;
+  }
+
+  /** Only used in synchronous mode; otherwise the user sets the parameter. */
+  public void useSynchronousNames(String names) {
+    synchronousNames = Optional.of(names);
+  }
+
+  /**
+   * Adopts the running server's value, which a previous agent may have set, until a new one is set.
+   */
+  public void adoptSynchronousNames(String names) {
+    if (synchronousNames.isEmpty()) {
+      synchronousNames = Optional.of(names);
+    }
+  }
+
+  /**
+   * Whether the synchronous standbys of a running server are known; a new agent has to query them.
+   */
+  public boolean knowsSynchronousNames() {
+    return !dynamic.isSynchronous() || synchronousNames.isPresent();
+  }
+
+  /** Whether the upstream has been set since this agent started. */
+  public boolean knowsUpstream() {
+    return upstreamIsKnown;
+  }
+
+  private Optional<String> synchronousNamesInFile() {
+    return dynamic.isSynchronous() ? synchronousNames.or(() -> Optional.of("")) : Optional.empty();
+  }
+
+  /** A PostgreSQL parameter in the dynamic settings. */
+  public Optional<String> parameter(String name) {
+    return dynamic.postgresql().parameters().entrySet().stream()
+        .filter(each -> each.getKey().equalsIgnoreCase(name))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  /** {@code unix_socket_directories}. */
+  public Optional<String> socketDirectories() {
+    return parameter("unix_socket_directories");
+  }
+
+  /** The lock files of the server's sockets. */
+  public List<Path> socketLocks() {
+    return SocketDirectory.lockFiles(socketDirectories(), settings.address().port());
+  }
+
+  /** All configured parameters, in the file or on the command line, except those for recovery. */
+  public SortedMap<String, String> wanted() {
+    return files.wanted(dynamic, synchronousNamesInFile());
+  }
+
+  /**
+   * Arguments for {@code postgres}.
+   *
+   * @param control control data of a replica: some parameters must not be lower than on its primary
+   */
+  public List<String> commandLine(Optional<ControlData> control) {
+    return files.commandLine(dynamic, control);
+  }
+
+  /** Arguments for pg_rewind that locate the configuration. */
+  public List<String> forRewind() {
+    return files.forRewind();
+  }
+
+  /**
+   * Writes all files; returns whether the running server has to reload any.
+   *
+   * @param replica whether the server runs or starts as a replica
+   */
+  public synchronized boolean write(boolean replica) {
+    boolean before = unread;
+    // If writing fails, some files may already have been replaced.
+    unread = true;
+    unread = files.write(dynamic, replica, upstream, synchronousNamesInFile()) || before;
+    return unread;
+  }
+
+  /**
+   * Omits the parameters with which the server has just failed to start; returns whether another
+   * start may succeed.
+   *
+   * @param commandLine the arguments of that start
+   */
+  public synchronized boolean omitRejected(List<String> commandLine) {
+    return files.omitRejected(commandLine);
+  }
+
+  /** The server is about to read all files, on a reload or a start. */
+  public synchronized void markAsRead() {
+    unread = false;
+  }
+
+  /** The server did not read the files after all. */
+  public synchronized void markAsUnread() {
+    unread = true;
+  }
+
+  /** Writes all files for the first start after a custom bootstrap method. */
+  public synchronized void writeForRecovery(CustomMethod method) {
+    files.writeForRecovery(dynamic, method, synchronousNamesInFile());
+  }
+}

@@ -1,0 +1,144 @@
+package dev.ordeal.agent.postgres.connection;
+
+import dev.ordeal.agent.postgres.process.ServerSettings;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A persistent connection to the local server. One task uses it at a time; an error closes it and
+ * the next use reconnects.
+ */
+public final class LocalSession implements AutoCloseable {
+  private final ServerSettings settings;
+  private final LocalAddress address;
+  private final String applicationName;
+  private final String database;
+  private final boolean unlimited;
+  private @Nullable Connection connection;
+
+  /** Work on a connection. */
+  public interface Work<T> {
+    T on(Connection connection) throws SQLException;
+  }
+
+  /** A session with a statement timeout of two seconds. */
+  LocalSession(ServerSettings settings, LocalAddress address, String applicationName) {
+    this(settings, address, applicationName, settings.logins().database(), false);
+  }
+
+  /** A session without a statement timeout. */
+  public static LocalSession withoutTimeout(
+      ServerSettings settings, LocalAddress address, String applicationName) {
+    return withoutTimeout(settings, address, applicationName, settings.logins().database());
+  }
+
+  /** A session without a statement timeout in {@code database}. */
+  public static LocalSession withoutTimeout(
+      ServerSettings settings, LocalAddress address, String applicationName, String database) {
+    return new LocalSession(settings, address, applicationName, database, true);
+  }
+
+  private LocalSession(
+      ServerSettings settings,
+      LocalAddress address,
+      String applicationName,
+      String database,
+      boolean unlimited) {
+    this.settings = settings;
+    this.address = address;
+    this.applicationName = applicationName;
+    this.database = database;
+    this.unlimited = unlimited;
+  }
+
+  public synchronized <T> T use(Work<T> work) throws SQLException {
+    Connection used = open();
+    try {
+      return work.on(used);
+    } catch (SQLException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Runs one statement and ignores its result. */
+  public void execute(String sql) throws SQLException {
+    use(each -> {
+      try (Statement statement = each.createStatement()) {
+        statement.execute(sql);
+      }
+      return true;
+    });
+  }
+
+  /** The first column of the first row as text. */
+  public String text(String sql, String... values) throws SQLException {
+    return use(each -> {
+      try (PreparedStatement statement = each.prepareStatement(sql)) {
+        for (int i = 0; i < values.length; i++) {
+          statement.setString(i + 1, values[i]);
+        }
+        try (ResultSet rows = statement.executeQuery()) {
+          return rows.next() && rows.getString(1) != null ? rows.getString(1) : "";
+        }
+      }
+    });
+  }
+
+  /**
+   * The timeline that a standby is replaying, which only the replication protocol reports. With
+   * {@code replication=database} the same line of {@code pg_hba.conf} applies as to a session.
+   */
+  public static int replayedTimeline(ServerSettings settings, LocalAddress address)
+      throws SQLException {
+    Properties properties = address.properties(settings.logins().superuser());
+    try (Connection connection =
+            LeaderConnection.open(
+                address.url(settings.logins().database()), properties, "database");
+        Statement statement = connection.createStatement()) {
+      return LeaderConnection.timeline(statement);
+    }
+  }
+
+  private Connection open() throws SQLException {
+    Connection kept = connection;
+    if (kept == null || kept.isClosed()) {
+      kept = DriverManager.getConnection(address.url(database), properties());
+      connection = kept;
+    }
+    return kept;
+  }
+
+  private Properties properties() {
+    Properties properties = address.properties(settings.logins().superuser());
+    properties.setProperty("ApplicationName", applicationName);
+    properties.setProperty("connectTimeout", "2");
+    properties.setProperty("loginTimeout", "3");
+    properties.setProperty("socketTimeout", unlimited ? "0" : "5");
+    properties.setProperty(
+        "options",
+        "-c statement_timeout="
+            + (unlimited ? 0 : 2000)
+            + " -c synchronous_commit=local -c search_path=pg_catalog");
+    return properties;
+  }
+
+  @Override
+  public synchronized void close() {
+    Connection kept = connection;
+    connection = null;
+    if (kept != null) {
+      try {
+        kept.close();
+      } catch (SQLException e) {
+        // The connection is discarded anyway.
+      }
+    }
+  }
+}

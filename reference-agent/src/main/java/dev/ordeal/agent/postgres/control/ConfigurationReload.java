@@ -1,0 +1,123 @@
+package dev.ordeal.agent.postgres.control;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.postgres.configuration.PendingRestart;
+import dev.ordeal.agent.postgres.connection.LocalSession;
+import dev.ordeal.world.Moment;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the configuration, reloads a running server and reports the parameters that need a
+ * restart.
+ */
+public final class ConfigurationReload {
+  private static final String LOADED_AT = "SELECT pg_conf_load_time()";
+  private static final Duration RELOAD_TIME = Duration.ofSeconds(1);
+
+  private final ServerComponents parts;
+
+  private volatile Map<String, Map<String, String>> pending = Map.of();
+  private volatile @Nullable Moment nextPendingCheck;
+  private volatile String loadedBefore = "";
+
+  public ConfigurationReload(ServerComponents parts) {
+    this.parts = parts;
+  }
+
+  /**
+   * Applies new settings. The files of an adopted running server stay unchanged until its
+   * synchronous standbys and its upstream are known; otherwise a restarted agent would briefly
+   * clear both.
+   *
+   * @param always whether to reload a running server even if no file changed
+   */
+  public void configure(DynamicSettings settings, boolean always) {
+    parts.configuration().use(settings);
+    boolean valid = parts.directory().state() == Server.DataDirectory.VALID;
+    if (valid && parts.postmaster().isAlive()) {
+      if (!parts.configuration().knowsSynchronousNames()) {
+        throw new PortFailure.Unavailable(
+            "the server has not reported its synchronous standbys yet");
+      }
+      boolean replica = parts.directory().hasStandbySignal();
+      boolean decided = !replica || parts.configuration().knowsUpstream();
+      boolean changed = decided && parts.configuration().write(replica);
+      reloadIf(changed || always);
+    }
+  }
+
+  /**
+   * Writes the files and reloads a running server if any changed.
+   *
+   * @param replica whether the server is a replica
+   */
+  public void rewrite(boolean replica) {
+    reloadIf(parts.configuration().write(replica));
+  }
+
+  private void reloadIf(boolean changed) {
+    if (changed && parts.postmaster().isAlive()) {
+      loadedBefore = loadedAt();
+      // Marked before the signal, so that files which another task writes meanwhile stay unread.
+      parts.configuration().markAsRead();
+      try {
+        requestReload();
+      } catch (PortFailure e) {
+        parts.configuration().markAsUnread();
+        throw e;
+      }
+      nextPendingCheck = parts.world().monotonic().plus(RELOAD_TIME);
+    }
+  }
+
+  /** A server that has ended meanwhile reads its files at the next start. */
+  private void requestReload() {
+    if (!parts.postmaster().signal(parts.settings(), "HUP") && parts.postmaster().isAlive()) {
+      throw new PortFailure.Unavailable("the server could not be told to reload its configuration");
+    }
+  }
+
+  /** Time of the server's last reload; empty if it is unavailable. */
+  private String loadedAt() {
+    try {
+      return parts.sessions().work().text(LOADED_AT);
+    } catch (SQLException e) {
+      return "";
+    }
+  }
+
+  /** A starting server reads all files, so no restart is pending. */
+  void onServerStart() {
+    pending = Map.of();
+    loadedBefore = "";
+    parts.configuration().markAsRead();
+    nextPendingCheck = parts.world().monotonic().plus(RELOAD_TIME);
+  }
+
+  /** Queries the server again after it has read the latest files. */
+  public Map<String, Map<String, String>> pendingRestart() {
+    Moment due = nextPendingCheck;
+    if (due != null
+        && !parts.world().monotonic().isBefore(due)
+        && parts.state().get() == ServerState.RUNNING) {
+      LocalSession work = parts.sessions().work();
+      try {
+        if (work.text(LOADED_AT).equals(loadedBefore)) {
+          nextPendingCheck = parts.world().monotonic().plus(RELOAD_TIME);
+          return pending;
+        }
+        pending = PendingRestart.read(work, parts.configuration().wanted());
+        nextPendingCheck = null;
+      } catch (SQLException e) {
+        nextPendingCheck = parts.world().monotonic().plus(RELOAD_TIME);
+      }
+    }
+    return pending;
+  }
+}

@@ -1,0 +1,62 @@
+package dev.ordeal.agent.postgres.control;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.connection.LocalSession;
+import dev.ordeal.agent.postgres.slots.LogicalSlots;
+import dev.ordeal.agent.postgres.slots.PhysicalSlots;
+import dev.ordeal.agent.postgres.slots.SlotQuery;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Runs the plan of {@link LogicalSlots}. Each step has its own session, since it needs a particular
+ * database and may take long.
+ */
+public final class LogicalSlotKeeping {
+  private final ServerComponents parts;
+  private final ServerInspection inspection;
+
+  public LogicalSlotKeeping(ServerComponents parts, ServerInspection inspection) {
+    this.parts = parts;
+    this.inspection = inspection;
+  }
+
+  /**
+   * @param leader empty on the leader
+   * @return whether copied slots need a restart as a replica
+   */
+  public boolean keep(StoreView store, Optional<Upstream> leader) {
+    SortedMap<String, LogicalSlots.Wanted> wanted =
+        LogicalSlots.wanted(parts.configuration().dynamic());
+    try {
+      List<PhysicalSlots.Slot> present = SlotQuery.read(parts.sessions().work());
+      LogicalSlots.Plan plan = LogicalSlots.plan(present, wanted, leader.map(_ -> replica(store)));
+      for (LogicalSlots.Step step : plan.steps()) {
+        try (LocalSession session =
+            LocalSession.withoutTimeout(
+                parts.settings(), parts.address(), "Patroni heartbeat", step.database())) {
+          session.text(step.sql(), step.values().toArray(String[]::new));
+        }
+      }
+      return !plan.toCopy().isEmpty()
+          && hasLogicalWalLevel()
+          && parts.slotCopies().fetch(leader.orElseThrow(), plan.toCopy());
+    } catch (SQLException e) {
+      throw new PortFailure.Unavailable("cannot keep the logical slots: " + e.getMessage(), e);
+    }
+  }
+
+  /** With a lower {@code wal_level}, a server that has logical slots refuses to start. */
+  private boolean hasLogicalWalLevel() {
+    return parts.configuration().parameter("wal_level").filter("logical"::equals).isPresent();
+  }
+
+  private LogicalSlots.Replica replica(StoreView store) {
+    return new LogicalSlots.Replica(
+        store.status().slots(), inspection.last().flatMap(server -> server.wal().replayed()));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.ordeal.agent.postgres.control;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.postgres.connection.LocalSession;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** Promotes a running replica. */
+public final class ServerPromotion {
+  private final ServerComponents parts;
+  private final ServerInspection inspection;
+
+  public ServerPromotion(ServerComponents parts, ServerInspection inspection) {
+    this.parts = parts;
+    this.inspection = inspection;
+  }
+
+  /**
+   * Returns when the server accepts writes. If a child process of the server crashes meanwhile, the
+   * server drops the promotion and continues as a replica; the caller then decides again.
+   *
+   * @param timeline number of the new timeline, or of the next one that is free on this member
+   */
+  public void promote(int timeline) {
+    int ownTimeline =
+        inspection.last().flatMap(server -> server.wal().timeline()).orElse(timeline - 1);
+    parts.reserve().releaseIfFull();
+    parts.directory().reserveTimelines(ownTimeline, timeline);
+    try {
+      awaitEndOfRecovery(parts.sessions().work());
+    } catch (SQLException e) {
+      parts.directory().removePromoteSignal();
+      throw new PortFailure.Unavailable("cannot promote: " + e.getMessage(), e);
+    }
+    inspection.promoted();
+    parts.configuration().streamFrom(Optional.empty());
+    try {
+      parts.configuration().write(false);
+    } catch (PortFailure e) {
+      throw new PortFailure.Unavailable("promoted, but " + e.getMessage(), e);
+    }
+  }
+
+  /** A changed backend PID shows that the server has restarted its processes. */
+  private void awaitEndOfRecovery(LocalSession work) throws SQLException {
+    String backend = work.text("SELECT CASE WHEN pg_promote(false) THEN pg_backend_pid() END");
+    if (backend.isEmpty()) {
+      throw new SQLException("the server could not be told");
+    }
+    String inRecovery = backend;
+    while (inRecovery.equals(backend)) {
+      parts.pauseBetweenChecks();
+      inRecovery = work.text("SELECT CASE WHEN pg_is_in_recovery() THEN pg_backend_pid() END");
+    }
+    if (!inRecovery.isEmpty()) {
+      throw new SQLException("the session in which that was asked has ended");
+    }
+  }
+}

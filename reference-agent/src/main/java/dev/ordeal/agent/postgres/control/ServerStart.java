@@ -1,0 +1,114 @@
+package dev.ordeal.agent.postgres.control;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.configuration.ConfigurationFolder;
+import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Starts the server and waits until it accepts connections. */
+public final class ServerStart {
+  private final ServerComponents parts;
+  private final ConfigurationReload reload;
+
+  public ServerStart(ServerComponents parts, ConfigurationReload reload) {
+    this.parts = parts;
+    this.reload = reload;
+  }
+
+  public void asPrimary(Duration limit, BooleanSupplier mayLead) {
+    requireStopped();
+    parts.configuration().streamFrom(Optional.empty());
+    start(false, limit, mayLead);
+  }
+
+  public void asReplica(Optional<Upstream> source, Duration limit) {
+    requireStopped();
+    parts.configuration().streamFrom(source);
+    parts
+        .controlFile()
+        .read()
+        .ifPresent(control ->
+            parts.directory().removeForkedTimelines(control.latestTimeline(), control.position()));
+    parts.slotCopies().install();
+    start(true, limit);
+  }
+
+  /**
+   * A second server would fail to start, but its process would replace the running one in {@link
+   * Postmaster}.
+   */
+  private void requireStopped() {
+    if (parts.postmaster().isAlive()) {
+      throw new PortFailure.Refused("the server runs already");
+    }
+  }
+
+  /** Starts a stopped server with the current configuration. */
+  public void start(boolean replica, Duration limit) {
+    start(replica, limit, () -> true);
+  }
+
+  private void start(boolean replica, Duration limit, BooleanSupplier mayStart) {
+    parts.postmaster().cleanUpAfterCrash(parts.configuration().socketLocks());
+    parts.reserve().releaseIfFull();
+    parts.directory().writeStandbySignal(replica);
+    parts.configuration().write(replica);
+    if (!mayStart.getAsBoolean()) {
+      throw new PortFailure.Refused("not started as a primary: leadership was lost meanwhile");
+    }
+    launch(replica ? parts.controlFile().read() : Optional.empty(), ServerState.STARTING, limit);
+    parts.state().become(ServerState.RUNNING);
+    parts.callbacks().run("on_start", replica ? "replica" : "primary");
+  }
+
+  /**
+   * Starts the process and waits until it accepts connections.
+   *
+   * @param control control data of a replica: some parameters must not be lower than on its primary
+   */
+  public void launch(Optional<ControlData> control, ServerState starting, Duration limit) {
+    List<String> words = new ArrayList<>();
+    words.add(parts.settings().tool("postgres").toString());
+    words.add("-D");
+    words.add(parts.directory().path().toString());
+    List<String> commandLine = parts.configuration().commandLine(control);
+    words.addAll(commandLine);
+    reload.onServerStart();
+    // Connections to the server before this one would fail once, as if this one did not answer.
+    parts.sessions().close();
+    parts.state().starting(starting);
+    parts.postmaster().start(words);
+    Moment end = parts.world().monotonic().plus(limit);
+    while (!parts.postmaster().takesConnections()) {
+      if (!parts.postmaster().isAlive()) {
+        // If the server was stopped meanwhile, no parameter was rejected.
+        if (parts.state().get() == starting) {
+          if (parts.configuration().omitRejected(commandLine)) {
+            launch(control, starting, limit);
+            return;
+          }
+          parts.state().become(ServerState.START_FAILED);
+        }
+        throw new PortFailure.Refused("the server ended while it was starting" + missingFile());
+      }
+      if (parts.world().monotonic().isAfter(end)) {
+        throw new PortFailure.Unavailable("the server is still starting");
+      }
+      parts.pauseBetweenChecks();
+    }
+  }
+
+  private String missingFile() {
+    return new ConfigurationFolder(parts.settings())
+        .missingCustom()
+        .map(file -> ": there is no file " + file + ", which custom_conf names")
+        .orElse("");
+  }
+}

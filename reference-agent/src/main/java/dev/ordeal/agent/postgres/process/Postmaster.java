@@ -1,0 +1,188 @@
+package dev.ordeal.agent.postgres.process;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.processes.ServerProcesses;
+import dev.ordeal.world.World;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Controls the postmaster, started by this agent or adopted from a previous one. A zombie counts as
+ * ended.
+ */
+public final class Postmaster {
+  private static final Duration ADOPTED_POLL_INTERVAL = Duration.ofMillis(50);
+
+  private final Path pidFile;
+  private final ServerProcesses processes;
+  private final World world;
+  private volatile @Nullable ProcessHandle handle;
+  private volatile Runnable onEnd = () -> {};
+
+  public Postmaster(Path dataDirectory, World world) {
+    this.pidFile = dataDirectory.resolve("postmaster.pid");
+    this.processes = new ServerProcesses(dataDirectory);
+    this.world = world;
+  }
+
+  public void whenItEnds(Runnable action) {
+    onEnd = action;
+  }
+
+  /**
+   * Cleans up after a killed server: kills its remaining processes, which may still write and whose
+   * shared memory prevents another start, and deletes its lock files. PostgreSQL refuses to start
+   * while any process has the recorded number, which another process may have after a reboot.
+   *
+   * @param sockets the lock files of its sockets
+   */
+  public void cleanUpAfterCrash(List<Path> sockets) {
+    if (deleteIfStale(pidFile)) {
+      processes.killAll();
+    }
+    sockets.forEach(Postmaster::deleteIfStale);
+  }
+
+  private static boolean deleteIfStale(Path file) {
+    boolean alive =
+        lines(file)
+            .map(List::getFirst)
+            .flatMap(Postmaster::parsePid)
+            .filter(ServerProcesses::isServer)
+            .isPresent();
+    if (!alive) {
+      try {
+        Files.deleteIfExists(file);
+      } catch (IOException e) {
+        throw new PortFailure.Refused("cannot remove " + file + ": " + e, e);
+      }
+    }
+    return !alive;
+  }
+
+  /** Starts the server as a child process with the agent's output streams. */
+  public synchronized void start(List<String> words) {
+    try {
+      Process process =
+          PostgresTool.builder(words)
+              .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+              .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+              .redirectError(ProcessBuilder.Redirect.INHERIT)
+              .start();
+      handle = process.toHandle();
+      process.onExit().thenRun(() -> ended(process.toHandle()));
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot start the server: " + e.getMessage(), e);
+    }
+  }
+
+  /** Adopts a server that is already running. */
+  public void adopt() {
+    if (isAlive()) {
+      return;
+    }
+    lines()
+        .map(List::getFirst)
+        .flatMap(Postmaster::parsePid)
+        .filter(ServerProcesses::isServer)
+        .flatMap(ProcessHandle::of)
+        .ifPresent(found -> {
+          handle = found;
+          world.group("postmaster").spawn("await its end", () -> await(found));
+        });
+  }
+
+  /**
+   * Polls for the end of an adopted process: the JDK checks non-child processes at growing
+   * intervals.
+   */
+  private void await(ProcessHandle adopted) {
+    while (ServerProcesses.isServer(adopted.pid())) {
+      world.sleep(ADOPTED_POLL_INTERVAL);
+    }
+    ended(adopted);
+  }
+
+  private void ended(ProcessHandle postmaster) {
+    killRemaining(postmaster);
+    onEnd.run();
+  }
+
+  /**
+   * Kills the remaining server processes after the postmaster has ended, since they could write
+   * beside the next leader; not if another server was started meanwhile.
+   */
+  private synchronized void killRemaining(ProcessHandle ended) {
+    if (ended.equals(handle)) {
+      processes.killAll();
+    }
+  }
+
+  public Optional<Long> pid() {
+    ProcessHandle kept = handle;
+    return kept == null || !isAlive() ? Optional.empty() : Optional.of(kept.pid());
+  }
+
+  public boolean isAlive() {
+    ProcessHandle kept = handle;
+    return kept != null && kept.isAlive() && ServerProcesses.isServer(kept.pid());
+  }
+
+  /** The status in {@code postmaster.pid}: starting, ready, standby or stopping. */
+  Optional<String> status() {
+    return lines()
+        .filter(lines -> lines.size() >= 8)
+        .filter(lines -> parsePid(lines.getFirst()).equals(pid()))
+        .map(lines -> lines.get(7).strip());
+  }
+
+  /** The folder of the first socket as configured; empty if there is none. */
+  public Optional<String> socketDirectory() {
+    return lines().filter(lines -> lines.size() >= 5).map(lines -> lines.get(4).strip());
+  }
+
+  /** Whether the server accepts connections, perhaps read-only. */
+  public boolean takesConnections() {
+    return status().filter(word -> word.equals("ready") || word.equals("standby")).isPresent();
+  }
+
+  /** Sends a signal to the postmaster only; returns whether it was sent. */
+  public boolean signal(ServerSettings settings, String name) {
+    return pid()
+        .filter(pid ->
+            PostgresTool.run(
+                    List.of(settings.tool("pg_ctl").toString(), "kill", name, Long.toString(pid)),
+                    java.util.Map.of(),
+                    Duration.ofSeconds(5))
+                .ok())
+        .isPresent();
+  }
+
+  /** Kills every process of the server. */
+  public void killAll() {
+    processes.killAll();
+  }
+
+  private Optional<List<String>> lines() {
+    return lines(pidFile);
+  }
+
+  private static Optional<List<String>> lines(Path file) {
+    try {
+      return Optional.of(Files.readAllLines(file)).filter(lines -> !lines.isEmpty());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Long> parsePid(String text) {
+    return text.strip().matches("[0-9]{1,10}")
+        ? Optional.of(Long.valueOf(text.strip()))
+        : Optional.empty();
+  }
+}

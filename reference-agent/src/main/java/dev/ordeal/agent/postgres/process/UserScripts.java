@@ -1,0 +1,82 @@
+package dev.ordeal.agent.postgres.process;
+
+import dev.ordeal.agent.configuration.ShellWords;
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.StopMode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the user's commands before a promotion and before a stop (contract, sections 1.2 and 4.2),
+ * without additional arguments and without the agent's environment variables.
+ */
+public final class UserScripts {
+  private static final Logger LOG = LoggerFactory.getLogger(UserScripts.class);
+  private static final Duration LONG = Duration.ofHours(12);
+
+  private final Supplier<ServerSettings.Commands> commands;
+  private volatile Optional<Process> last = Optional.empty();
+
+  public UserScripts(Supplier<ServerSettings.Commands> commands) {
+    this.commands = commands;
+  }
+
+  /**
+   * Runs {@code pre_promote} and waits for it; throws {@link PortFailure.Refused} if it fails or
+   * cannot run.
+   */
+  public void prePromote() {
+    Optional<String> prePromote = commands.get().prePromote().filter(line -> !line.isBlank());
+    if (prePromote.isPresent()) {
+      PostgresTool.Result result = run(ShellWords.of(prePromote.get()), LONG);
+      if (!result.ok()) {
+        throw new PortFailure.Refused("pre_promote failed with exit code " + result.code());
+      }
+    }
+  }
+
+  /**
+   * Runs {@code before_stop}, which cannot prevent the stop: its result is ignored, it may use half
+   * of the time limit, and an immediate stop does not wait for it.
+   */
+  public void beforeStop(StopMode mode, Duration limit) {
+    Optional<String> beforeStop = commands.get().beforeStop().filter(line -> !line.isBlank());
+    if (beforeStop.isPresent()) {
+      List<String> words = ShellWords.of(beforeStop.get());
+      try {
+        if (mode == StopMode.IMMEDIATE) {
+          PostgresTool.builder(words).inheritIO().start();
+        } else {
+          PostgresTool.Result result = run(words, limit.dividedBy(2));
+          if (!result.ok()) {
+            LOG.warn("before_stop ended with exit code {}", result.code());
+          }
+        }
+      } catch (IOException | PortFailure e) {
+        LOG.warn("before_stop: {}", e.getMessage());
+      }
+    }
+  }
+
+  /** Whether a script that the agent waits for is running. */
+  public boolean isRunning() {
+    return last.filter(Process::isAlive).isPresent();
+  }
+
+  /** Kills that script; returns whether there was one. */
+  public boolean kill() {
+    Optional<Process> running = last.filter(Process::isAlive);
+    running.ifPresent(PostgresTool::kill);
+    return running.isPresent();
+  }
+
+  private PostgresTool.Result run(List<String> words, Duration limit) {
+    return PostgresTool.run(words, Map.of(), limit, "", process -> last = Optional.of(process));
+  }
+}

@@ -1,0 +1,42 @@
+package dev.ordeal.agent.postgres.storage;
+
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.postgres.process.PostgresTool;
+import dev.ordeal.agent.postgres.process.ServerSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the control file with pg_controldata. */
+public final class ControlFile {
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+
+  private final ServerSettings settings;
+  private final DataDirectory directory;
+
+  public ControlFile(ServerSettings settings, DataDirectory directory) {
+    this.settings = settings;
+    this.directory = directory;
+  }
+
+  /** Empty if the control file is missing or unreadable. */
+  public Optional<ControlData> read() {
+    return directory.state() == Server.DataDirectory.VALID ? readAnyway() : Optional.empty();
+  }
+
+  /** As {@link #read}, also for data marked as unfinished. */
+  public Optional<ControlData> readAnyway() {
+    PostgresTool.Result result =
+        PostgresTool.run(
+            List.of(settings.tool("pg_controldata").toString(), directory.path().toString()),
+            Map.of(),
+            LIMIT);
+    return result.ok() ? ControlData.parse(result.output()) : Optional.empty();
+  }
+
+  /** As {@link #read}, but only after a clean shutdown of a primary. */
+  public Optional<ControlData> ofShutDown() {
+    return read().filter(ControlData::isShutDown);
+  }
+}

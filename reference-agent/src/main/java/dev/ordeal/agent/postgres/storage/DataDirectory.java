@@ -1,0 +1,314 @@
+package dev.ordeal.agent.postgres.storage;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.names.Lsn;
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Inspects and changes the data directory. */
+public record DataDirectory(Path path) {
+  /** Offset after the system identifier and two versions. */
+  private static final int DB_STATE_AT = 16;
+
+  /** Offset after the time of the last change. */
+  private static final int CHECKPOINT_AT = 32;
+
+  private static final int REDO_AT = CHECKPOINT_AT + Long.BYTES;
+
+  private static final int DB_SHUTDOWNED = 1;
+  private static final int DB_IN_PRODUCTION = 6;
+
+  /** Default size of a WAL segment. */
+  private static final long SEGMENT = 16L << 20;
+
+  private static final String STANDBY = "standby.signal";
+  private static final String RESERVED = "# promoted to by another node, see the key history\n";
+
+  public Server.DataDirectory state() {
+    if (isEmpty()) {
+      return Server.DataDirectory.EMPTY;
+    }
+    if (unfinished().isMarked()) {
+      return Server.DataDirectory.UNFINISHED;
+    }
+    if (Files.exists(path.resolve("global/pg_control"))
+        && Files.exists(path.resolve("PG_VERSION"))) {
+      return Server.DataDirectory.VALID;
+    }
+    return Server.DataDirectory.BROKEN;
+  }
+
+  public UnfinishedCopyMark unfinished() {
+    return UnfinishedCopyMark.beside(path);
+  }
+
+  private boolean isEmpty() {
+    try (Stream<Path> entries = Files.exists(path) ? Files.list(path) : Stream.empty()) {
+      return entries.findAny().isEmpty();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Start of the shutdown checkpoint of a cleanly stopped primary; empty while the control file
+   * does not report one. Reads the first fields directly ({@code ControlFileData} in PostgreSQL's
+   * {@code pg_control.h}) because pg_controldata may take too long. Only for a shutdown checkpoint
+   * does the redo position equal the checkpoint; if they differ, the file is being written.
+   */
+  public Optional<Lsn> shutdownCheckpoint() {
+    return controlFileHeader()
+        .filter(header -> header.getInt(DB_STATE_AT) == DB_SHUTDOWNED)
+        .filter(header -> header.getLong(CHECKPOINT_AT) == header.getLong(REDO_AT))
+        .map(header -> new Lsn(header.getLong(CHECKPOINT_AT)));
+  }
+
+  /**
+   * Whether the server has ended recovery. {@code postmaster.pid} is not enough: it says "ready" as
+   * soon as the server accepts read-only connections.
+   */
+  public boolean isInProduction() {
+    return controlFileHeader()
+        .filter(header -> header.getInt(DB_STATE_AT) == DB_IN_PRODUCTION)
+        .isPresent();
+  }
+
+  private Optional<ByteBuffer> controlFileHeader() {
+    ByteBuffer header = ByteBuffer.allocate(REDO_AT + Long.BYTES).order(ByteOrder.nativeOrder());
+    try (FileChannel control = FileChannel.open(path.resolve("global/pg_control"))) {
+      return control.read(header) == header.capacity() ? Optional.of(header) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Whether the disk of the data or of {@code pg_wal} has no room for another WAL segment. A disk
+   * that cannot be queried counts as not full.
+   */
+  public boolean isDiskFull() {
+    return isFull(path) || isFull(path.resolve("pg_wal"));
+  }
+
+  /** Uses {@link File}, since {@code FileStore} reads the list of all mounts at every call. */
+  private static boolean isFull(Path path) {
+    File folder = path.toFile();
+    return folder.getUsableSpace() < SEGMENT && folder.getTotalSpace() > 0;
+  }
+
+  public boolean hasStandbySignal() {
+    return Files.exists(path.resolve(STANDBY));
+  }
+
+  /** Selects whether the next start is as a standby. */
+  public void writeStandbySignal(boolean wanted) {
+    writeSignal(STANDBY, wanted);
+  }
+
+  /** Selects whether the next start recovers from an archive and then accepts writes. */
+  public void writeRecoverySignal(boolean wanted) {
+    writeSignal("recovery.signal", wanted);
+  }
+
+  private void writeSignal(String name, boolean wanted) {
+    Path signal = path.resolve(name);
+    try {
+      if (!wanted) {
+        Files.deleteIfExists(signal);
+      } else if (!Files.exists(signal)) {
+        Files.createFile(signal);
+      }
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot write " + name + ": " + e, e);
+    }
+  }
+
+  /**
+   * Marks the directory as unfinished, with its external folders: an interrupted copy may have
+   * filled them before linking them.
+   */
+  public void beginCopy() {
+    unfinished().begin("a copy", externalFolders());
+  }
+
+  /**
+   * Empties the directory and its external folders, since pg_basebackup refuses folders that are
+   * not empty, and sets the mode that PostgreSQL requires.
+   */
+  public void empty() {
+    try {
+      Files.createDirectories(path);
+      for (Path folder : externalFolders()) {
+        if (Files.isDirectory(folder)) {
+          FileTree.empty(folder);
+        }
+      }
+      FileTree.empty(path);
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot empty " + path + ": " + e, e);
+    }
+  }
+
+  /**
+   * As {@link #empty}, and deletes a directory that had content: a custom method may need to copy a
+   * tree to this path. Symbolic links and mount points stay.
+   */
+  public void remove() {
+    boolean wasEmpty = Files.exists(path) && isEmpty();
+    empty();
+    if (!wasEmpty && !Files.isSymbolicLink(path)) {
+      try {
+        Files.delete(path);
+      } catch (IOException e) {
+        // A mount point cannot be deleted; the custom method must accept an empty directory.
+      }
+    }
+  }
+
+  private SortedSet<Path> externalFolders() {
+    try {
+      SortedSet<Path> folders = new TreeSet<>(unfinished().externalFolders());
+      folders.addAll(new LinkedFolders(path).find().values());
+      return folders;
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot read the links in " + path + ": " + e, e);
+    }
+  }
+
+  /**
+   * Makes a promotion choose timeline {@code next} by reserving the numbers in between. The history
+   * files have no entries, so PostgreSQL treats none of them as a child of the current timeline.
+   */
+  public void reserveTimelines(int ownTimeline, int next) {
+    for (int taken = ownTimeline + 1; taken < next; taken++) {
+      Path file = history(taken);
+      try {
+        if (!Files.exists(file)) {
+          Path draft = file.resolveSibling(file.getFileName() + ".draft");
+          Files.writeString(draft, RESERVED);
+          Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+      } catch (IOException e) {
+        throw new PortFailure.Refused("cannot write " + file + ": " + e, e);
+      }
+    }
+  }
+
+  /**
+   * Removes the files of {@link #reserveTimelines} beyond {@code ownTimeline} after a promotion
+   * that did not happen: a replica does not fetch a history file that it already has.
+   */
+  public void removeReservedTimelines(int ownTimeline) {
+    remove(ownTimeline, RESERVED::equals);
+  }
+
+  /**
+   * As {@link #removeReservedTimelines}, and removes the histories of timelines that forked from
+   * {@code ownTimeline} before {@code end}. A starting replica selects the newest known timeline
+   * and refuses to start if its own WAL is past the fork. The leader sends the history of its
+   * timeline again.
+   *
+   * @param end end of the consistent WAL on this member
+   */
+  public void removeForkedTimelines(int ownTimeline, Lsn end) {
+    remove(ownTimeline, file -> file.equals(RESERVED) || forksBefore(file, ownTimeline, end));
+  }
+
+  private void remove(int ownTimeline, Predicate<String> obsolete) {
+    try {
+      for (int taken = ownTimeline + 1; Files.exists(history(taken)); taken++) {
+        if (obsolete.test(Files.readString(history(taken)))) {
+          Files.delete(history(taken));
+        }
+      }
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot remove a timeline's history: " + e, e);
+    }
+  }
+
+  private static boolean forksBefore(String history, int ownTimeline, Lsn end) {
+    return TimelineFork.parse(history).stream()
+        .anyMatch(line -> line.timeline() == ownTimeline && line.at().compareTo(end) < 0);
+  }
+
+  /**
+   * Cancels a requested promotion that has not begun; otherwise the server could act on it after
+   * its agent has lost the leader key ({@code PROMOTE_SIGNAL_FILE} in PostgreSQL's {@code xlog.h}).
+   */
+  public void removePromoteSignal() {
+    try {
+      Files.deleteIfExists(path.resolve("promote"));
+    } catch (IOException e) {
+      throw new PortFailure.Unavailable("cannot take a promotion back: " + e, e);
+    }
+  }
+
+  /** Whether {@code pg_wal} has the segment that contains {@code position}, on any timeline. */
+  public boolean hasWal(Lsn position) {
+    try (Stream<Path> files = Files.list(path.resolve("pg_wal"))) {
+      List<Path> segments =
+          files
+              .filter(file -> String.valueOf(file.getFileName()).matches(WalSegmentName.PATTERN))
+              .toList();
+      if (segments.isEmpty()) {
+        return false;
+      }
+      String wanted = WalSegmentName.of(0, position, Files.size(segments.getFirst()));
+      return segments.stream()
+          .anyMatch(file -> WalSegmentName.sameBytes(String.valueOf(file.getFileName()), wanted));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  public PartialSegments partialSegments() {
+    return new PartialSegments(path.resolve("pg_wal"));
+  }
+
+  public TimelineFiles timelineFiles() {
+    return new TimelineFiles(path.resolve("pg_wal"));
+  }
+
+  public UndoneTimelines undoneTimelines() {
+    return new UndoneTimelines(path.resolve("pg_wal"));
+  }
+
+  private Path history(int timeline) {
+    return timelineFiles().historyFile(timeline);
+  }
+
+  /** Moves the data of a failed bootstrap aside, with its external folders. */
+  public void setAside() {
+    try {
+      Path failed = moveAside(path);
+      for (var linked : new LinkedFolders(failed).find().entrySet()) {
+        Path folder = moveAside(linked.getValue());
+        Files.delete(linked.getKey());
+        Files.createSymbolicLink(linked.getKey(), folder);
+      }
+    } catch (IOException e) {
+      throw new PortFailure.Refused("cannot set " + path + " aside: " + e, e);
+    }
+  }
+
+  private static Path moveAside(Path folder) throws IOException {
+    Path failed = folder.resolveSibling(folder.getFileName() + ".failed");
+    FileTree.delete(failed);
+    return Files.move(folder, failed);
+  }
+}

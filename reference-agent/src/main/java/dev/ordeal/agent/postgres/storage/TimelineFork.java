@@ -1,0 +1,98 @@
+package dev.ordeal.agent.postgres.storage;
+
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.names.Lsn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares a member's WAL with its leader's timeline history (contract, section 6). Pure. */
+public final class TimelineFork {
+  private TimelineFork() {}
+
+  /**
+   * WAL position of this member.
+   *
+   * @param begin start of its timeline from the local history file; empty if there is none
+   * @param end replayed position of a replica; for a cleanly stopped primary, the start of its last
+   *     record, the shutdown checkpoint
+   * @param formerPrimary whether {@code end} is the start of the last record instead of its end
+   * @param written whether this server has written to that timeline
+   */
+  public record Here(
+      int timeline, Optional<Lsn> begin, Lsn end, boolean formerPrimary, boolean written) {}
+
+  /**
+   * Timeline of the leader.
+   *
+   * @param isPrimary whether it writes to its timeline
+   * @param history where the previous timelines ended
+   */
+  public record There(int timeline, boolean isPrimary, List<HistoryLine> history) {}
+
+  /** Parses a history file: timeline, end position, reason. */
+  public static List<HistoryLine> parse(String file) {
+    List<HistoryLine> lines = new ArrayList<>();
+    file.lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && Character.isDigit(line.charAt(0)))
+        .forEach(line -> {
+          String[] fields = line.split("\\s+", 3);
+          if (fields.length >= 2) {
+            lines.add(
+                new HistoryLine(
+                    Integer.parseInt(fields[0]),
+                    Lsn.parse(fields[1]),
+                    fields.length > 2 ? fields[2] : "",
+                    Optional.empty(),
+                    Optional.empty()));
+          }
+        });
+    return lines;
+  }
+
+  /** Compares the local WAL with the leader's. */
+  public static WalFit compare(Here here, There there) {
+    if (!there.isPrimary() && here.timeline() > there.timeline()) {
+      // A standby may not have reached this timeline yet.
+      return WalFit.UNKNOWN;
+    }
+    boolean sameNumber = here.timeline() == there.timeline();
+    if (startedElsewhere(here, there.history())) {
+      return sameNumber ? WalFit.NAMESAKE : WalFit.DIVERGED;
+    }
+    if (sameNumber && here.written() && there.isPrimary()) {
+      return WalFit.NAMESAKE;
+    }
+    return sameNumber || (here.timeline() < there.timeline() && !hasLeft(here, there.history()))
+        ? WalFit.CONTINUES
+        : WalFit.DIVERGED;
+  }
+
+  /** Whether the leader's timeline of the same number started at another position. */
+  private static boolean startedElsewhere(Here here, List<HistoryLine> history) {
+    Optional<Lsn> leaderStart =
+        history.stream()
+            .filter(line -> line.timeline() < here.timeline())
+            .reduce((_, later) -> later)
+            .map(HistoryLine::at);
+    return here.begin().isPresent() && leaderStart.isPresent() && !here.begin().equals(leaderStart);
+  }
+
+  private static boolean hasLeft(Here here, List<HistoryLine> history) {
+    return history.stream()
+        .filter(line -> line.timeline() == here.timeline())
+        .findFirst()
+        .map(line -> isBeyond(here, line.at()))
+        .orElse(true);
+  }
+
+  /**
+   * A promotion forks at the end of a record. No record follows a shutdown checkpoint, so a fork
+   * after its start is at its end.
+   */
+  private static boolean isBeyond(Here here, Lsn fork) {
+    return here.formerPrimary() ? fork.compareTo(here.end()) <= 0 : here.end().compareTo(fork) > 0;
+  }
+}

@@ -1,0 +1,99 @@
+package dev.ordeal.agent.policy.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.agent.policy.Seen;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.PeerAnswer.Streamed;
+import dev.ordeal.agent.policy.model.SynchronousMode;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** node1 needs the vote of node3, which may have restarted with WAL that it has not replayed. */
+class VotesTest {
+  private static Seen election(Streamed evidence) {
+    return Seen.replica()
+        .noLeader()
+        .mode(SynchronousMode.QUORUM, false, 1)
+        .sync("node2", Set.of("node1", "node3"), 1)
+        .peersStreamed(evidence)
+        .answers("node3", false, 1000);
+  }
+
+  private static boolean stands(Seen seen) {
+    return seen.decision().actions().contains(new Action.TakeLeaderKey());
+  }
+
+  @Test
+  void a_reference_agent_votes_if_it_knows_the_end_of_its_wal() {
+    Seen seen = election(Streamed.UNKNOWN).referenceAgent("node3");
+    assertThat(stands(seen)).as("an earlier release after a restart").isFalse();
+    assertThat(stands(seen.published("node3", Map.of("agent", "reference", "receive_lsn", 1000))))
+        .isTrue();
+    assertThat(stands(seen.answersWithoutPosition("node3"))).isFalse();
+  }
+
+  @Test
+  void patroni_does_not_vote_without_a_received_position() {
+    Seen restarted =
+        election(Streamed.REPLAYED_NEWER_COMMIT).published("node3", Map.of("replay_lsn", 1000));
+    assertThat(restarted.decision().reason()).isEqualTo("not enough votes: 0 of 1");
+    assertThat(
+            stands(restarted.published("node3", Map.of("replay_lsn", 1000, "receive_lsn", 1000))))
+        .isTrue();
+  }
+
+  @Test
+  void a_manual_failover_accepts_unconfirmed_positions_but_a_switchover_does_not() {
+    Seen seen = election(Streamed.UNKNOWN).published("node3", Map.of("replay_lsn", 1000));
+    assertThat(stands(seen.failoverRequest(Optional.of("node2"), Optional.of("node1")))).isFalse();
+    assertThat(stands(seen.failoverRequest(Optional.empty(), Optional.of("node1")))).isTrue();
+    assertThat(stands(seen.answers("node3", false, 2000))).isFalse();
+  }
+
+  @Test
+  void a_member_key_from_before_the_restart_confirms_no_other_position() {
+    Seen seen =
+        election(Streamed.UNKNOWN)
+            .published("node3", Map.of("replay_lsn", 900, "receive_lsn", 1000))
+            .answers("node3", false, 900);
+    assertThat(stands(seen)).isFalse();
+  }
+
+  @Test
+  void patroni_before_4_1_votes_once_it_has_replayed_a_commit_from_after_its_start() {
+    assertThat(stands(election(Streamed.UNKNOWN))).isFalse();
+    assertThat(stands(election(Streamed.REPLAYED_NEWER_COMMIT))).isTrue();
+  }
+
+  @Test
+  void without_a_member_key_only_a_received_position_beyond_the_replayed_one_votes() {
+    assertThat(stands(election(Streamed.REPLAYED_NEWER_COMMIT).without("node3"))).isFalse();
+    assertThat(stands(election(Streamed.RECEIVED_MORE_THAN_REPLAYED).without("node3"))).isTrue();
+  }
+
+  @Test
+  void a_node_that_does_not_know_the_end_of_its_wal_never_stands() {
+    Seen neverPublished = Seen.replica().noLeader().neverLed();
+    assertThat(stands(neverPublished)).isTrue();
+    assertThat(stands(neverPublished.positionUnknown())).isFalse();
+    Seen requested =
+        Seen.replica().noLeader().failoverRequest(Optional.empty(), Optional.of("node1"));
+    assertThat(stands(requested)).isTrue();
+    assertThat(stands(requested.positionUnknown())).isFalse();
+  }
+
+  @Test
+  void no_node_waits_for_a_requested_candidate_without_a_position() {
+    assertThat(
+            stands(
+                Seen.replica()
+                    .noLeader()
+                    .neverLed()
+                    .failoverRequest(Optional.empty(), Optional.of("node3"))
+                    .answersWithoutPosition("node3")))
+        .isTrue();
+  }
+}

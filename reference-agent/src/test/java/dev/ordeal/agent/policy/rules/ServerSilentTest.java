@@ -1,0 +1,86 @@
+package dev.ordeal.agent.policy.rules;
+
+import static dev.ordeal.agent.policy.Decisions.decides;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.agent.policy.PeersToAsk;
+import dev.ordeal.agent.policy.Seen;
+import dev.ordeal.agent.policy.Settings;
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.StopMode;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class ServerSilentTest {
+  private static final Duration LEASE = DynamicSettings.DEFAULTS.timing().timeToLive();
+  private static final Action GIVE_UP = new Action.Demote(StopMode.IMMEDIATE, true);
+
+  private static Seen silentFor(Duration time) {
+    return Seen.leader().serverSilentFor(time).answers("node2", false, 1000);
+  }
+
+  @Test
+  void a_leader_whose_server_is_silent_for_a_lease_gives_up_where_another_is_fit() {
+    decides(silentFor(LEASE), "server-silent", GIVE_UP);
+    assertThat(silentFor(LEASE.minusMillis(1)).decision().rule()).isEqualTo("leading");
+    assertThat(Seen.leader().serverSilentFor(LEASE).silent("node2").decision().rule())
+        .isEqualTo("leading");
+  }
+
+  @Test
+  void no_lease_is_so_short_that_a_busy_server_counts_as_silent() {
+    var shortest = Settings.timed(Duration.ofSeconds(2), Duration.ofSeconds(1));
+    assertThat(silentFor(Duration.ofMillis(4999)).settings(shortest).decision().rule())
+        .isEqualTo("leading");
+    decides(silentFor(Duration.ofSeconds(5)).settings(shortest), "server-silent", GIVE_UP);
+  }
+
+  @Test
+  void the_others_are_asked_only_then() {
+    assertThat(PeersToAsk.addresses(Seen.leader().serverSilentFor(LEASE).now()))
+        .containsOnlyKeys("node2", "node3");
+    assertThat(PeersToAsk.addresses(Seen.leader().serverSilentFor(LEASE.minusMillis(1)).now()))
+        .isEmpty();
+  }
+
+  /** Otherwise the checkpoint before a switchover would block while the server hangs. */
+  @Test
+  void it_ends_a_switchover_that_waits_for_the_server() {
+    decides(silentFor(LEASE).job(Job.Kind.HAND_OVER), "server-silent", GIVE_UP);
+    decides(silentFor(LEASE).job(Job.Kind.RESTART), "job-under-way");
+  }
+
+  private static Seen withoutConnectionsFor(Duration time) {
+    return Seen.leader().takesNoConnectionsFor(time).answers("node2", false, 1000);
+  }
+
+  /** The postmaster hangs alone: the agent's own sessions go on, but no client can connect. */
+  @Test
+  void a_leader_whose_server_takes_no_new_connections_for_a_lease_gives_up_too() {
+    decides(withoutConnectionsFor(LEASE), "server-silent", GIVE_UP);
+    assertThat(withoutConnectionsFor(LEASE).decision().reason())
+        .isEqualTo("demoting self because postgres takes no new connections");
+    assertThat(withoutConnectionsFor(LEASE.minusMillis(1)).decision().rule()).isEqualTo("leading");
+    assertThat(Seen.leader().takesNoConnectionsFor(LEASE).silent("node2").decision().rule())
+        .isEqualTo("leading");
+    assertThat(PeersToAsk.addresses(Seen.leader().takesNoConnectionsFor(LEASE).now()))
+        .containsOnlyKeys("node2", "node3");
+  }
+
+  /** Two connections in a row have to fail at least, however short the lease is. */
+  @Test
+  void a_busy_server_has_ten_seconds_to_take_a_connection() {
+    var shortest = Settings.timed(Duration.ofSeconds(2), Duration.ofSeconds(1));
+    assertThat(withoutConnectionsFor(Duration.ofMillis(9999)).settings(shortest).decision().rule())
+        .isEqualTo("leading");
+    decides(
+        withoutConnectionsFor(Duration.ofSeconds(10)).settings(shortest), "server-silent", GIVE_UP);
+  }
+
+  @Test
+  void in_maintenance_mode_it_keeps_leading() {
+    assertThat(silentFor(LEASE).settings(Settings.paused()).decision().rule()).isEqualTo("leading");
+  }
+}

@@ -1,0 +1,279 @@
+package dev.ordeal.agent.postgres.creation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.agent.configuration.BootstrapSection;
+import dev.ordeal.agent.configuration.CustomMethod;
+import dev.ordeal.agent.configuration.DynamicReader;
+import dev.ordeal.agent.configuration.ReadingLocal;
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.Servers;
+import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.storage.DataDirectory;
+import dev.ordeal.world.RealWorld;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses scripts that print the output of the real tools. */
+final class ReplicaCreationTest {
+  private static final BootstrapSection NOTHING =
+      new BootstrapSection(
+          Map.of(), List.of(), Optional.empty(), List.of(), Optional.empty(), false);
+  private static final Upstream LEADER = new Upstream("node2", "node2", 5432, Optional.empty());
+  private static final String DIVERGED =
+      "echo 'pg_rewind: servers diverged at WAL location 0/182898C0 on timeline 22'";
+  private static final String WRITES =
+      "echo 'pg_rewind: rewinding from last common checkpoint at 0/18000028 on timeline 22'";
+
+  @TempDir Path folder;
+  private ServerComponents parts;
+  private DataDirectory directory;
+  private ReplicaCreation replicaCreation;
+
+  @BeforeEach
+  void createCluster() throws IOException {
+    parts = ServerComponents.of(RealWorld.of(1), Servers.in(folder, NOTHING));
+    directory = parts.directory();
+    Files.createDirectories(directory.path().resolve("global"));
+    Files.writeString(directory.path().resolve("PG_VERSION"), "17\n");
+    Files.writeString(directory.path().resolve("global/pg_control"), "");
+    replicaCreation = new ReplicaCreation(parts);
+  }
+
+  /** Sets the timeline in the control file. */
+  private void setTimeline(int timeline) throws IOException {
+    Files.createDirectories(directory.path().resolve("pg_wal/archive_status"));
+    tool(
+        "pg_controldata",
+        "echo 'Database cluster state:       in archive recovery'",
+        "echo 'Database system identifier:   7000000000000000001'",
+        "echo 'Latest checkpoint location:   0/14007058'",
+        "echo \"Latest checkpoint's TimeLineID: " + timeline + "\"");
+  }
+
+  private void tool(String name, String... script) throws IOException {
+    Path tool = Files.createDirectories(folder.resolve("bin")).resolve(name);
+    Files.writeString(tool, "#!/bin/sh\n" + String.join("\n", script) + "\n");
+    Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private void assertRewindFails(String words) {
+    assertThatThrownBy(() -> replicaCreation.rewind(LEADER))
+        .isInstanceOf(PortFailure.class)
+        .hasMessageContaining(words);
+  }
+
+  @Test
+  void a_rewind_that_fails_while_writing_leaves_the_data_unfinished() throws IOException {
+    tool(
+        "pg_rewind",
+        DIVERGED,
+        WRITES,
+        "echo 'pg_rewind: error: server closed the connection'",
+        "exit 1");
+    assertRewindFails("server closed the connection");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.UNFINISHED);
+  }
+
+  @Test
+  void a_rewind_that_fails_before_writing_leaves_the_data_valid() throws IOException {
+    tool("pg_rewind", "echo 'pg_rewind: error: could not connect to server'", "exit 1");
+    assertRewindFails("could not connect");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  /** If the machine dies, no process is left to report the failure. */
+  @Test
+  void the_data_is_marked_during_a_rewind() throws IOException {
+    Path mark = folder.resolve("data.unfinished");
+    setTimeline(22);
+    tool("pg_rewind", WRITES, "cat " + mark + " > " + folder.resolve("seen"));
+    replicaCreation.rewind(LEADER);
+    assertThat(folder.resolve("seen")).hasContent("pg_rewind from node2");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  /**
+   * Otherwise a replica of a member that is later promoted to the same timeline reads these old
+   * records.
+   */
+  @Test
+  void a_rewind_removes_the_files_of_undone_timelines() throws IOException {
+    setTimeline(0x24);
+    Path walDirectory = directory.path().resolve("pg_wal");
+    List<String> kept = List.of("000000230000000000000013", "000000240000000000000014");
+    List<String> undone =
+        List.of("000000250000000000000014", "000000250000000000000015.partial", "00000025.history");
+    for (String name : kept) {
+      Files.createFile(walDirectory.resolve(name));
+    }
+    for (String name : undone) {
+      Files.createFile(walDirectory.resolve(name));
+    }
+    tool("pg_rewind", "echo 'pg_rewind: no rewind required'");
+    replicaCreation.rewind(LEADER);
+    assertThat(undone)
+        .allMatch(name -> Files.exists(walDirectory.resolve(name)), "none was undone");
+    tool("pg_rewind", WRITES);
+    replicaCreation.rewind(LEADER);
+    assertThat(undone).noneMatch(name -> Files.exists(walDirectory.resolve(name)));
+    assertThat(kept).allMatch(name -> Files.exists(walDirectory.resolve(name)));
+  }
+
+  /** The slots refer to WAL that the rewind has undone. */
+  @Test
+  void logical_slots_fetched_before_a_rewind_are_discarded() throws IOException {
+    setTimeline(22);
+    Path slots = Files.createDirectories(directory.path().resolve("pg_replslot"));
+    SortedMap<String, byte[]> changes = new TreeMap<>(Map.of("changes", new byte[] {1}));
+    tool("pg_rewind", WRITES);
+    parts.slotCopies().hold(changes);
+    replicaCreation.rewind(LEADER);
+    parts.slotCopies().install();
+    assertThat(slots).isEmptyDirectory();
+    parts.slotCopies().hold(changes);
+    parts.slotCopies().install();
+    assertThat(slots.resolve("changes/state")).hasBinaryContent(new byte[] {1});
+  }
+
+  /** Happens when a crashed primary is killed again while it starts as a replica. */
+  @Test
+  void the_standby_signal_is_removed_before_a_rewind() throws IOException {
+    Path signal = directory.path().resolve("standby.signal");
+    Files.createFile(signal);
+    tool(
+        "pg_rewind",
+        "[ ! -e " + signal + " ] || {",
+        "echo 'pg_rewind: error: postgres single-user mode in target cluster failed'",
+        "exit 1; }");
+    replicaCreation.rewind(LEADER);
+    assertThat(signal).doesNotExist();
+  }
+
+  @Test
+  void a_copy_from_an_unreachable_source_leaves_the_data_valid() throws IOException {
+    tool("pg_isready", "echo 'node2:5432 - no response'", "exit 2");
+    assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
+        .isInstanceOf(PortFailure.class)
+        .hasMessageContaining("no response");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  @Test
+  void an_interrupted_copy_leaves_the_data_unfinished() throws IOException {
+    tool("pg_isready");
+    String files = "cd \"${1#--pgdata=}\"; mkdir global; touch PG_VERSION global/pg_control";
+    tool("pg_basebackup", files, "echo 'pg_basebackup: error: could not read COPY data'", "exit 1");
+    assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
+        .isInstanceOf(PortFailure.class)
+        .hasMessageContaining("COPY data");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.UNFINISHED);
+    tool("pg_basebackup", files);
+    replicaCreation.copyFrom(Servers.member("node2", Map.of()));
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  /** A server disconnects a standby that sends no reply for a few seconds. */
+  @Test
+  void a_copy_has_a_longer_sender_timeout_than_a_standby() throws IOException {
+    tool("pg_isready");
+    tool(
+        "pg_basebackup",
+        "echo \"$4\" >" + folder.resolve("source"),
+        "cd \"${1#--pgdata=}\"; mkdir global; touch PG_VERSION global/pg_control");
+    replicaCreation.copyFrom(Servers.member("node2", Map.of()));
+    assertThat(folder.resolve("source"))
+        .content()
+        .startsWith("--dbname=")
+        .contains(" options=-cwal_sender_timeout=10min ");
+    parts.configuration().use(DynamicReader.of(waitsForever(), ReadingLocal.minimal()));
+    replicaCreation.copyFrom(Servers.member("node2", Map.of()));
+    assertThat(folder.resolve("source")).content().doesNotContain("wal_sender_timeout");
+  }
+
+  private static Map<String, Object> waitsForever() {
+    return Map.of("postgresql", Map.of("parameters", Map.of("wal_sender_timeout", 0)));
+  }
+
+  /** A method that copies a tree to the path of the data directory, which must not exist yet. */
+  private CustomMethod treeCopyMethod(boolean noLeader) throws IOException {
+    Path tree = folder.resolve("backup");
+    Files.createDirectories(tree.resolve("global"));
+    Files.writeString(tree.resolve("global/pg_control"), "");
+    Files.writeString(tree.resolve("PG_VERSION"), "17\n");
+    tool(
+        "copy-tree",
+        "to=${3#--datadir=}",
+        "[ ! -e \"$to\" ] || { echo 'error: File exists'; exit 1; }",
+        "echo \"$@\" > " + folder.resolve("told"),
+        "cp -r " + tree + " \"$to\"");
+    return new CustomMethod(
+        "tree",
+        folder.resolve("bin/copy-tree").toString(),
+        false,
+        false,
+        noLeader,
+        false,
+        new TreeMap<>(),
+        List.of());
+  }
+
+  private ReplicaCreation replicaCreationWith(CustomMethod... methods) {
+    return new ReplicaCreation(
+        ServerComponents.of(RealWorld.of(1), Servers.in(folder, NOTHING, List.of(methods))));
+  }
+
+  @Test
+  void the_data_directory_is_deleted_before_a_custom_method_runs() throws IOException {
+    replicaCreationWith(treeCopyMethod(false)).copyFrom(Servers.member("node2", Map.of()));
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+    assertThat(folder.resolve("told")).content().contains("--role=replica", "host=node2");
+  }
+
+  @Test
+  void a_method_with_keep_data_finds_the_old_files() throws IOException {
+    String delta = "test -e " + directory.path().resolve("PG_VERSION");
+    var method =
+        new CustomMethod("delta", delta, true, true, false, false, new TreeMap<>(), List.of());
+    replicaCreationWith(method).copyFrom(Servers.member("node2", Map.of()));
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  /** Patroni's {@code reinit --from-leader}: the backup of the own method may be too old. */
+  @Test
+  void a_base_backup_on_request_runs_no_custom_method() throws IOException {
+    tool("pg_isready");
+    tool(
+        "pg_basebackup", "cd \"${1#--pgdata=}\"; mkdir global; touch PG_VERSION global/pg_control");
+    replicaCreationWith(treeCopyMethod(false)).baseBackupFrom(Servers.member("node2", Map.of()));
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+    assertThat(folder.resolve("told")).doesNotExist();
+  }
+
+  @Test
+  void without_a_leader_only_methods_that_need_none_are_tried() throws IOException {
+    Member backup = Member.unknown("a backup");
+    ReplicaCreation needsLeader = replicaCreationWith(treeCopyMethod(false));
+    assertThat(needsLeader.worksWithoutLeader()).isFalse();
+    assertThatThrownBy(() -> needsLeader.copyFrom(backup)).hasMessageContaining("no method");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+    ReplicaCreation needsNone = replicaCreationWith(treeCopyMethod(true));
+    assertThat(needsNone.worksWithoutLeader()).isTrue();
+    needsNone.copyFrom(backup);
+    assertThat(folder.resolve("told")).content().endsWith("--connstring=\n");
+  }
+}

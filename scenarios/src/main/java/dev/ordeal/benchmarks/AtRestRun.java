@@ -1,0 +1,68 @@
+package dev.ordeal.benchmarks;
+
+import dev.ordeal.containers.ContainerEnvironment;
+import dev.ordeal.containers.measures.AgentUse;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.World;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Measures an idle environment with the sensors off and on, and then restarts its agents. */
+public final class AtRestRun {
+  /** The length of each measurement. */
+  public static final Duration SPAN = Duration.ofSeconds(20);
+
+  /**
+   * The JVM of an agent compiles the code of its loop for about this long after the start, which
+   * must not count as idle use.
+   */
+  private static final Duration AGENT_WARM_UP = Duration.ofSeconds(100);
+
+  /** Excludes the cost of starting the sensors. */
+  private static final Duration SENSOR_WARM_UP = Duration.ofSeconds(20);
+
+  /** How often every agent is restarted. */
+  public static final int STARTS = 3;
+
+  private static final Duration STEADY_LIMIT = Duration.ofSeconds(60);
+
+  private AtRestRun() {}
+
+  /**
+   * @param environment a running and steady environment
+   */
+  public static AtRest of(ContainerEnvironment environment, World world) {
+    Moment origin = world.monotonic();
+    AtRest.Span closed = span(environment, world, origin, AGENT_WARM_UP);
+    AtRest.Span open;
+    try (var _ = new OpenSensors(environment, world)) {
+      open = span(environment, world, origin, SENSOR_WARM_UP);
+    }
+    return AtRest.of(closed, open, starts(environment));
+  }
+
+  private static List<Duration> starts(ContainerEnvironment environment) {
+    List<Duration> starts = new ArrayList<>();
+    for (int i = 0; i < STARTS; i++) {
+      starts.addAll(environment.agentStarts());
+      environment.awaitSteady(STEADY_LIMIT);
+    }
+    return starts;
+  }
+
+  private static AtRest.Span span(
+      ContainerEnvironment environment, World world, Moment origin, Duration warmUp) {
+    world.sleep(warmUp);
+    AtRest.Reading from = reading(environment, world, origin);
+    world.sleep(SPAN);
+    return new AtRest.Span(from, reading(environment, world, origin));
+  }
+
+  private static AtRest.Reading reading(
+      ContainerEnvironment environment, World world, Moment origin) {
+    var uses = environment.uses();
+    var agents = environment.agentUses().stream().map(AgentUse::use).toList();
+    return new AtRest.Reading(uses, agents, ProcessorTime.used(), world.monotonic().since(origin));
+  }
+}

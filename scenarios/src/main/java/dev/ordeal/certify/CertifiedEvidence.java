@@ -1,0 +1,126 @@
+package dev.ordeal.certify;
+
+import dev.ordeal.certificate.CertificateText;
+import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.Certification.Found;
+import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.language.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The run folders that a certificate names, judged again by its promises.
+ *
+ * @param kept how many the certificate names
+ * @param missing those of them that are not there
+ * @param isExpectedHere whether the evidence lies beside the certificate, so that none may be
+ *     missing
+ * @param trials those of the certificate; older ones with the lost writes and split brain that
+ *     their runs show
+ * @param changes what was changed in them, with its place
+ * @param contradictions where they now say something else than the certificate
+ */
+public record CertifiedEvidence(
+    int kept,
+    List<Path> missing,
+    boolean isExpectedHere,
+    List<TrialRecord> trials,
+    List<String> changes,
+    List<String> contradictions) {
+  /** Figures are printed with three decimals. */
+  private static final double ROUNDING = 0.0005;
+
+  /**
+   * @param scenario has the promises of the certificate
+   */
+  public static CertifiedEvidence of(Certification certification, Scenario scenario, Path folder) {
+    List<String> changes = new ArrayList<>();
+    List<String> contradictions = new ArrayList<>();
+    List<Path> missing = new ArrayList<>();
+    List<TrialRecord> trials = new ArrayList<>(certification.trials());
+    int kept = 0;
+    for (int i = 0; i < trials.size(); i++) {
+      TrialRecord trial = trials.get(i);
+      if (trial.kept().isEmpty()) {
+        continue;
+      }
+      kept++;
+      var run = new RunFolder(folder.resolve(trial.kept().get().path()));
+      if (!Files.isDirectory(run.path())) {
+        missing.add(run.path());
+        continue;
+      }
+      List<String> changed = KeptRuns.changes(run, trial.kept().get().sha256());
+      changes.addAll(changed);
+      if (changed.isEmpty()) {
+        // A trial that could not be played has no verdicts, and may have no readable evidence.
+        if (!trial.promises().isEmpty()) {
+          contradictions.addAll(contradictions(trial, scenario, run));
+        }
+        trials.set(i, KeptRuns.completed(trial, run.path()));
+        if (trial.safety().isPresent() && !trial.equals(trials.get(i))) {
+          contradictions.add(
+              run.path() + ": it shows more lost writes or split brain than certified");
+        }
+      }
+    }
+    boolean isExpectedHere =
+        missing.size() < kept
+            || (CertificationState.isIn(folder) && Files.isDirectory(folder.resolve("evidence")));
+    return new CertifiedEvidence(kept, missing, isExpectedHere, trials, changes, contradictions);
+  }
+
+  /**
+   * The kept runs that were deleted; none if the certificate was passed on without its evidence.
+   */
+  public List<Path> deleted() {
+    return isExpectedHere ? missing : List.of();
+  }
+
+  private static List<String> contradictions(TrialRecord trial, Scenario scenario, RunFolder run) {
+    Evidence evidence = run.read();
+    List<String> contradictions = new ArrayList<>();
+    for (Verdict verdict : Judgement.of(scenario, evidence).verdicts()) {
+      Found certified = trial.promises().get(verdict.promise());
+      Found found = Found.of(verdict);
+      if (certified != null && !agree(certified, found)) {
+        contradictions.add(
+            "%s: %s is %s, certified was %s"
+                .formatted(run.path(), verdict.promise(), words(found), words(certified)));
+      }
+    }
+    return contradictions;
+  }
+
+  /** No result depends on the figure of an inconclusive verdict, and releases differ in it. */
+  private static boolean agree(Found one, Found other) {
+    boolean hasSameFigure =
+        one.value().isPresent() == other.value().isPresent()
+            && Math.abs(one.value().orElse(0) - other.value().orElse(0)) <= ROUNDING;
+    return one.outcome() == other.outcome()
+        && (hasSameFigure || one.outcome() == Outcome.INCONCLUSIVE);
+  }
+
+  private static String words(Found found) {
+    String outcome = CertificateText.outcome(found.outcome());
+    return found.value().isPresent() ? outcome + " with " + found.value().getAsDouble() : outcome;
+  }
+
+  /** How much of the evidence is there. */
+  public String words() {
+    if (kept == 0) {
+      return "none was kept";
+    }
+    int judged = kept - missing.size();
+    return judged == 0
+        ? "not here; %d runs were kept".formatted(kept)
+        : "%d of %d kept runs are here, unchanged, and were judged again".formatted(judged, kept);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.ordeal.certify;
+
+import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.Certification.FileKind;
+import dev.ordeal.certificate.Certification.Tested;
+import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.evidence.Sha256;
+import dev.ordeal.trials.OrdealVersion;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.TextFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what is no longer as it was when it was certified. */
+public final class CertifiedState {
+  private CertifiedState() {}
+
+  /**
+   * The certified files, compared with those at their places.
+   *
+   * @param changes a message for each file that is different now
+   * @param absent the names of the files that are not there, and so were not compared
+   */
+  public record Comparison(List<String> changes, List<String> absent) {}
+
+  /** Compares the certified files with those at their places from {@code folder} on. */
+  public static Comparison compare(Certification certification, Path folder) {
+    List<String> changes = new ArrayList<>();
+    List<Path> expected = new ArrayList<>();
+    List<TestedFile> files = certification.tested().files();
+    for (TestedFile file : files) {
+      Path now = folder.resolve(file.path());
+      if (ProjectHashes.areIn(file)) {
+        ProjectHashes.changed(file, folder).forEach(each -> changes.add(changed(each)));
+        expected.addAll(ProjectHashes.files(file, folder));
+      } else if (!TakenOverFiles.areIn(file) && !file.path().endsWith(TestedSetup.CONFIGURATION)) {
+        expected.add(now);
+      }
+      if (Files.isRegularFile(now) && !isSame(file.sha256(), now)) {
+        changes.add(changed(now));
+      }
+      if (file.kind() == FileKind.ENVIRONMENT) {
+        for (TakenOverFiles.Hashed taken : TakenOverFiles.of(file, files)) {
+          Path configuration = now.resolveSibling(taken.path());
+          if (Files.isRegularFile(configuration)) {
+            if (!isSame(taken.sha256(), configuration)) {
+              changes.add(changed(configuration));
+            }
+          } else if (Files.isRegularFile(now)) {
+            changes.add(
+                "%s:1:1: it is missing, although %s names it".formatted(configuration, now));
+          } else {
+            expected.add(configuration);
+          }
+        }
+      }
+    }
+    return new Comparison(
+        changes,
+        expected.stream()
+            .filter(file -> !Files.isRegularFile(file))
+            .map(file -> String.valueOf(file.getFileName()))
+            .distinct()
+            .toList());
+  }
+
+  private static String changed(Path file) {
+    return file + ":1:1: it was changed since; another text was certified";
+  }
+
+  private static boolean isSame(String sha256, Path now) {
+    try {
+      // The certified text is that of the file without its byte order mark, in UTF-8.
+      return Sha256.fits(sha256, Files.readAllBytes(now))
+          || TextFile.read(now, new Problems())
+              .filter(text -> Sha256.fits(sha256, text.getBytes(StandardCharsets.UTF_8)))
+              .isPresent();
+    } catch (IOException error) {
+      throw new UncheckedIOException("cannot read " + now, error);
+    }
+  }
+
+  /** The versions and settings in which {@code today} differs from what was certified. */
+  public static List<String> changes(Certification certification, RunDescription today) {
+    Tested tested = certification.tested();
+    var certified = new TreeMap<String, String>();
+    certified.put("agent", tested.agent().replaceFirst(":.*", ""));
+    certified.put("world", tested.world());
+    tested.agentTimingSeconds().forEach((name, value) -> certified.put(name, value + " s"));
+    certified.putAll(tested.versions());
+    var now = new TreeMap<String, String>();
+    now.put("agent", today.agent());
+    now.put("world", today.world());
+    today.agentTiming().forEach((name, value) -> now.put(name, value + " s"));
+    now.putAll(today.versions());
+    return certified.entrySet().stream()
+        .filter(entry -> TestMachine.isComparable(entry.getKey(), now))
+        // Ordeal itself is what tests.
+        .filter(entry -> !entry.getKey().equals(OrdealVersion.NAME))
+        .filter(entry -> !hasAny(entry.getValue(), now.get(entry.getKey())))
+        .map(entry -> words(entry, now.getOrDefault(entry.getKey(), "none")))
+        .toList();
+  }
+
+  /** Trials on several machines may have had several versions. */
+  private static boolean hasAny(String certified, @Nullable String now) {
+    return now != null && List.of(certified.split(" \\| ", -1)).contains(now);
+  }
+
+  private static String words(Map.Entry<String, String> certified, String now) {
+    return "%s is %s now, certified was %s"
+        .formatted(certified.getKey(), now, certified.getValue());
+  }
+}

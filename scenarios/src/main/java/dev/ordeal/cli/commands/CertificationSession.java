@@ -1,0 +1,153 @@
+package dev.ordeal.cli.commands;
+
+import dev.ordeal.benchmarks.InstrumentCheck;
+import dev.ordeal.certificate.Certification.InstrumentError;
+import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certify.CertificationPlan;
+import dev.ordeal.certify.CertificationRun;
+import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.StoredTrial;
+import dev.ordeal.cli.output.CertificationPrinter;
+import dev.ordeal.cli.output.TrialLines;
+import dev.ordeal.terminal.SignalHandler;
+import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.TrialSeries;
+import dev.ordeal.trials.TrialSet;
+import dev.ordeal.world.World;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Plays what is still needed of a certification, and prints how far it is. */
+final class CertificationSession {
+  /** Trials of one scenario in a row, so that all scenarios meet the same load of the machine. */
+  private static final int BLOCK = 10;
+
+  private final CertificationState state;
+  private final CertificationRun run;
+  private final World clocks;
+  private final CertificationPrinter printer;
+  private final PrintWriter out;
+  private final List<TrialOrder.NextTrial> needed;
+
+  /**
+   * @param sets the scenarios of the plan
+   * @param clocks of which nothing else is used
+   */
+  CertificationSession(
+      CertificationState state, List<TrialSet> sets, World clocks, PrintWriter out) {
+    this.state = state;
+    this.clocks = clocks;
+    this.out = out;
+    run = new CertificationRun(state, sets, clocks);
+    printer = new CertificationPrinter(out, state.plan());
+    CertificationPlan plan = state.plan();
+    needed =
+        TrialOrder.interleaved(sets, plan.firstSeed(), plan.trials(), BLOCK).stops().stream()
+            .filter(next -> run.needs(next.set(), next.seed()))
+            .toList();
+  }
+
+  /**
+   * Plays the trials, until every result stands.
+   *
+   * @return false if it was interrupted
+   */
+  boolean play() {
+    printer.printPlan();
+    if (needed.isEmpty()) {
+      return true;
+    }
+    out.println("%s trials left, folder: %s".formatted(needed.size(), state.folder()));
+    if (!state.trials().isEmpty()) {
+      printer.printProgress(run.progress(), clocks.wallClock(), left(needed.size()));
+    }
+    out.flush();
+    if (state.plan().world().equals("containers")) {
+      measureInstrument();
+    }
+    var isEnding = new AtomicBoolean();
+    Runnable requestEnd =
+        () -> {
+          isEnding.set(true);
+          System.err.println("ordeal: the current trial is played to its end, since it counts");
+        };
+    try (var series =
+            TrialSeries.withoutPages(
+                state.evidence(), state.plan().firstSeed(), state.plan().hasSameCluster());
+        var _ = SignalHandler.install(requestEnd, () -> abandon(series))) {
+      return play(series, isEnding);
+    }
+  }
+
+  /** Removes the environment in the middle of a trial, which does not count then. */
+  private void abandon(TrialSeries series) {
+    run.abandon();
+    series.close();
+  }
+
+  private boolean play(TrialSeries series, AtomicBoolean isEnding) {
+    var lines = new TrialLines(out, needed.size());
+    int played = 0;
+    for (int i = 0; i < needed.size(); i++) {
+      TrialOrder.NextTrial next = needed.get(i);
+      // A result may stand before the last trial.
+      if (!run.needs(next.set(), next.seed())) {
+        continue;
+      }
+      lines.printStart(next.set(), next.seed());
+      Optional<PlayedTrial> result =
+          run.play(next.set(), next.seed(), (set, seed) -> series.play(set, seed, lines.live(set)));
+      result.ifPresent(trial ->
+          lines.printEnd(
+              trial,
+              SafetyFinding.ofTrial(
+                  state.trials().getLast().trial(), state.plan().promiseNames())));
+      played++;
+      if (isEnding.get() || result.isEmpty()) {
+        // Printed here, since the process ends with the signal handler.
+        printer.printProgress(run.progress(), clocks.wallClock(), Duration.ZERO);
+        printer.printSafety(state.trials());
+        out.println("Interrupted; the same command continues.");
+        out.flush();
+        return false;
+      }
+      boolean isLast = run.progress().hasEnded() || i + 1 == needed.size();
+      if (!isLast && (played == 1 || played % BLOCK == 0)) {
+        printer.printProgress(run.progress(), clocks.wallClock(), left(needed.size() - i - 1));
+      }
+    }
+    return true;
+  }
+
+  /** Once a day, since the certificate states the error of the same day. */
+  private void measureInstrument() {
+    Optional<LocalDate> last =
+        CertificationState.instrument(state.folder())
+            .map(error -> LocalDate.ofInstant(error.measured(), ZoneOffset.UTC));
+    if (last.equals(Optional.of(LocalDate.ofInstant(clocks.wallClock(), ZoneOffset.UTC)))) {
+      return;
+    }
+    out.println("Measuring the instruments' error by outages of known length, about a minute ...");
+    out.flush();
+    InstrumentError error = InstrumentCheck.measure(state.folder().resolve("instrument"));
+    CertificationState.write(state.folder(), error);
+    out.printf(
+        Locale.ROOT,
+        "  at most %.1f ms in %d outages%n",
+        Math.abs(error.worstSeconds()) * 1e3,
+        error.outages());
+    out.flush();
+  }
+
+  /** How long {@code count} trials will take, by those that were played. */
+  private Duration left(int count) {
+    double each = state.trials().stream().mapToDouble(StoredTrial::seconds).average().orElse(0);
+    return Duration.ofMillis(Math.round(each * count * 1e3));
+  }
+}

@@ -1,0 +1,121 @@
+package dev.ordeal.cli.commands;
+
+import dev.ordeal.certificate.SigningKey;
+import dev.ordeal.certify.CertificationReport;
+import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.JoinedShards;
+import dev.ordeal.certify.KeptRuns;
+import dev.ordeal.certify.Progress;
+import dev.ordeal.certify.StoredTrial;
+import dev.ordeal.cli.options.InputErrors;
+import dev.ordeal.cli.options.OutputFolder;
+import dev.ordeal.cli.output.CertificateOutput;
+import dev.ordeal.cli.output.CertificationPrinter;
+import dev.ordeal.cli.output.ExplorationPrinter;
+import dev.ordeal.explore.ExplorationState;
+import dev.ordeal.terminal.ExitCode;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Merges the shards of an exploration, or of a certification. */
+@Command(
+    name = "merge",
+    mixinStandardHelpOptions = true,
+    description = "Combines the shards of an exploration or a certification and prints the result.")
+public final class MergeCommand implements Callable<Integer> {
+  @Parameters(arity = "1..*", paramLabel = "FOLDER", description = "Folders written with --shard.")
+  private List<Path> folders = List.of();
+
+  @Option(
+      names = "--into",
+      paramLabel = "FOLDER",
+      description =
+          "Also writes the combined folder here, with the certificate of a certification.")
+  private Optional<Path> into = Optional.empty();
+
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description = "Private key that signs a certificate, as in `ordeal certify`.")
+  private Path key = SigningKey.usualFile();
+
+  @Spec private CommandLine.Model.CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    if (folders.stream().anyMatch(CertificationState::isIn)) {
+      return certification().number();
+    }
+    List<String> errors = new ArrayList<>();
+    folders.stream()
+        .filter(folder -> !ExplorationState.isIn(folder))
+        .forEach(folder -> errors.add(folder + ": there is no exploration in this folder"));
+    into.flatMap(folder -> OutputFolder.problem("--into", folder)).ifPresent(errors::add);
+    if (!errors.isEmpty()) {
+      return InputErrors.report(spec.commandLine(), errors);
+    }
+    ExplorationState sum =
+        folders.stream().map(ExplorationState::read).reduce(ExplorationState::and).orElseThrow();
+    into.ifPresent(sum::write);
+    return new ExplorationPrinter(spec.commandLine().getOut()).print(sum).number();
+  }
+
+  private ExitCode certification() {
+    List<String> errors = new ArrayList<>();
+    folders.stream()
+        .filter(folder -> !CertificationState.isIn(folder))
+        .forEach(folder -> errors.add(folder + ": there is no certification in this folder"));
+    into.flatMap(folder -> OutputFolder.problem("--into", folder)).ifPresent(errors::add);
+    into.filter(CertificationState::isIn)
+        .ifPresent(folder ->
+            errors.add("--into: " + folder + " already holds a certification; a new folder"));
+    if (!errors.isEmpty()) {
+      InputErrors.report(spec.commandLine(), errors);
+      return ExitCode.BAD_INPUT;
+    }
+    JoinedShards joined = JoinedShards.of(folders);
+    List<StoredTrial> checked = new ArrayList<>();
+    for (Path folder : folders) {
+      CertificationState.Content shard = KeptRuns.checked(CertificationState.read(folder), folder);
+      CertificationReport.requireConsistent(shard, folder);
+      checked.addAll(shard.trials());
+    }
+    CertificationState.Content content = joined.content();
+    PrintWriter out = spec.commandLine().getOut();
+    var printer = new CertificationPrinter(out, content.plan());
+    printer.printPlan();
+    var progress = new Progress(content.plan(), content.trials());
+    if (!progress.hasEnded()) {
+      into.ifPresent(joined::write);
+      printer.printProgress(progress, Instant.EPOCH, Duration.ZERO);
+      printer.printSafety(checked);
+      out.println(
+          "Trials are missing, so there is no result yet; "
+              + into.map(folder -> "`ordeal certify` with --folder " + folder + " plays them")
+                  .orElse("merge all shards"));
+      return ExitCode.INCONCLUSIVE;
+    }
+    if (into.isPresent()) {
+      SigningKey signingKey = SigningKey.at(key);
+      joined.write(into.get());
+      return CertificateOutput.write(content, into.get(), signingKey, out);
+    }
+    for (Path folder : folders) {
+      content = KeptRuns.checked(content, folder);
+    }
+    printer.printResults(CertificationReport.of(content, Path.of(""), Optional.empty()));
+    out.println("No certificate was written; --into FOLDER writes one.");
+    return CertificateOutput.exitCode(progress.result());
+  }
+}

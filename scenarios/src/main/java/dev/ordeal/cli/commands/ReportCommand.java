@@ -1,0 +1,176 @@
+package dev.ordeal.cli.commands;
+
+import dev.ordeal.allure.AllureWriter;
+import dev.ordeal.allure.ReportConfiguration;
+import dev.ordeal.allure.ReportPage;
+import dev.ordeal.cli.options.InputErrors;
+import dev.ordeal.cli.options.ResultFiles;
+import dev.ordeal.cli.results.JudgedRun;
+import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.trials.RepeatCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes an Allure report of stored runs and of the results of tests. */
+@Command(
+    name = "report",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Makes an Allure report, one HTML file, with the times of earlier reports.",
+      "Needs Allure 3, or npm to fetch it."
+    })
+public final class ReportCommand implements Callable<Integer> {
+  private static final Path RESULTS_OF_TESTS = Path.of("target", "allure-results");
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FOLDER",
+      description = {
+        "Run folders, folders of such, or folders of Allure results (default:"
+            + " target/allure-results, which `mvn verify` writes)."
+      })
+  private List<Path> folders = List.of(RESULTS_OF_TESTS);
+
+  @Option(
+      names = "--output",
+      paramLabel = "FILE",
+      description = "The report (default: ${DEFAULT-VALUE}).")
+  private Path output = Path.of("allure-report.html");
+
+  @Option(
+      names = "--history",
+      paramLabel = "FILE",
+      description = {
+        "The results of earlier reports, to which this one is added (default: ${DEFAULT-VALUE})."
+            + " Keep it between builds."
+      })
+  private Path history = Path.of("allure-history.jsonl");
+
+  @Spec private CommandLine.Model.CommandSpec spec;
+
+  @Override
+  public Integer call() throws IOException {
+    List<String> errors = new ArrayList<>();
+    List<Path> runs = new ArrayList<>();
+    List<Path> results = new ArrayList<>();
+    for (Path folder : folders) {
+      if (holdsResults(folder)) {
+        results.add(folder);
+      } else {
+        List<Path> found = runsIn(folder);
+        runs.addAll(found);
+        if (found.isEmpty()) {
+          errors.add(folder + ":1:1: there is neither a run nor an Allure result");
+        }
+      }
+    }
+    ResultFiles.problem("--output", output).ifPresent(errors::add);
+    ResultFiles.problem("--history", history).ifPresent(errors::add);
+    if (!errors.isEmpty()) {
+      return InputErrors.report(spec.commandLine(), errors);
+    }
+    Optional<AllureTool> allure = AllureTool.find();
+    if (allure.isEmpty()) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              "ordeal: Allure 3 is needed; `npm install --global "
+                  + AllureTool.PACKAGE
+                  + "` installs it");
+      return ExitCode.COULD_NOT_RUN.number();
+    }
+    Path work = Files.createTempDirectory("ordeal-report-");
+    try {
+      Path ofRuns = work.resolve("results");
+      for (Path run : runs) {
+        write(run, ofRuns, errors);
+      }
+      if (!runs.isEmpty()) {
+        results.add(ofRuns);
+      }
+      if (!errors.isEmpty()) {
+        return InputErrors.report(spec.commandLine(), errors);
+      }
+      generate(allure.get(), results, work);
+    } finally {
+      delete(work);
+    }
+    spec.commandLine().getOut().println("Report: " + output);
+    return ExitCode.HELD.number();
+  }
+
+  private void generate(AllureTool allure, List<Path> results, Path work) throws IOException {
+    Path configuration = work.resolve(ReportConfiguration.FILE);
+    Files.writeString(configuration, ReportConfiguration.text(history.toAbsolutePath()));
+    spec.commandLine().getErr().println(allure.progress());
+    spec.commandLine().getErr().flush();
+    Path page = allure.generate(results, configuration, work);
+    Files.writeString(page, ReportPage.adjusted(Files.readString(page)));
+    Path target = output.toAbsolutePath();
+    Files.createDirectories(target.getParent());
+    Files.move(page, target, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /** Judges the run again and writes its result. */
+  static void write(Path run, Path results, List<String> errors) throws IOException {
+    Optional<JudgedRun> judged = JudgedRun.of(run, Optional.empty(), errors);
+    if (judged.isPresent()) {
+      var description = judged.get().evidence().run();
+      AllureWriter.write(
+          run,
+          judged.get().evidence(),
+          judged.get().scenario().promises(),
+          judged.get().judgement().verdicts(),
+          judged.get().judgement().expected(),
+          RepeatCommand.of(description, run),
+          results,
+          judged.get().safety());
+    }
+  }
+
+  private static boolean holdsResults(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return false;
+    }
+    try (var files = Files.list(folder)) {
+      return files.anyMatch(file -> file.toString().endsWith("-result.json"));
+    }
+  }
+
+  /** The run folders below {@code folder}, or itself. */
+  private static List<Path> runsIn(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (var files = Files.walk(folder, 3)) {
+      return files
+          .filter(Files::isDirectory)
+          .filter(each -> Files.isRegularFile(new RunFolder(each).description()))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static void delete(Path folder) throws IOException {
+    List<Path> all;
+    try (var files = Files.walk(folder)) {
+      all = files.sorted(Comparator.reverseOrder()).toList();
+    }
+    for (Path file : all) {
+      Files.delete(file);
+    }
+  }
+}

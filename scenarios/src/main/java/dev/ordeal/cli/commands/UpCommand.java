@@ -1,0 +1,128 @@
+package dev.ordeal.cli.commands;
+
+import dev.ordeal.cli.options.ChosenEnvironment;
+import dev.ordeal.cli.options.InputErrors;
+import dev.ordeal.cli.options.Seeds;
+import dev.ordeal.containers.Environments;
+import dev.ordeal.containers.SpareEnvironment;
+import dev.ordeal.containers.compose.CopyRequirements;
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.host.EnvironmentHost;
+import dev.ordeal.host.EnvironmentIntroduction;
+import dev.ordeal.host.control.ControlServer;
+import dev.ordeal.host.control.ControlSocketFolder;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.SignalHandler;
+import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.trials.AgentWords;
+import dev.ordeal.trials.JavaErrors;
+import dev.ordeal.world.DurationText;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.World;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Starts an environment and keeps it running for interactive use. */
+@Command(
+    name = "up",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Starts an environment and keeps it up until Ctrl-C or `down`.",
+      "Prints its addresses. If this process is killed, the environment is removed."
+    })
+public final class UpCommand implements Callable<Integer> {
+  @Parameters(
+      paramLabel = "ENVIRONMENT",
+      description = "Environment file, or a name from topology/environments.")
+  private String requested = "";
+
+  @Option(
+      names = "--spare",
+      description = "Keeps a spare environment ready for `down --take-spare`.")
+  private boolean spare;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Seed of all random choices (default: random).")
+  private @Nullable Long seed;
+
+  @Spec private CommandLine.Model.CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    var problems = new Problems();
+    // Interactive use includes every fault, so {@code skew} too.
+    Optional<EnvironmentPlan> plan =
+        ChosenEnvironment.plan(requested, new Position(requested, 1, 1), problems)
+            .map(EnvironmentPlan::withSkewableClocks);
+    // A copy with a spare is refused below, without asking the engine or pulling images.
+    if (plan.isPresent() && problems.isEmpty() && !spare) {
+      CopyRequirements.check(List.of(plan.get()), problems);
+    }
+    if (plan.isEmpty() || !problems.isEmpty()) {
+      problems.inOrder().forEach(spec.commandLine().getErr()::println);
+      return ExitCode.BAD_INPUT.number();
+    }
+    if (spare && plan.get().compose().isPresent()) {
+      return InputErrors.report(
+          spec.commandLine(),
+          List.of("--spare: the copy of a compose file has no spare; without --spare"));
+    }
+    TerminalText.notes(problems).forEach(spec.commandLine().getOut()::println);
+    hold(plan.get(), seed == null ? Seeds.random() : seed);
+    return ExitCode.HELD.number();
+  }
+
+  private void hold(EnvironmentPlan plan, long chosenSeed) {
+    World world = JavaErrors.ofThisProcess().world(chosenSeed);
+    PrintWriter out = spec.commandLine().getOut();
+    Environment environment = Environments.of(plan, world);
+    Optional<SpareEnvironment> spareEnvironment =
+        spare ? Optional.of(new SpareEnvironment(plan, world)) : Optional.empty();
+    var host =
+        new EnvironmentHost(
+            world, out, spareEnvironment, name -> ContainerEngine.connect().labelled(name));
+    try (var _ =
+            SignalHandler.install(
+                () -> {
+                  host.requestEnd();
+                  environment.abandonStart();
+                },
+                () -> {
+                  host.remove();
+                  environment.close();
+                });
+        var controlServer =
+            ControlServer.open(ControlSocketFolder.userDefault(), plan.name(), host)) {
+      out.println(controlServer.name() + " is starting, seed " + chosenSeed);
+      out.println("agent: " + AgentWords.explained(plan));
+      out.flush();
+      Moment from = world.monotonic();
+      environment.start();
+      host.hold(
+          environment,
+          EnvironmentIntroduction.of(
+              "%s is up after %s."
+                  .formatted(
+                      controlServer.name(), DurationText.seconds(world.monotonic().since(from))),
+              controlServer.name(),
+              environment));
+    } finally {
+      host.markEnded();
+      environment.close();
+    }
+  }
+}

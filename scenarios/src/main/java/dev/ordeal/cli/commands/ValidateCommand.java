@@ -1,0 +1,77 @@
+package dev.ordeal.cli.commands;
+
+import dev.ordeal.certify.ObjectiveReader;
+import dev.ordeal.cli.options.LibraryNames;
+import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.yaml.Problem;
+import dev.ordeal.yaml.Problems;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Reads files and prints their problems; starts nothing. */
+@Command(
+    name = "validate",
+    mixinStandardHelpOptions = true,
+    description = "Checks scenario, environment and objective files; starts nothing.")
+public final class ValidateCommand implements Callable<Integer> {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "Scenario, environment and objective files.")
+  private List<Path> files = List.of();
+
+  @Option(
+      names = "--environments",
+      description = "Reads all files as environments (default: by content).")
+  private boolean environments;
+
+  @Spec private CommandLine.Model.CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    boolean good = true;
+    for (Path file : files) {
+      var problems = new Problems();
+      Optional<String> title =
+          environments || EnvironmentReader.declaresOne(file)
+              ? environment(file, problems)
+              : ObjectiveReader.declaresOne(file)
+                  ? objective(file, problems)
+                  : ScenarioReader.read(file, problems).map(scenario -> scenario.title());
+      for (Problem problem : problems.inOrder()) {
+        spec.commandLine().getErr().println(problem);
+      }
+      title.ifPresent(words -> {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(file + ": valid: " + TerminalText.line(words));
+        TerminalText.notes(problems).forEach(out::println);
+      });
+      good &= title.isPresent();
+    }
+    return (good ? ExitCode.HELD : ExitCode.BAD_INPUT).number();
+  }
+
+  private static Optional<String> objective(Path file, Problems problems) {
+    return new ObjectiveReader(LibraryNames.library())
+        .read(file, problems)
+        .map(objective ->
+            "%s: %d trials of each scenario".formatted(objective.title(), objective.trials()));
+  }
+
+  private static Optional<String> environment(Path file, Problems problems) {
+    return EnvironmentReader.read(file, problems)
+        .map(plan ->
+            plan.nodes().size() + " nodes, " + plan.store().members().size() + " store members");
+  }
+}

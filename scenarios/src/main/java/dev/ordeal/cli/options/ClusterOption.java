@@ -1,0 +1,31 @@
+package dev.ordeal.cli.options;
+
+import dev.ordeal.trials.TrialSet;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The choice between a new cluster for each trial and the same one for all. */
+public final class ClusterOption {
+  private static final String OPTION = "--same-cluster";
+
+  @Option(
+      names = OPTION,
+      description = {
+        "Each trial goes on with the cluster of the one before once that is steady, without its"
+            + " warm-up, which saves two fifths of the time. There is a new one after twenty"
+            + " trials, and after a trial that broke a promise, was inconclusive or changed"
+            + " settings."
+      })
+  private boolean isSame;
+
+  public boolean isSame() {
+    return isSame;
+  }
+
+  /** Adds an error if the choice has no effect on {@code sets}. */
+  public void check(List<TrialSet> sets, List<String> errors) {
+    if (isSame && sets.stream().anyMatch(set -> set.delays().isPresent())) {
+      errors.add(OPTION + ": a simulated trial always begins with a new cluster");
+    }
+  }
+}

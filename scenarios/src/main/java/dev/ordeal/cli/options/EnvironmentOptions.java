@@ -1,0 +1,59 @@
+package dev.ordeal.cli.options;
+
+import dev.ordeal.trials.AgentChoice;
+import dev.ordeal.yaml.Problems;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that choose one environment, its agent and the world that it runs in. */
+public final class EnvironmentOptions {
+  @Option(
+      names = ChosenEnvironment.OPTION,
+      paramLabel = "ENVIRONMENT",
+      description = ChosenEnvironment.ABOUT)
+  private @Nullable String environment;
+
+  @Option(
+      names = AgentChoice.OPTION,
+      paramLabel = "AGENT",
+      description = {
+        "reference or patroni (default: the environment's agent).",
+        TrialOptions.AGENT_TIMING
+      })
+  private @Nullable String agent;
+
+  @Option(
+      names = "--world",
+      paramLabel = "WORLD",
+      description = {
+        "containers (default) or simulated: without a container engine, and for the reference agent"
+            + " only."
+      })
+  private String world = TrialOptions.CONTAINERS;
+
+  /** As on the command line; empty for the scenarios' own. */
+  public Optional<String> environment() {
+    return Optional.ofNullable(environment);
+  }
+
+  /** The environment that was chosen; empty for the scenarios' own, or after a problem. */
+  public Optional<ChosenEnvironment> chosenEnvironment(Problems problems) {
+    return environment().flatMap(given -> ChosenEnvironment.read(given, problems));
+  }
+
+  /** As on the command line; empty for the environment's own. */
+  public Optional<String> agent() {
+    return Optional.ofNullable(agent);
+  }
+
+  public String world() {
+    return world;
+  }
+
+  /** Whether the world is the simulation; adds an error if there is no such world. */
+  public boolean isSimulated(List<String> errors) {
+    return TrialOptions.isSimulated(world, errors);
+  }
+}

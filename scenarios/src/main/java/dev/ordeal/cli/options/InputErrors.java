@@ -1,0 +1,82 @@
+package dev.ordeal.cli.options;
+
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.trials.ShellCommand;
+import dev.ordeal.yaml.Suggestion;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Reports invalid arguments in one line, with a hint where to read more. */
+public final class InputErrors {
+  private static final String HELP = "help";
+
+  private InputErrors() {}
+
+  /**
+   * The message for an unknown command. Checked here since the parser ignores it if help is
+   * requested.
+   */
+  public static Optional<String> unknownVerb(CommandLine ordeal, String... arguments) {
+    return Arrays.stream(arguments)
+        .filter(argument -> !ordeal.getCommandSpec().optionsMap().containsKey(argument))
+        .dropWhile(HELP::equals)
+        .findFirst()
+        .filter(argument -> !argument.startsWith("-") && !argument.startsWith("@"))
+        .filter(argument -> !ordeal.getSubcommands().containsKey(argument))
+        .map(argument ->
+            "ordeal: there is no command `%s`; %s"
+                .formatted(
+                    TerminalText.line(argument),
+                    Suggestion.words(argument, ordeal.getSubcommands().keySet())));
+  }
+
+  /** Prints the errors, one in each line. */
+  public static int report(CommandLine command, List<String> errors) {
+    errors.forEach(command.getErr()::println);
+    return ExitCode.BAD_INPUT.number();
+  }
+
+  /** Prints the error, with the full usage only if there were no arguments. */
+  public static int report(ParameterException errors, String... arguments) {
+    CommandLine command = errors.getCommandLine();
+    if (arguments.length == 0) {
+      command.getErr().println(errors.getMessage());
+      command.usage(command.getErr());
+    } else {
+      String name = command.getCommandSpec().qualifiedName();
+      String help =
+          ShellCommand.of((name + " --help").substring("ordeal ".length()).split(" ", -1));
+      command.getErr().println(name + ": " + words(errors, command) + "; see " + help);
+    }
+    return ExitCode.BAD_INPUT.number();
+  }
+
+  private static String words(ParameterException errors, CommandLine command) {
+    if (errors instanceof UnmatchedArgumentException unmatched) {
+      String argument = unmatched.getUnmatched().getFirst();
+      return argument.startsWith("-")
+          ? "there is no option `%s`; %s"
+              .formatted(
+                  TerminalText.line(argument),
+                  Suggestion.words(argument.replaceFirst("=.*", ""), names(command)))
+          : "unexpected argument `" + TerminalText.line(argument) + "`";
+    }
+    String message = TerminalText.line(String.valueOf(errors.getMessage()));
+    return message
+        .replaceFirst("^Error: ", "")
+        .replaceFirst("is not an? (int|long)$", "is not a whole number");
+  }
+
+  private static Collection<String> names(CommandLine command) {
+    List<String> names = new ArrayList<>();
+    command.getCommandSpec().options().forEach(option -> names.add(option.longestName()));
+    return names;
+  }
+}

@@ -1,0 +1,342 @@
+package dev.ordeal.cli.options;
+
+import dev.ordeal.certify.CertificationPlan;
+import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.KeptRuns;
+import dev.ordeal.certify.ObjectiveReader;
+import dev.ordeal.cli.output.RunText;
+import dev.ordeal.cli.results.TrialResults;
+import dev.ordeal.containers.compose.CopyRequirements;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.trials.AgentChoice;
+import dev.ordeal.trials.AgentWords;
+import dev.ordeal.trials.FolderName;
+import dev.ordeal.trials.Simulation;
+import dev.ordeal.trials.SimulationDelays;
+import dev.ordeal.trials.TrialSet;
+import dev.ordeal.world.RealWorld;
+import dev.ordeal.yaml.Problem;
+import dev.ordeal.yaml.Problems;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options of the commands that play scenarios many times. */
+public final class TrialOptions {
+  /** The help on the timing of an agent. */
+  static final String AGENT_TIMING =
+      "Timing may follow, as in patroni:30/10/10: the seconds of ttl/loop_wait/retry_timeout, or"
+          + " minimum, or default. Without it, another agent than the file's gets 20/1/3 (patroni)"
+          + " or 5/1/2 (reference).";
+
+  static final String CONTAINERS = "containers";
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "Scenario files, or names from `ordeal list`.")
+  private List<Path> files = List.of();
+
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description = "Trials of each scenario and agent (default: ${DEFAULT-VALUE}).")
+  private int count = 10;
+
+  @Option(
+      names = ChosenEnvironment.OPTION,
+      split = ",",
+      paramLabel = "ENVIRONMENT,...",
+      hideParamSyntax = true,
+      description = {
+        ChosenEnvironment.ABOUT,
+        "Several with a comma in between take turns, which compares them."
+      })
+  private List<String> environments = List.of();
+
+  @Option(
+      names = AgentChoice.OPTION,
+      split = ",",
+      paramLabel = "AGENT,...",
+      hideParamSyntax = true,
+      description = {"reference, patroni, or both with a comma in between.", AGENT_TIMING})
+  private List<String> agents = List.of();
+
+  @Option(
+      names = "--world",
+      split = ",",
+      paramLabel = "WORLD,...",
+      hideParamSyntax = true,
+      description = {
+        "containers (default), simulated, or both with a comma in between, to compare them."
+            + " Simulation runs only the reference agent."
+      })
+  private List<String> worlds = List.of(CONTAINERS);
+
+  @Option(
+      names = SimulationDelays.OPTION,
+      paramLabel = "FILE",
+      description = "Delays of the simulation, from `ordeal calibrate`.")
+  private @Nullable Path delays;
+
+  @Mixin private ClusterOption cluster = new ClusterOption();
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "First seed, then counted up (default: random).")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "FOLDER",
+      description = "Folder for the evidence (default: ${DEFAULT-VALUE}).")
+  private Path runs = Path.of("runs");
+
+  private final SequencedSet<String> notes = new LinkedHashSet<>();
+
+  /** Whether sets that cannot be simulated are skipped instead of reported as errors. */
+  private boolean skipsUnsupported;
+
+  private int skipped;
+
+  /**
+   * The options of {@code run} for several files: one trial of each.
+   *
+   * @param environment instead of the scenarios' own, as on the command line
+   */
+  public static TrialOptions oneOfEach(
+      List<Path> files,
+      Optional<String> environment,
+      Optional<String> agent,
+      String world,
+      long seed,
+      Path runs) {
+    var options = new TrialOptions();
+    options.files = files;
+    options.count = 1;
+    options.environments = environment.stream().toList();
+    options.agents = agent.stream().toList();
+    options.worlds = List.of(world);
+    options.seed = seed;
+    options.runs = runs;
+    options.skipsUnsupported = true;
+    return options;
+  }
+
+  /**
+   * The scenarios under each agent, grouped by agent so that successive sets can share an
+   * environment. Without an agent the scenarios' environments choose it.
+   *
+   * @param defaultAgents the agents if the user gives none
+   * @param errors receives a line for every error
+   */
+  public List<TrialSet> sets(List<String> defaultAgents, List<String> errors) {
+    List<TrialSet> sets = new ArrayList<>();
+    var problems = new Problems();
+    List<Optional<AgentChoice>> choices = new ArrayList<>();
+    List<String> chosenAgents = agents.isEmpty() ? defaultAgents : agents;
+    if (chosenAgents.isEmpty()) {
+      choices.add(Optional.empty());
+    }
+    chosenAgents.forEach(text ->
+        AgentChoice.read(text, problems).ifPresent(choice -> choices.add(Optional.of(choice))));
+    skipsUnsupported |= worlds.contains(CONTAINERS) || agents.isEmpty() && !defaultAgents.isEmpty();
+    SimulationDelays delaysOfSet = readDelays(delays, errors);
+    Optional<SimulationDelays> none = Optional.empty();
+    List<Optional<ChosenEnvironment>> chosenEnvironments = readEnvironments(problems);
+    for (String world : worlds) {
+      boolean simulated = isSimulated(world, errors);
+      for (Optional<ChosenEnvironment> environment : chosenEnvironments) {
+        for (Optional<AgentChoice> choice : choicesOn(environment, choices)) {
+          for (Path file : files) {
+            readSet(
+                    LibraryNames.file(file),
+                    environment,
+                    choice,
+                    simulated ? Optional.of(delaysOfSet) : none,
+                    problems)
+                .ifPresent(sets::add);
+          }
+        }
+      }
+    }
+    if (sets.isEmpty() && errors.isEmpty() && problems.isEmpty()) {
+      errors.add(
+          environments.isEmpty()
+              ? "--world: nothing to simulate; only the reference agent can be simulated"
+              : ChosenEnvironment.OPTION + ": none of these scenarios can be played on it");
+    }
+    checkCopies(sets, errors, problems);
+    cluster.check(sets, errors);
+    problems.inOrder().stream().map(TrialOptions::line).distinct().forEach(errors::add);
+    problems.notes().stream().map(TerminalText::note).forEach(notes::add);
+    OutputFolder.problem("--runs", runs).ifPresent(errors::add);
+    if (count < 1) {
+      errors.add("--count: expected a positive number, not `" + count + "`");
+    }
+    return sets;
+  }
+
+  /** Asks the engine for what copies of compose files need, if nothing else is wrong. */
+  public static void checkCopies(List<TrialSet> sets, List<String> errors, Problems problems) {
+    if (errors.isEmpty() && problems.isEmpty()) {
+      CopyRequirements.check(
+          sets.stream()
+              .filter(set -> set.delays().isEmpty())
+              .map(set -> set.scenario().plan())
+              .toList(),
+          problems);
+    }
+  }
+
+  /** One that is empty, for the scenarios' own, if none is chosen. */
+  private List<Optional<ChosenEnvironment>> readEnvironments(Problems problems) {
+    return environments.isEmpty()
+        ? List.of(Optional.empty())
+        : environments.stream()
+            .map(given -> ChosenEnvironment.read(given, problems))
+            .filter(Optional::isPresent)
+            .toList();
+  }
+
+  /** The copy of a compose file keeps its agents, so that it can be compared with other agents. */
+  private List<Optional<AgentChoice>> choicesOn(
+      Optional<ChosenEnvironment> environment, List<Optional<AgentChoice>> choices) {
+    return environment.filter(TrialOptions::isCopy).isPresent()
+            && (agents.isEmpty() || environments.size() > 1)
+        ? List.of(Optional.empty())
+        : choices;
+  }
+
+  private static boolean isCopy(ChosenEnvironment environment) {
+    return environment.plan().compose().isPresent();
+  }
+
+  private Optional<TrialSet> readSet(
+      Path file,
+      Optional<ChosenEnvironment> environment,
+      Optional<AgentChoice> choice,
+      Optional<SimulationDelays> delaysOfSet,
+      Problems problems) {
+    if (files.size() > 1 && environment.filter(TrialOptions::isCopy).isPresent()) {
+      var unsupported = new Problems();
+      if (LibraryNames.read(file, environment, unsupported).isEmpty()
+          && LibraryNames.read(file, problems).isPresent()) {
+        notes.add("skipped: " + unsupported.inOrder().getFirst());
+        skipped++;
+        return Optional.empty();
+      }
+    }
+    Optional<Scenario> read = readScenario(file, environment, problems);
+    Optional<Scenario> played = read.flatMap(scenario -> withAgent(choice, scenario, problems));
+    if (played.isEmpty()) {
+      return Optional.empty();
+    }
+    if (delaysOfSet.isPresent()) {
+      var unsupported = new Problems();
+      if (!Simulation.takes(played.get(), skipsUnsupported ? unsupported : problems)) {
+        unsupported.inOrder().forEach(problem -> notes.add("skipped: " + problem));
+        skipped++;
+        return Optional.empty();
+      }
+    }
+    if (!played.get().plan().takesReads()) {
+      notes.add(RunText.NO_READS);
+    }
+    TrialSet set =
+        TrialSet.of(file, played.get(), delaysOfSet).on(environment.map(ChosenEnvironment::given));
+    AgentWords.replacedTimes(read.get(), played.get())
+        .ifPresent(text -> notes.add("%s under %s: %s".formatted(set.name(), set.agent(), text)));
+    return Optional.of(set);
+  }
+
+  /** The scenario file in a kept run lacks what the objective of its certification replaced. */
+  private Optional<Scenario> readScenario(
+      Path file, Optional<ChosenEnvironment> environment, Problems problems) {
+    Optional<CertificationPlan> plan =
+        KeptRuns.certificationOf(file.toAbsolutePath().resolveSibling(""))
+            .map(CertificationState::readPlan)
+            .filter(found ->
+                found
+                    .scenarios()
+                    .contains(TrialResults.nameOf(file).replaceFirst("\\.ya?ml$", "")));
+    if (plan.isEmpty()) {
+      return LibraryNames.read(file, environment, problems);
+    }
+    notes.add(
+        "judged by the promises of the objective \"%s\""
+            .formatted(TerminalText.line(plan.get().title())));
+    return new ObjectiveReader(
+            LibraryNames.library(), environment.map(ChosenEnvironment::reference))
+        .readKept(plan.get(), file, problems);
+  }
+
+  /** Notes to print before the sets are played. */
+  public List<String> notes() {
+    return notes.stream().map(text -> "note: " + text).toList();
+  }
+
+  /** Whether {@code world} is the simulation; adds an error if there is no such world. */
+  static boolean isSimulated(String world, List<String> errors) {
+    boolean simulated = world.equals(Simulation.WORLD);
+    if (!simulated && !world.equals(CONTAINERS)) {
+      errors.add("--world: there is no world `" + world + "`; containers or simulated");
+    }
+    return simulated;
+  }
+
+  /** The delays in {@code delays}, or those that Ordeal ships. */
+  public static SimulationDelays readDelays(@Nullable Path delays, List<String> errors) {
+    if (delays == null) {
+      return SimulationDelays.shipped();
+    }
+    try {
+      return SimulationDelays.of(delays);
+    } catch (IllegalArgumentException e) {
+      errors.add(SimulationDelays.OPTION + ": " + delays + ": " + e.getMessage());
+      return SimulationDelays.shipped();
+    }
+  }
+
+  private static Optional<Scenario> withAgent(
+      Optional<AgentChoice> choice, Scenario scenario, Problems problems) {
+    return choice.isEmpty() ? Optional.of(scenario) : choice.get().of(scenario, problems);
+  }
+
+  /** The problem without line and column if it concerns an option. */
+  public static String line(Problem problem) {
+    return problem.toString().replaceFirst("^(--[a-z]+):\\d+:\\d+:", "$1:");
+  }
+
+  /** How many scenarios are not played because the environment cannot do what they need. */
+  public int skipped() {
+    return skipped;
+  }
+
+  /** Whether trials go on with the cluster of the one before. */
+  public boolean isSameCluster() {
+    return cluster.isSame();
+  }
+
+  public int count() {
+    return count;
+  }
+
+  public long firstSeed() {
+    return seed == null ? Seeds.random() : seed;
+  }
+
+  /** A new folder for all runs of one call. */
+  public Path folder(String verb, long first) {
+    return runs.resolve(FolderName.of(RealWorld.of(first).wallClock(), verb + "-" + first));
+  }
+}

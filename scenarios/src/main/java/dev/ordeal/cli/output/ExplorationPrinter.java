@@ -1,0 +1,85 @@
+package dev.ordeal.cli.output;
+
+import dev.ordeal.explore.Exploration;
+import dev.ordeal.explore.ExplorationState;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.trials.Simulation;
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Prints the progress and the result of an exploration. */
+public final class ExplorationPrinter {
+  private static final int RARE_RULES = 5;
+
+  private final PrintWriter out;
+
+  public ExplorationPrinter(PrintWriter out) {
+    this.out = out;
+  }
+
+  public void line(Exploration.Progress progress) {
+    out.printf(
+        Locale.ROOT,
+        "%8d schedules, %d runs, %.1f runs/s, %d cluster states, %d agent rules, %d broken%n",
+        progress.runs(),
+        progress.plays(),
+        progress.seconds() > 0 ? progress.plays() / progress.seconds() : 0,
+        progress.states(),
+        progress.rules(),
+        progress.found());
+    out.flush();
+  }
+
+  /** Prints the result; the exit code is {@link ExitCode#BROKEN} if a promise was broken. */
+  public ExitCode print(ExplorationState state) {
+    out.println();
+    out.printf(
+        Locale.ROOT,
+        "%d schedules (%s) in %d runs and %.0f s: %d broken, %d inconclusive.%n%d"
+            + " distinct cluster states; %d schedules repeated with the same evidence.%n",
+        state.runs(),
+        seeds(state),
+        state.plays(),
+        state.seconds(),
+        state.found().size(),
+        state.unsaid(),
+        state.states().size(),
+        state.repeated());
+    rules(state);
+    for (ExplorationState.Found found : state.found()) {
+      out.println();
+      out.printf("%s: broken, in %d steps: %s%n", found.promise(), found.steps(), found.words());
+      out.println("File: " + found.file());
+      out.println("Repeat: " + found.command());
+    }
+    if (state.found().isEmpty()) {
+      out.println("No promise was broken.");
+    }
+    out.flush();
+    return state.found().isEmpty() ? ExitCode.HELD : ExitCode.BROKEN;
+  }
+
+  /** Merged shards have come differently far, so no seed is the last one. */
+  private static String seeds(ExplorationState state) {
+    return state.hasSeveralShards()
+        ? "seeds from " + state.first()
+        : "seeds " + state.first() + " to " + (state.next() - 1);
+  }
+
+  private void rules(ExplorationState state) {
+    List<String> rare =
+        state.rules().entrySet().stream()
+            .sorted(Map.Entry.comparingByValue(Comparator.naturalOrder()))
+            .limit(RARE_RULES)
+            .map(entry -> entry.getKey() + " in " + entry.getValue())
+            .toList();
+    out.println("Agent rules applied in the fewest schedules: " + String.join(", ", rare));
+    List<String> never =
+        Simulation.rules().stream().filter(name -> !state.rules().containsKey(name)).toList();
+    out.println(
+        "Agent rules never applied: " + (never.isEmpty() ? "none" : String.join(", ", never)));
+  }
+}

@@ -1,0 +1,60 @@
+package dev.ordeal.cli.output;
+
+import dev.ordeal.certificate.CertificateText;
+import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Independence;
+import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.terminal.TerminalText;
+import java.io.PrintWriter;
+import java.util.List;
+
+/**
+ * The results of a certification on the terminal, with what must be known next to them. {@code
+ * certify}, {@code merge} and {@code verify} print the same lines.
+ */
+public final class ResultLines {
+  private final PrintWriter out;
+
+  public ResultLines(PrintWriter out) {
+    this.out = out;
+  }
+
+  /**
+   * @param objectives those of {@code certification}, as they follow from its trials
+   * @param trials those of {@code certification}, with what their kept runs add
+   */
+  public void print(
+      Certification certification,
+      List<Certification.Objective> objectives,
+      List<TrialRecord> trials) {
+    String world = certification.tested().isSimulated() ? " (in simulation)" : "";
+    for (Certification.Objective objective : objectives) {
+      line(
+          CertificateText.result(objective.result()), CertificateText.objective(objective) + world);
+      line("", CertificateText.counts(objective));
+    }
+    certification
+        .inEveryTrial()
+        .forEach(promise ->
+            line(
+                CertificateText.result(promise.result()),
+                CertificateText.inEveryTrial(promise) + world));
+    print(SafetyFinding.of(certification, trials));
+    CertificateText.gaps(certification).ifPresent(gaps -> line("left out", gaps));
+    line("replaced", new TestedSetup(certification).replacedPromises());
+    objectives.stream()
+        .flatMap(objective -> CertificateText.upperLimit(objective).stream())
+        .forEach(limit -> line("upper limit", limit));
+    Independence.of(certification).forEach(test -> line("independence", test.text()));
+  }
+
+  void print(List<SafetyFinding> safety) {
+    safety.forEach(finding -> line(finding.name(), finding.text()));
+  }
+
+  public void line(String label, String text) {
+    out.printf("%-13s%s%n", label, TerminalText.line(text));
+  }
+}

@@ -1,0 +1,65 @@
+package dev.ordeal.cli.output;
+
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.trials.AgentWords;
+import dev.ordeal.trials.ShellCommand;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The text before and after a run's verdict.
+ *
+ * @param read the scenario as in its file
+ * @param played the same under the chosen agent
+ */
+public record RunText(Scenario read, Scenario played, String world) {
+  /** What is missing where the proxy of a compose file has no port for reads. */
+  public static final String NO_READS =
+      "the proxy has no port for reads, so promises about them are not judged";
+
+  public List<String> beginning(long seed, Path folder) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "\"%s\", world: %s, seed: %d, folder: %s"
+            .formatted(TerminalText.line(played.title()), world, seed, folder));
+    lines.add("agent: " + AgentWords.explained(played.plan()));
+    lines.addAll(replacedTimes());
+    if (!played.plan().takesReads()) {
+      lines.add("note: " + NO_READS);
+    }
+    return lines;
+  }
+
+  /**
+   * The lines after the verdict.
+   *
+   * @param folder the run folder
+   * @param command the command that repeats the run
+   */
+  public List<String> end(Judgement judgement, Path folder, String command) {
+    List<String> lines = new ArrayList<>(replacedTimes());
+    lines.add("Open the timeline and logs: " + ShellCommand.of("show", folder.toString()));
+    if (judgement.outcome() != Outcome.PASS) {
+      lines.add("Repeat: " + command);
+      if (judgement.surprises().isEmpty()) {
+        lines.add(
+            "%s: %s, as expected of %s; the exit code is still %d."
+                .formatted(
+                    TrialLines.those(judgement, judgement.outcome()),
+                    judgement.outcome().text(),
+                    AgentWords.inWords(played.plan()),
+                    ExitCode.of(judgement.outcome()).number()));
+      }
+    }
+    return lines;
+  }
+
+  private List<String> replacedTimes() {
+    return AgentWords.replacedTimes(read, played).map(words -> "note: " + words).stream().toList();
+  }
+}

@@ -1,0 +1,95 @@
+package dev.ordeal.cli.output;
+
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.trials.AgentGrowth;
+import dev.ordeal.trials.ShellCommand;
+import dev.ordeal.trials.SoakRound;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+
+/** Prints a line for every round of a soak, and the result. */
+public final class SoakPrinter {
+  private static final double MEBIBYTE = 1 << 20;
+
+  private final PrintWriter out;
+
+  public SoakPrinter(PrintWriter out) {
+    this.out = out;
+  }
+
+  public void line(SoakRound round) {
+    double memory =
+        round.agents().stream().mapToLong(use -> use.use().memoryBytes()).max().orElse(0)
+            / MEBIBYTE;
+    out.printf(
+        Locale.ROOT,
+        "round %d, seed %d, %.0f s: %s; largest agent %.0f MiB%n",
+        round.number(),
+        round.seed(),
+        round.lasted().toMillis() / 1e3,
+        outcome(round),
+        memory);
+    out.flush();
+  }
+
+  private static String outcome(SoakRound round) {
+    Outcome outcome = round.judgement().outcome();
+    return outcome == Outcome.PASS
+        ? outcome.text()
+        : outcome.text() + ": " + TrialLines.those(round.judgement(), outcome);
+  }
+
+  /**
+   * Prints the result; the exit code is {@link ExitCode#BROKEN} if a promise was broken or an agent
+   * leaks.
+   */
+  public ExitCode print(List<SoakRound> rounds) {
+    List<SoakRound> broken =
+        rounds.stream().filter(round -> round.judgement().outcome() == Outcome.FAIL).toList();
+    out.println();
+    out.printf(
+        Locale.ROOT,
+        "%d rounds in %.0f min, %d broken.%n",
+        rounds.size(),
+        rounds.stream().mapToLong(round -> round.lasted().toMillis()).sum() / 60e3,
+        broken.size());
+    for (SoakRound round : broken) {
+      round.judgement().verdicts().stream()
+          .filter(verdict -> verdict.outcome() == Outcome.FAIL)
+          .map(Verdict::words)
+          .forEach(out::println);
+      out.println("Evidence: " + round.run());
+      out.println(
+          "Repeat this round alone: "
+              + ShellCommand.of(
+                  "run", round.file().toString(), "--seed", Long.toString(round.seed())));
+    }
+    List<AgentGrowth> growth = AgentGrowth.of(rounds.stream().map(SoakRound::agents).toList());
+    growth.forEach(this::print);
+    if (growth.isEmpty()) {
+      out.printf(
+          "Leaks of the agents are judged after at least %d rounds.%n", AgentGrowth.LEAST_ROUNDS);
+    }
+    out.flush();
+    boolean held = broken.isEmpty() && growth.stream().noneMatch(AgentGrowth::isLeak);
+    return rounds.isEmpty() ? ExitCode.INCONCLUSIVE : held ? ExitCode.HELD : ExitCode.BROKEN;
+  }
+
+  private void print(AgentGrowth growth) {
+    out.printf(
+        Locale.ROOT,
+        "%s per agent: median %.0f%s in the second third of the rounds, %.0f%s in the last third,"
+            + " maximum %.0f%s: %s%n",
+        growth.what(),
+        growth.second(),
+        growth.unit(),
+        growth.last(),
+        growth.unit(),
+        growth.most(),
+        growth.unit(),
+        growth.isLeak() ? "LEAK" : "no leak");
+  }
+}

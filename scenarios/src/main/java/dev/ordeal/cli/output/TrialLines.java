@@ -1,0 +1,145 @@
+package dev.ordeal.cli.output;
+
+import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.terminal.EscapingPrinter;
+import dev.ordeal.terminal.Terminal;
+import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.TrialSet;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Prints a line for every trial: the scenario at the start, and the outcome at the end. On a
+ * terminal it says meanwhile what happens now and what comes next.
+ */
+public final class TrialLines {
+  private static final String MAIN_PROMISE = "writes-out";
+  private static final long LIVE_INTERVAL_NS = 250_000_000;
+
+  private final PrintWriter out;
+  private final int total;
+  private final boolean terminal;
+  private int started;
+  private String start = "";
+
+  public TrialLines(PrintWriter out, int total) {
+    this(out, total, Terminal.canClearLines());
+  }
+
+  TrialLines(PrintWriter out, int total, boolean terminal) {
+    this.out = out;
+    this.total = total;
+    this.terminal = terminal;
+  }
+
+  public void printStart(TrialSet set, long seed) {
+    started++;
+    int width = Integer.toString(total).length();
+    start =
+        String.format(
+            Locale.ROOT,
+            "%" + width + "d/%d  %s under %s, seed %d: ",
+            started,
+            total,
+            set.name(),
+            set.player(),
+            seed);
+    out.print(start);
+    out.flush();
+  }
+
+  /** The listeners for the events of the trial that began last. */
+  public List<Consumer<Event>> live(TrialSet set) {
+    return isLive(set)
+        ? List.of(new Live(new LiveLine(set.scenario().steps()))::accept)
+        : List.of();
+  }
+
+  /** A simulated trial is over before anybody could read. */
+  private boolean isLive(TrialSet set) {
+    return terminal && set.delays().isEmpty();
+  }
+
+  public void printEnd(PlayedTrial played) {
+    printEnd(played, List.of());
+  }
+
+  /** The same for a trial of a certification, with any lost writes and split brain. */
+  public void printEnd(PlayedTrial played, List<SafetyFinding> safety) {
+    if (isLive(played.set())) {
+      clearLine();
+      out.print(start);
+    }
+    out.println(
+        played.judgement().map(TrialLines::words).orElse("failed to run: " + played.failure())
+            + SafetyFinding.suffix(safety));
+    out.flush();
+  }
+
+  private void clearLine() {
+    if (out instanceof EscapingPrinter printer) {
+      printer.clearLine();
+    }
+  }
+
+  /** Several tasks call it at the same time. */
+  private final class Live {
+    private final LiveLine line;
+    private long shownNs;
+
+    Live(LiveLine line) {
+      this.line = line;
+    }
+
+    synchronized void accept(Event event) {
+      line.accept(event);
+      if (event.atNs() - shownNs >= LIVE_INTERVAL_NS) {
+        shownNs = event.atNs();
+        clearLine();
+        // A line in the last column would wrap, and could not be cleared.
+        int width = Terminal.width() - 1;
+        String text = start + line.text(event.atNs(), width).strip();
+        out.print(text.substring(0, Math.min(width, text.length())));
+        out.flush();
+      }
+    }
+  }
+
+  static String words(Judgement judgement) {
+    String asExpected = judgement.surprises().isEmpty() ? " as expected" : "";
+    String outcome =
+        switch (judgement.outcome()) {
+          case PASS -> Outcome.PASS.text();
+          case INCONCLUSIVE, FAIL ->
+              judgement.outcome().text()
+                  + asExpected
+                  + ": "
+                  + those(judgement, judgement.outcome());
+        };
+    return judgement.verdicts().stream()
+        .filter(verdict -> verdict.promise().equals(MAIN_PROMISE))
+        .flatMap(verdict -> verdict.figures().stream())
+        .findFirst()
+        .map(figure -> outcome + ", " + words(figure))
+        .orElse(outcome);
+  }
+
+  private static String words(Figure figure) {
+    return String.format(Locale.ROOT, "%s %.3f %s", figure.name(), figure.value(), figure.unit());
+  }
+
+  /** The promises with this outcome, in their order. */
+  static String those(Judgement judgement, Outcome outcome) {
+    List<Verdict> found =
+        judgement.verdicts().stream().filter(verdict -> verdict.outcome() == outcome).toList();
+    return found.stream().map(Verdict::promise).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.ordeal.cli.output;
+
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.TrialSetSummary;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Texts shared by the printers of trials. */
+final class TrialText {
+  /** The unit of figures that are times. */
+  static final String SECONDS = "s";
+
+  private TrialText() {}
+
+  /** The number of trials of a set by outcome. */
+  static String outcomes(TrialSetSummary summary) {
+    List<String> counts = new ArrayList<>();
+    count(counts, summary.count(Outcome.PASS), Outcome.PASS.text());
+    count(counts, summary.count(Outcome.FAIL), Outcome.FAIL.text());
+    count(counts, summary.count(Outcome.INCONCLUSIVE), Outcome.INCONCLUSIVE.text());
+    count(counts, summary.unplayed(), "failed to run");
+    return "%s under %s: %s%s."
+        .formatted(
+            summary.set().name(),
+            summary.set().player(),
+            String.join(", ", counts),
+            summary.foreseen() > 0
+                ? "; " + summary.foreseen() + " broken or inconclusive as expected"
+                : "");
+  }
+
+  /**
+   * The commands that repeat the trials that did not hold; one for each range of consecutive seeds.
+   */
+  static List<String> again(List<PlayedTrial> all) {
+    List<PlayedTrial> notHeld = all.stream().filter(played -> !played.held()).toList();
+    List<String> lines = new ArrayList<>();
+    int first = 0;
+    for (int next = 1; next <= notHeld.size(); next++) {
+      if (next == notHeld.size() || !follows(notHeld.get(next), notHeld.get(next - 1))) {
+        PlayedTrial firstTrial = notHeld.get(first);
+        lines.add("Repeat: " + firstTrial.set().again(next - first, firstTrial.seed()));
+        first = next;
+      }
+    }
+    return lines;
+  }
+
+  private static boolean follows(PlayedTrial next, PlayedTrial last) {
+    return next.set().equals(last.set()) && next.seed() == last.seed() + 1;
+  }
+
+  private static void count(List<String> counts, int trials, String words) {
+    if (trials > 0) {
+      counts.add(trials + " " + words);
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package dev.ordeal.cli.results;
+
+import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.trials.KeptEnvironment;
+import dev.ordeal.trials.StoredPage;
+import dev.ordeal.yaml.Located;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problem;
+import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A stored run that was judged again.
+ *
+ * @param file the scenario file with the promises
+ * @param judgedByOther the scenario with the promises, if it is not the one that was played
+ * @param note on the promises, if the run is a trial of a certification
+ * @param safety lost writes and split brain, if it is one
+ */
+public record JudgedRun(
+    Path folder,
+    Path file,
+    Scenario scenario,
+    Evidence evidence,
+    Judgement judgement,
+    Optional<ReplacementScenario> judgedByOther,
+    Optional<String> note,
+    List<SafetyFinding> safety) {
+
+  /**
+   * Empty if the run cannot be judged.
+   *
+   * @param replacement judges by the promises of this file instead of the run's
+   * @param errors receives a line for every reason why it cannot be judged
+   */
+  public static Optional<JudgedRun> of(Path folder, Optional<Path> replacement, List<String> errors)
+      throws IOException {
+    var run = new RunFolder(folder);
+    Evidence evidence;
+    try {
+      evidence = run.read();
+    } catch (UnreadableEvidence unreadable) {
+      errors.add(String.valueOf(unreadable.getMessage()));
+      return Optional.empty();
+    }
+    List<String> changes = run.changes();
+    if (!changes.isEmpty()) {
+      errors.addAll(changes);
+      return Optional.empty();
+    }
+    Path file = replacement.orElseGet(() -> folder.resolve(evidence.run().scenarioFile()));
+    var problems = new Problems();
+    Optional<Scenario> scenario = ScenarioReader.read(file, problems);
+    Optional<Located<String>> chosen =
+        chosenEnvironment(folder, evidence.run(), scenario, replacement);
+    if (chosen.isPresent()) {
+      problems = new Problems();
+      scenario = ScenarioReader.read(file, chosen.get(), problems);
+    }
+    if (scenario.isEmpty()) {
+      problems.inOrder().stream().map(Problem::toString).forEach(errors::add);
+      return Optional.empty();
+    }
+    Optional<ReplacementScenario> judgedByOther =
+        ReplacementScenario.of(file, scenario.get(), evidence.run());
+    if (judgedByOther.isPresent() && replacement.isEmpty()) {
+      errors.add(judgedByOther.get().refused());
+      return Optional.empty();
+    }
+    Scenario read = scenario.get();
+    Optional<ObjectiveOfRun> objective =
+        replacement.isEmpty() ? ObjectiveOfRun.of(folder, read, evidence) : Optional.empty();
+    return Optional.of(
+        new JudgedRun(
+            folder,
+            file,
+            objective.map(ObjectiveOfRun::scenario).orElse(read),
+            evidence,
+            objective.map(ObjectiveOfRun::judgement).orElseGet(() -> Judgement.of(read, evidence)),
+            judgedByOther,
+            objective.map(ObjectiveOfRun::note),
+            objective.map(each -> each.safety(folder)).orElse(List.of())));
+  }
+
+  /**
+   * The environment that was chosen for the run instead of the scenario's own, which may be missing
+   * in the run folder; empty if there was none.
+   */
+  private static Optional<Located<String>> chosenEnvironment(
+      Path folder, RunDescription run, Optional<Scenario> scenario, Optional<Path> replacement) {
+    if ((scenario.isPresent() && replacement.isPresent())
+        || KeptEnvironment.isFoundBy(scenario, run)) {
+      return Optional.empty();
+    }
+    Path kept = KeptEnvironment.file(folder, run);
+    return Files.exists(kept)
+        ? Optional.of(
+            new Located<>(
+                new Position(kept.toString(), 1, 1), kept.toAbsolutePath().normalize().toString()))
+        : Optional.empty();
+  }
+
+  /** Writes the page of the run anew, and returns it. */
+  public Path writePage() {
+    return StoredPage.write(
+        new RunFolder(folder), scenario, evidence, judgement, StoredPage.details(scenario, safety));
+  }
+}

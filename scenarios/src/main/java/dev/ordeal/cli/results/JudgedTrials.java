@@ -1,0 +1,169 @@
+package dev.ordeal.cli.results;
+
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.trials.AgentChoice;
+import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.RepeatCommand;
+import dev.ordeal.trials.Simulation;
+import dev.ordeal.trials.SimulationDelays;
+import dev.ordeal.trials.TrialSet;
+import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The trials in folders of {@code trials} or {@code compare}, judged again from the evidence of
+ * each.
+ *
+ * @param planned the number of trials that were to be played
+ * @param unplayed the number of trials without evidence, because they could not be played
+ */
+public record JudgedTrials(int planned, int unplayed, List<PlayedTrial> all) {
+  /**
+   * The name of a trial's run folder: scenario, agent with its times, world, seed. Those of single
+   * runs begin with their time.
+   */
+  private static final Pattern TRIAL =
+      Pattern.compile("(?!\\d{8}-\\d{6}-).+-(reference|patroni)-.*\\d");
+
+  public JudgedTrials {
+    all = List.copyOf(all);
+  }
+
+  /** Whether {@code folder} holds the results of several trials. */
+  public static boolean areIn(Path folder) {
+    return hasResults(folder) || !runsWithoutResults(folder).isEmpty();
+  }
+
+  private static boolean hasResults(Path folder) {
+    return Files.isRegularFile(folder.resolve(TrialResults.FILE));
+  }
+
+  /**
+   * The run folders in a folder of the first release, which wrote no results beside them. The kept
+   * runs of a certification are no such trials: they are all its misses, and only a sample of the
+   * rest.
+   */
+  private static List<Path> runsWithoutResults(Path folder) {
+    Path absolute = folder.toAbsolutePath().normalize();
+    if (!Files.isDirectory(folder)
+        || isRun(folder)
+        || Files.exists(absolute.resolveSibling(RepeatCommand.CERTIFICATION))) {
+      return List.of();
+    }
+    try (Stream<Path> inside = Files.list(folder)) {
+      return inside
+          .filter(run -> TRIAL.matcher(TrialResults.nameOf(run)).matches() && isRun(run))
+          .sorted()
+          .toList();
+    } catch (IOException error) {
+      throw new UncheckedIOException("cannot read " + folder, error);
+    }
+  }
+
+  private static boolean isRun(Path folder) {
+    return Files.isRegularFile(new RunFolder(folder).description());
+  }
+
+  /** What the results would say. Trials that left no run folder are unknown. */
+  private static TrialResults.Stored withoutResults(Path folder) {
+    List<TrialResults.StoredTrial> trials = new ArrayList<>();
+    for (Path path : runsWithoutResults(folder)) {
+      RunDescription run =
+          StoredJson.read(
+              new RunFolder(path).description(),
+              JsonMapper.shared(),
+              RunDescription.class,
+              Event.SCHEMA);
+      trials.add(
+          new TrialResults.StoredTrial(
+              run.scenarioFile(),
+              RepeatCommand.agentWithTimes(run) + ", " + run.world(),
+              run.seed(),
+              TrialResults.nameOf(path),
+              Optional.empty()));
+    }
+    trials.sort(Comparator.comparingLong(TrialResults.StoredTrial::seed));
+    return new TrialResults.Stored(trials.size(), trials);
+  }
+
+  /**
+   * Adds up the trials of the same scenario, environment and agent.
+   *
+   * @param replacement judges all trials by the promises of this file instead of their own
+   * @param errors receives a line for every trial that cannot be judged
+   * @param each receives every judged run, whose evidence is not kept
+   */
+  public static JudgedTrials of(
+      List<Path> folders, Optional<Path> replacement, List<String> errors, Consumer<JudgedRun> each)
+      throws IOException {
+    List<PlayedTrial> all = new ArrayList<>();
+    Map<SetKey, TrialSet> sets = new HashMap<>();
+    int planned = 0;
+    int unplayed = 0;
+    for (Path folder : folders) {
+      TrialResults.Stored stored =
+          hasResults(folder) ? TrialResults.read(folder) : withoutResults(folder);
+      planned += stored.planned();
+      for (TrialResults.StoredTrial trial : stored.trials()) {
+        if (trial.failure().isPresent()) {
+          unplayed++;
+          continue;
+        }
+        // Only the name counts, so that a damaged file leads nowhere else.
+        Path run = folder.resolve(Path.of(trial.folder()).getFileName());
+        Optional<JudgedRun> judged = JudgedRun.of(run, replacement, errors);
+        if (judged.isPresent()) {
+          each.accept(judged.get());
+          TrialSet set =
+              sets.computeIfAbsent(SetKey.of(trial, judged.get()), _ -> set(judged.get()));
+          Optional<Judgement> judgement = Optional.of(judged.get().judgement());
+          all.add(new PlayedTrial(set, trial.seed(), run, judgement, ""));
+        }
+      }
+    }
+    return new JudgedTrials(planned, unplayed, all);
+  }
+
+  /** Trials with the same key were played under the same conditions. */
+  private record SetKey(String scenario, String agent, String text, EnvironmentPlan plan) {
+    static SetKey of(TrialResults.StoredTrial trial, JudgedRun judged) throws IOException {
+      Path file = judged.folder().resolve(judged.evidence().run().scenarioFile());
+      return new SetKey(
+          trial.scenario(), trial.agent(), Files.readString(file), judged.scenario().plan());
+    }
+  }
+
+  /** The set to which the trial belongs, under the agent that played it. */
+  private static TrialSet set(JudgedRun judged) {
+    var run = judged.evidence().run();
+    Optional<SimulationDelays> delays =
+        run.world().equals(Simulation.WORLD)
+            ? Optional.of(SimulationDelays.shipped())
+            : Optional.empty();
+    return TrialSet.of(
+        judged.folder().resolve(run.scenarioFile()),
+        // Agents of a mixed environment are those of the scenario.
+        AgentChoice.under(
+                Optional.of(RepeatCommand.agentWithTimes(run)), judged.scenario(), new Problems())
+            .orElse(judged.scenario()),
+        delays);
+  }
+}

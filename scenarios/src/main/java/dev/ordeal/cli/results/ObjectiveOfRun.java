@@ -1,0 +1,109 @@
+package dev.ordeal.cli.results;
+
+import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certify.CertificationPlan;
+import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.KeptRuns;
+import dev.ordeal.certify.ObjectiveChecks;
+import dev.ordeal.checks.Check;
+import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.trials.RepeatCommand;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The promises of the objective, for a run that was a trial of a certification. The scenario file
+ * in its folder has the scenario's own promises, which the objective replaced.
+ *
+ * @param scenario the played scenario with the promises of the objective
+ * @param note says so, below the verdicts
+ */
+record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
+  /**
+   * Empty if the run was judged by the promises of its scenario.
+   *
+   * @param played the scenario in the run folder
+   */
+  static Optional<ObjectiveOfRun> of(Path run, Scenario played, Evidence evidence) {
+    Optional<Path> keptBy = KeptRuns.certificationOf(run);
+    if (keptBy.isPresent()) {
+      Path certification = keptBy.get();
+      CertificationPlan plan = CertificationState.readPlan(certification);
+      Scenario scenario =
+          with(
+              played,
+              ObjectiveChecks.of(plan, certification.resolve(RepeatCommand.CERTIFICATION))
+                  .promises());
+      return Optional.of(
+          new ObjectiveOfRun(
+              scenario,
+              Judgement.of(scenario, evidence),
+              "Judged by the promises of the objective \"%s\"."
+                  .formatted(TerminalText.line(plan.title()))));
+    }
+    // The run was copied out of its certification; only its verdicts say what was promised.
+    List<Verdict> recorded = KeptRuns.recordedVerdicts(new RunFolder(run));
+    List<String> judged =
+        recorded.stream()
+            .filter(verdict -> !verdict.promise().equals("story"))
+            .map(verdict -> verdict.promise() + " " + verdict.bound())
+            .toList();
+    if (judged.isEmpty()
+        || judged.equals(played.promises().stream().map(ObjectiveOfRun::text).toList())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ObjectiveOfRun(
+            with(
+                played,
+                played.promises().stream().filter(check -> judged.contains(text(check))).toList()),
+            new Judgement(recorded, Expected.HOLDS),
+            "Not judged again: these are the recorded verdicts, by the promises of an objective"
+                + " that is not here."));
+  }
+
+  /** Lost writes and split brain in the run, whatever the objective promises. */
+  List<SafetyFinding> safety(Path run) {
+    boolean storyHeld =
+        judgement.verdicts().stream()
+            .anyMatch(each -> each.promise().equals("story") && each.outcome() == Outcome.PASS);
+    return SafetyFinding.ofTrial(
+        KeptRuns.safety(run),
+        storyHeld,
+        judgement.verdicts().stream().map(Verdict::promise).toList());
+  }
+
+  private static String text(Check check) {
+    return check.promise() + " " + check.bound();
+  }
+
+  /** What a scenario expects is about its own promises, and is dropped with them. */
+  private static Scenario with(Scenario played, List<Check> promises) {
+    return new Scenario(
+        played.position(),
+        played.text(),
+        played.title(),
+        played.about(),
+        played.incident(),
+        played.basedOn(),
+        played.plan(),
+        played.workload(),
+        played.warmUp(),
+        played.offset(),
+        played.settle(),
+        played.skipsMissingTargets(),
+        played.sensorsOff(),
+        played.steps(),
+        promises,
+        new TreeMap<>());
+  }
+}

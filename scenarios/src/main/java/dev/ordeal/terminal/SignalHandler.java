@@ -1,0 +1,70 @@
+package dev.ordeal.terminal;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Handles Ctrl-C and SIGTERM: requests the end of the current work and gives it time to heal, close
+ * its evidence and remove the environment. The process then ends with 130 after Ctrl-C and 143
+ * after SIGTERM, as shells expect, not with the command's exit code.
+ */
+public final class SignalHandler implements AutoCloseable {
+  private static final long END_LIMIT_SECONDS = 60;
+
+  private final long limitSeconds;
+
+  private final CountDownLatch ended = new CountDownLatch(1);
+  private final Thread hook;
+
+  private SignalHandler(Runnable requestEnd, Runnable removeAll, long limitSeconds) {
+    this.limitSeconds = limitSeconds;
+    hook = new Thread(() -> interrupt(requestEnd, removeAll), "interrupt");
+    Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  /**
+   * Installs the handler until it is closed, at the end of the work.
+   *
+   * @param requestEnd requests the end of the current work
+   * @param removeAll removes everything after the end of the work, or after 60 s
+   */
+  public static SignalHandler install(Runnable requestEnd, Runnable removeAll) {
+    return new SignalHandler(requestEnd, removeAll, END_LIMIT_SECONDS);
+  }
+
+  /**
+   * Installs a handler for work that is worth nothing before its end, such as a measurement: it
+   * removes everything without waiting for that end.
+   */
+  public static SignalHandler removing(Runnable removeAll) {
+    return new SignalHandler(() -> {}, removeAll, 0);
+  }
+
+  private void interrupt(Runnable requestEnd, Runnable removeAll) {
+    if (System.console() != null && System.console().isTerminal()) {
+      // The current line may show ^C or a status line.
+      System.err.println();
+    }
+    System.err.println("ordeal: interrupted; healing faults and removing the environment");
+    requestEnd.run();
+    try {
+      if (!ended.await(limitSeconds, TimeUnit.SECONDS) && limitSeconds > 0) {
+        System.err.println(
+            "ordeal: not done after " + limitSeconds + " s; removing the environment now");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    removeAll.run();
+  }
+
+  @Override
+  public void close() {
+    ended.countDown();
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException shuttingDown) {
+      // The hook is already running and removes everything.
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.ordeal.cli.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.TrialSet;
+import dev.ordeal.yaml.Problems;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class TrialTextTest {
+  private static final Path FILE =
+      Path.of(System.getProperty("ordeal.home"), "scenarios/library/server-crashes.yaml");
+  private static final TrialSet SET =
+      TrialSet.of(FILE, ScenarioReader.read(FILE, new Problems()).orElseThrow(), Optional.empty());
+
+  private static PlayedTrial held(long seed) {
+    var verdict = new Verdict("starts", "", Outcome.PASS, "", List.of(), List.of());
+    var judgement = new Judgement(List.of(verdict), Expected.HOLDS);
+    return new PlayedTrial(SET, seed, Path.of("run"), Optional.of(judgement), "");
+  }
+
+  private static PlayedTrial unplayed(long seed) {
+    return new PlayedTrial(
+        SET, seed, Path.of("run"), Optional.empty(), "no container engine answers");
+  }
+
+  @Test
+  void consecutive_seeds_are_repeated_by_one_command() {
+    assertThat(
+            TrialText.again(
+                List.of(unplayed(5), unplayed(6), held(7), unplayed(8), unplayed(9), unplayed(10))))
+        .containsExactly("Repeat: " + SET.again(2, 5), "Repeat: " + SET.again(3, 8));
+    assertThat(TrialText.again(List.of(held(5)))).isEmpty();
+  }
+}
