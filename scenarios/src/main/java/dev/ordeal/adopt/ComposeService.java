@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * A service of the normalised model.
  *
  * @param image its image; of one that is built, the names of the recipe and its folder
- * @param words entrypoint and command
+ * @param command entrypoint and command
  * @param files what is mounted from this machine, with the paths in the container
  * @param built the folder from which the image is built; empty if it is not
  * @param ports the ports that it exposes or publishes, as in the container
@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 record ComposeService(
     String name,
     String image,
-    List<String> words,
+    List<String> command,
     SortedMap<String, String> environment,
     List<MountedFile> files,
     Optional<Path> built,
@@ -37,12 +37,12 @@ record ComposeService(
     ProjectFolder project) {
   private static final List<String> USUAL_NAMES =
       List.of("patroni.yml", "patroni.yaml", "haproxy.cfg");
-  private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s;&|()\"'`]+");
+  private static final Pattern SEPARATORS = Pattern.compile("[\\s;&|()\"'`]+");
   private static final int MOST_LEVELS = 4;
   private static final long LARGEST_CONFIGURATION = 1 << 20;
 
   ComposeService {
-    words = List.copyOf(words);
+    command = List.copyOf(command);
     environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
     files = List.copyOf(files);
     ports = List.copyOf(ports);
@@ -60,8 +60,8 @@ record ComposeService(
 
   private static ComposeService of(
       String name, JsonNode json, JsonNode model, ProjectFolder project) {
-    List<String> words = new ArrayList<>(texts(json.path("entrypoint")));
-    words.addAll(texts(json.path("command")));
+    List<String> command = new ArrayList<>(texts(json.path("entrypoint")));
+    command.addAll(texts(json.path("command")));
     SortedMap<String, String> environment = new TreeMap<>();
     json.path("environment")
         .properties()
@@ -82,7 +82,7 @@ record ComposeService(
     return new ComposeService(
         name,
         json.path("image").asString(recipe).toLowerCase(Locale.ROOT),
-        words,
+        command,
         environment,
         files(json, model),
         context,
@@ -136,15 +136,15 @@ record ComposeService(
   /** Whether its command line, or a shell command in it, calls one of these programs. */
   boolean runs(String... programs) {
     List<String> wanted = List.of(programs);
-    return words.stream()
-        .flatMap(BETWEEN_WORDS::splitAsStream)
+    return command.stream()
+        .flatMap(SEPARATORS::splitAsStream)
         .map(word -> word.substring(word.lastIndexOf('/') + 1))
         .anyMatch(wanted::contains);
   }
 
   /** Entrypoint and command as one text. */
   String commandLine() {
-    return String.join(" ", words);
+    return String.join(" ", command);
   }
 
   /** Whether one of its variables begins so. */
@@ -188,8 +188,8 @@ record ComposeService(
   /** The paths below a folder of the container that the command line names, from that folder. */
   List<String> namedBelow(String target) {
     String prefix = target.endsWith("/") ? target : target + "/";
-    return words.stream()
-        .flatMap(BETWEEN_WORDS::splitAsStream)
+    return command.stream()
+        .flatMap(SEPARATORS::splitAsStream)
         .filter(word -> word.startsWith(prefix))
         .map(word -> word.substring(prefix.length()).replaceFirst("^/+", ""))
         .toList();

@@ -57,11 +57,11 @@ final class EnvironmentDraft {
     HaproxySettings ports = proxyPorts();
     String agent = agent();
     String store = store();
-    String proxyWords = proxy(ports);
+    String proxyText = proxy(ports);
     compose(text, ports);
     text.append("nodes: [").append(joined(members.nodes())).append("]\n");
-    text.append(store).append(proxyWords).append(replication()).append(agent);
-    tellTheRest();
+    text.append(store).append(proxyText).append(replication()).append(agent);
+    reportOtherServices();
     List<String> warnings = new ArrayList<>(WritableConfiguration.warnings(members, places));
     model.warnings().forEach(warning -> warnings.add("Compose says: " + warning));
     return new Adoption(text.toString(), found, unknown, warnings);
@@ -274,7 +274,7 @@ final class EnvironmentDraft {
         .formatted(ttl, loop, retry);
   }
 
-  private void tellTheRest() {
+  private void reportOtherServices() {
     List<ComposeService> judged = members.judged();
     String others =
         services.stream()

@@ -43,7 +43,7 @@ final class PatroniSettings {
   private static Optional<Path> file(ComposeService node) {
     List<Path> files = node.configuration(ServiceKind.PATRONI_FILE);
     return node.files().stream()
-        .filter(file -> node.words().contains(file.target()))
+        .filter(file -> node.command().contains(file.target()))
         .filter(file -> file.target().matches(".*\\.ya?ml"))
         .map(ComposeService.MountedFile::source)
         .findFirst()

@@ -34,7 +34,7 @@ public final class CalibrationRun {
       ContainerEnvironment environment, long seed, World world, Path folder) {
     var planted = new PlantedOutages(environment, world, LENGTH);
     var trial = new Trial(scenario(), Path.of(FILE), seed, world, planted, folder, List.of());
-    Trial.Result result = trial.play(_ -> {});
+    Trial.Result result = trial.run(_ -> {});
     return Calibration.of(result.evidence(), planted.planted());
   }
 

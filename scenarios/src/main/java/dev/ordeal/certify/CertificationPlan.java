@@ -78,7 +78,7 @@ public record CertificationPlan(
                     objective.plan(promise)))
             .toList();
     return new CertificationPlan(
-        OrdealVersion.words(),
+        OrdealVersion.text(),
         objective.title(),
         started,
         objective.validFor(),

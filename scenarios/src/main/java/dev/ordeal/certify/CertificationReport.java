@@ -155,11 +155,11 @@ public final class CertificationReport {
     int allowed = promise.plan().missesAllowed();
     if (count.misses() + count.inconclusive() > allowed) {
       return "%s of %s trials missed it and %s were inconclusive; together %s were allowed"
-          .formatted(count.misses(), count.played(), count.inconclusive(), allowed);
+          .formatted(count.misses(), count.total(), count.inconclusive(), allowed);
     }
     return "only %s of %s planned trials were played, since %s"
         .formatted(
-            count.played(),
+            count.total(),
             plan.trials(),
             progress.hasTooManyInconclusive(scenario)
                 ? "too many were inconclusive for another promise"

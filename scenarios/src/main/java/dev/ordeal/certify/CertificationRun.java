@@ -2,7 +2,7 @@ package dev.ordeal.certify;
 
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.UnreadableEvidence;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
@@ -54,8 +54,8 @@ public final class CertificationRun {
   }
 
   /** Plays one trial. */
-  public interface Player {
-    PlayedTrial play(TrialSet set, long seed);
+  public interface TrialRunner {
+    FinishedTrial run(TrialSet set, long seed);
   }
 
   public Progress progress() {
@@ -65,7 +65,7 @@ public final class CertificationRun {
   /** Whether the trial belongs to this shard, is still needed and has no result yet. */
   public boolean needs(TrialSet set, long seed) {
     return state.plan().shard().has(seed - state.plan().firstSeed())
-        && !progress.isPlayed(set.name(), seed)
+        && !progress.hasRun(set.name(), seed)
         && !progress.hasEnded(set.name());
   }
 
@@ -77,22 +77,22 @@ public final class CertificationRun {
    * @throws UnreadableEvidence when it ran with other versions than those before
    * @throws IllegalStateException when it could not be played, twice in a row
    */
-  public Optional<PlayedTrial> play(TrialSet set, long seed, Player player) {
+  public Optional<FinishedTrial> run(TrialSet set, long seed, TrialRunner runner) {
     Path folder = state.evidence().resolve(set.folder(seed));
     var run = new UnrecordedTrial(set, seed, folder);
     begin(run);
     Instant started = world.wallClock();
     Moment begin = world.monotonic();
-    Optional<PlayedTrial> earlier = run.result();
-    PlayedTrial played = earlier.isPresent() ? earlier.get() : player.play(set, seed);
-    if (played.judgement().isEmpty() && !run.wasCutOff() && !isAbandoned()) {
-      played = playAgain(run, played.failure(), player);
+    Optional<FinishedTrial> earlier = run.result();
+    FinishedTrial finished = earlier.isPresent() ? earlier.get() : runner.run(set, seed);
+    if (finished.judgement().isEmpty() && !run.wasCutOff() && !isAbandoned()) {
+      finished = retry(run, finished.failure(), runner);
     }
-    return record(run, played, started, world.monotonic().since(begin));
+    return record(run, finished, started, world.monotonic().since(begin));
   }
 
-  private PlayedTrial playAgain(UnrecordedTrial run, String failure, Player player) {
-    Optional<PlayedTrial> seen = run.resultOfFailure();
+  private FinishedTrial retry(UnrecordedTrial run, String failure, TrialRunner runner) {
+    Optional<FinishedTrial> seen = run.resultOfFailure();
     if (seen.isPresent()) {
       return seen.get();
     }
@@ -101,7 +101,7 @@ public final class CertificationRun {
       remove(run.aside());
       throw new IllegalStateException("the first trial could not be played: " + failure);
     }
-    PlayedTrial again = player.play(run.set(), run.seed());
+    FinishedTrial again = runner.run(run.set(), run.seed());
     if (again.judgement().isEmpty() && !isAbandoned()) {
       // The next ones would probably fail too, and each would count as inconclusive.
       throw new IllegalStateException(
@@ -128,14 +128,14 @@ public final class CertificationRun {
     current.ifPresent(UnrecordedTrial::endEvidence);
   }
 
-  private synchronized Optional<PlayedTrial> record(
-      UnrecordedTrial run, PlayedTrial played, Instant started, Duration took) {
+  private synchronized Optional<FinishedTrial> record(
+      UnrecordedTrial run, FinishedTrial finished, Instant started, Duration took) {
     current = Optional.empty();
     if (isAbandoned) {
       return Optional.empty();
     }
-    StoredTrial trial = recorder.record(played, run, started, took, state.trials());
-    requireSameVersions(trial, played.folder());
+    StoredTrial trial = recorder.record(finished, run, started, took, state.trials());
+    requireSameVersions(trial, finished.folder());
     boolean isSameMachine = trial.machine().isEmpty() || trial.machine().equals(lastMachine);
     StoredTrial stored = isSameMachine ? trial.onSameMachine() : trial;
     state.add(stored);
@@ -143,8 +143,8 @@ public final class CertificationRun {
       lastMachine = trial.machine();
     }
     progress.add(stored);
-    removeUnlessKept(stored, played.folder());
-    return Optional.of(played);
+    removeUnlessKept(stored, finished.folder());
+    return Optional.of(finished);
   }
 
   private void requireSameVersions(StoredTrial trial, Path run) {

@@ -77,7 +77,7 @@ public record Derivation(
                   plan.confidence(),
                   plan.trials(),
                   planned.plan().missesAllowed(),
-                  count.played(),
+                  count.total(),
                   count.misses(),
                   count.inconclusive(),
                   result,
@@ -85,7 +85,7 @@ public record Derivation(
         } else {
           inEveryTrial.add(
               new InEveryTrial(
-                  promise, count.played(), count.misses(), count.inconclusive(), result));
+                  promise, count.total(), count.misses(), count.inconclusive(), result));
         }
       }
     }

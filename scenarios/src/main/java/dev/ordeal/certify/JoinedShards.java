@@ -34,7 +34,7 @@ public final class JoinedShards {
    */
   public static JoinedShards of(List<Path> folders) {
     CertificationPlan plan = CertificationState.read(folders.getFirst()).plan();
-    Map<String, Path> played = new LinkedHashMap<>();
+    Map<String, Path> recorded = new LinkedHashMap<>();
     List<List<StoredTrial>> shards = new ArrayList<>();
     Set<TestMachine> machines = new LinkedHashSet<>();
     for (Path folder : folders) {
@@ -59,7 +59,7 @@ public final class JoinedShards {
           machines.add(machine.get());
         }
         String name = trial.trial().scenario() + ", seed " + trial.trial().seed();
-        Path other = played.put(name, folder);
+        Path other = recorded.put(name, folder);
         if (other != null) {
           throw new UnreadableEvidence(
               "%s:1:1: its trial of %s is in %s too".formatted(folder, name, other));

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 public final class Progress {
   private final CertificationPlan plan;
   private final SortedMap<String, TrialCount> counts = new TreeMap<>();
-  private final Set<String> played = new HashSet<>();
+  private final Set<String> recorded = new HashSet<>();
 
   public Progress(CertificationPlan plan, List<StoredTrial> trials) {
     this.plan = plan;
@@ -21,7 +21,7 @@ public final class Progress {
 
   void add(StoredTrial trial) {
     String scenario = trial.trial().scenario();
-    played.add(key(scenario, trial.trial().seed()));
+    recorded.add(key(scenario, trial.trial().seed()));
     for (PlannedPromise promise : plan.promises()) {
       counts.merge(
           key(scenario, promise.name()),
@@ -34,8 +34,8 @@ public final class Progress {
     return scenario + " " + of;
   }
 
-  public boolean isPlayed(String scenario, long seed) {
-    return played.contains(key(scenario, seed));
+  public boolean hasRun(String scenario, long seed) {
+    return recorded.contains(key(scenario, seed));
   }
 
   public TrialCount count(String scenario, PlannedPromise promise) {

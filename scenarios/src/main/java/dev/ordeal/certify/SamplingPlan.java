@@ -92,7 +92,7 @@ public record SamplingPlan(int trials, int missesAllowed, int missesRefuting) {
    * them.
    */
   public Optional<Result> decided(TrialCount count) {
-    int left = trials - count.played();
+    int left = trials - count.total();
     int against = count.misses() + count.inconclusive();
     if (count.misses() >= missesRefuting) {
       return Optional.of(Result.REFUTED);

@@ -11,8 +11,8 @@ public record Shard(int number, int of) {
   private static final Pattern FORM = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
 
   /** The shard written as {@code 3/20}; empty if there is no such one. */
-  public static Optional<Shard> read(String words) {
-    Matcher parts = FORM.matcher(words);
+  public static Optional<Shard> read(String text) {
+    Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
       return Optional.empty();
     }

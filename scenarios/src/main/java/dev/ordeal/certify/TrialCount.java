@@ -25,7 +25,7 @@ public record TrialCount(int held, int misses, int inconclusive) {
         held + other.held, misses + other.misses, inconclusive + other.inconclusive);
   }
 
-  public int played() {
+  public int total() {
     return held + misses + inconclusive;
   }
 }

@@ -12,7 +12,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.StoredJson;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.RealWorld;
 import java.nio.file.Files;
@@ -49,13 +49,13 @@ final class TrialRecorder {
    * @param earlier the trials that were recorded before
    */
   StoredTrial record(
-      PlayedTrial played,
+      FinishedTrial finished,
       UnrecordedTrial run,
       Instant started,
       Duration took,
       List<StoredTrial> earlier) {
     List<Verdict> verdicts =
-        played.judgement().map(judgement -> judgement.verdicts()).orElse(List.of());
+        finished.judgement().map(judgement -> judgement.verdicts()).orElse(List.of());
     boolean storyHeld =
         verdicts.stream()
             .anyMatch(each -> each.promise().equals(STORY) && each.outcome() == Outcome.PASS);
@@ -76,30 +76,30 @@ final class TrialRecorder {
     List<Safety> before =
         earlier.stream()
             .map(StoredTrial::trial)
-            .filter(trial -> trial.scenario().equals(played.set().name()))
+            .filter(trial -> trial.scenario().equals(finished.set().name()))
             .flatMap(trial -> trial.safety().stream())
             .toList();
     boolean isKept =
         outcome != Outcome.PASS
-            || plan.isSampled(played.seed())
+            || plan.isSampled(finished.seed())
             || isEarlyFailure(Safety::lostWrites, safety, before)
             || isEarlyFailure(Safety::leaders, safety, before);
     return new StoredTrial(
         new TrialRecord(
-            played.set().name(),
-            played.seed(),
-            offset(played.set(), played.seed()).toNanos() / 1e9,
+            finished.set().name(),
+            finished.seed(),
+            offset(finished.set(), finished.seed()).toNanos() / 1e9,
             outcome,
             found,
-            words(played, verdicts),
-            isKept ? kept(played.folder()) : Optional.empty(),
+            explanation(finished, verdicts),
+            isKept ? kept(finished.folder()) : Optional.empty(),
             Optional.of(safety)),
         storyHeld,
         figures,
         started,
         took.toMillis() / 1e3,
         run.wasCutOff(),
-        machine(played.folder()));
+        machine(finished.folder()));
   }
 
   private static boolean isEarlyFailure(
@@ -109,9 +109,9 @@ final class TrialRecorder {
             < UNSAFE_SAMPLE;
   }
 
-  private static String words(PlayedTrial played, List<Verdict> verdicts) {
-    return played.judgement().isEmpty()
-        ? "It could not be played: " + played.failure()
+  private static String explanation(FinishedTrial finished, List<Verdict> verdicts) {
+    return finished.judgement().isEmpty()
+        ? "It could not be played: " + finished.failure()
         : verdicts.stream()
             .filter(verdict -> verdict.outcome() != Outcome.PASS)
             .map(verdict -> verdict.promise() + ": " + verdict.words())

@@ -7,7 +7,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.StoredVerdict;
 import dev.ordeal.trials.TrialSet;
 import java.io.IOException;
@@ -47,7 +47,7 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
   /**
    * The result that counts; empty if the trial is to be played, for which the folder is free then.
    */
-  Optional<PlayedTrial> result() {
+  Optional<FinishedTrial> result() {
     if (!Files.exists(folder)) {
       return Optional.empty();
     }
@@ -55,15 +55,15 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
     Optional<Judgement> judgement = judge();
     if (judgement.isPresent() || wasCutOff()) {
       String failure = judgement.isPresent() ? "" : "it was cut off twice";
-      return Optional.of(new PlayedTrial(set, seed, folder, judgement, failure));
+      return Optional.of(new FinishedTrial(set, seed, folder, judgement, failure));
     }
     putAside();
     return Optional.empty();
   }
 
   /** As {@link #result}, after an attempt that failed, even if it left no evidence. */
-  Optional<PlayedTrial> resultOfFailure() {
-    Optional<PlayedTrial> result = result();
+  Optional<FinishedTrial> resultOfFailure() {
+    Optional<FinishedTrial> result = result();
     if (result.isEmpty() && !wasCutOff()) {
       putAside();
     }

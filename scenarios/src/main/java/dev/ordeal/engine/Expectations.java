@@ -79,8 +79,8 @@ final class Expectations {
   }
 
   private StepResult silentLeader(NodeName leader) {
-    String words = leader + " held the leader key, but its server did not answer";
-    return resolver.isKnownDown(leader) ? new Missed(words) : new Unknown(words + " in time");
+    String detail = leader + " held the leader key, but its server did not answer";
+    return resolver.isKnownDown(leader) ? new Missed(detail) : new Unknown(detail + " in time");
   }
 
   private Condition leader(Expectation.LeaderIs expectation) throws UnresolvedTarget {

@@ -195,11 +195,11 @@ final class FaultInjector {
     if (!fault.claim()) {
       return;
     }
-    String words;
+    String detail;
     try {
       // Some effects end before the first check does, but leave traces that a second check finds.
       boolean seen = fault.isEffectSeen() || checkEffect(fault, LAST_EFFECT_CHECK);
-      words = fault.applied().heal();
+      detail = fault.applied().heal();
       if (!seen) {
         mark(fault, FaultMark.FAILED, "healed before any effect was observed");
       }
@@ -208,17 +208,17 @@ final class FaultInjector {
       fault.end();
       return;
     }
-    end(fault, words);
+    end(fault, detail);
   }
 
-  private void end(FaultInForce fault, String words) {
+  private void end(FaultInForce fault, String detail) {
     fault.end();
-    mark(fault, FaultMark.HEALED, words);
+    mark(fault, FaultMark.HEALED, detail);
   }
 
-  private void mark(FaultInForce fault, FaultMark mark, String words) {
+  private void mark(FaultInForce fault, FaultMark mark, String detail) {
     AppliedFault applied = fault.applied();
     marks.put(
-        fault.id(), applied.fault().yamlName(), applied.targets(), mark, applied.means(), words);
+        fault.id(), applied.fault().yamlName(), applied.targets(), mark, applied.means(), detail);
   }
 }

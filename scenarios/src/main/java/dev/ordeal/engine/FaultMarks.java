@@ -23,8 +23,9 @@ final class FaultMarks {
     return last.incrementAndGet();
   }
 
-  void put(int id, String fault, List<String> targets, FaultMark mark, String means, String words) {
+  void put(
+      int id, String fault, List<String> targets, FaultMark mark, String means, String detail) {
     recorder.record(
-        new Event.FaultMarked(recorder.nowNs(), id, fault, targets, mark, means, words));
+        new Event.FaultMarked(recorder.nowNs(), id, fault, targets, mark, means, detail));
   }
 }

@@ -18,15 +18,15 @@ import java.util.Optional;
  */
 public final class InteractiveSession implements AutoCloseable {
   private final RunContext run;
-  private final StepPlayer player;
+  private final StepRunner steps;
   private final StepReader reader;
 
   /** The current leader becomes the first leader. */
   public InteractiveSession(World world, Environment environment, Recorder recorder) {
     run = RunContext.of(world, environment, recorder, List.of());
-    player = new StepPlayer(run, Optional.empty(), false);
+    steps = new StepRunner(run, Optional.empty(), false);
     reader = new StepReader(environment.plan());
-    player.resolver().rememberFirstLeader();
+    steps.resolver().rememberFirstLeader();
   }
 
   /**
@@ -39,16 +39,16 @@ public final class InteractiveSession implements AutoCloseable {
   }
 
   /** Plays the step and returns when its faults have taken effect or failed. */
-  public void play(Step step) {
-    player.play(step);
-    player.injector().awaitEffectChecks();
-    player.operations().awaitAnswers();
+  public void run(Step step) {
+    steps.run(step);
+    steps.injector().awaitEffectChecks();
+    steps.operations().awaitAnswers();
   }
 
   /** The faults that can be healed now, oldest first. */
   public List<InForce> inForce() {
     List<InForce> found = new ArrayList<>();
-    for (FaultInForce fault : player.injector().inForce()) {
+    for (FaultInForce fault : steps.injector().inForce()) {
       var applied = fault.applied();
       found.add(
           new InForce(
@@ -57,7 +57,7 @@ public final class InteractiveSession implements AutoCloseable {
               applied.means(),
               age(fault.sinceNs())));
     }
-    player
+    steps
         .operations()
         .maintenanceSinceNs()
         .ifPresent(sinceNs ->
@@ -72,7 +72,7 @@ public final class InteractiveSession implements AutoCloseable {
    * @return the number of faults healed, with maintenance mode counted as one
    */
   public int healAll() {
-    return player.healEverything();
+    return steps.healEverything();
   }
 
   private Duration age(long sinceNs) {
@@ -87,7 +87,7 @@ public final class InteractiveSession implements AutoCloseable {
   /** Ends all tasks; unhealed faults stay in force. */
   @Override
   public void close() {
-    player.close();
+    steps.close();
   }
 
   /** A fault in force and its age. */

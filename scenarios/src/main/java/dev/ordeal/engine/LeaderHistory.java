@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * "another node" means a node other than the second leader.
  */
 final class LeaderHistory implements Consumer<Event> {
-  private static final Set<String> HAND_OVER = Set.of("switchover", "failover");
+  private static final Set<String> LEADER_CHANGES = Set.of("switchover", "failover");
   private static final Set<String> LEADER_KEY = Set.of(Keys.ALL.words(), Keys.LEADER.words());
 
   private final TreeMap<Integer, Started> started = new TreeMap<>();
@@ -88,7 +88,7 @@ final class LeaderHistory implements Consumer<Event> {
   }
 
   private static boolean affects(Event.FaultMarked mark, NodeName leader) {
-    return HAND_OVER.contains(mark.fault())
+    return LEADER_CHANGES.contains(mark.fault())
         || mark.targets().stream()
             .anyMatch(target ->
                 LEADER_KEY.contains(target)

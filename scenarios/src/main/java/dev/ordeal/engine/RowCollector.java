@@ -46,7 +46,7 @@ final class RowCollector {
     }
   }
 
-  private void note(String words) {
-    recorder.record(new Event.Note(recorder.nowNs(), words));
+  private void note(String detail) {
+    recorder.record(new Event.Note(recorder.nowNs(), detail));
   }
 }

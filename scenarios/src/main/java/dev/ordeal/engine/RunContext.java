@@ -46,7 +46,7 @@ record RunContext(
     return recorder.nowNs();
   }
 
-  void note(String words) {
-    recorder.record(new Event.Note(recorder.nowNs(), words));
+  void note(String detail) {
+    recorder.record(new Event.Note(recorder.nowNs(), detail));
   }
 }

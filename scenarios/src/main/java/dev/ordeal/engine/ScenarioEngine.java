@@ -55,7 +55,7 @@ public final class ScenarioEngine {
    *
    * @throws RuntimeException when Ordeal itself failed; the evidence is closed all the same
    */
-  public void play(Preparation preparation) {
+  public void run(Preparation preparation) {
     Recorder recorder = run.recorder();
     recorder.record(new Event.PhaseStarted(recorder.nowNs(), Phase.START));
     ScenarioRunner runner;

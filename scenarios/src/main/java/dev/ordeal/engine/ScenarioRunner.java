@@ -37,7 +37,7 @@ final class ScenarioRunner {
   private final Optional<Path> logs;
   private final Workload workload;
   private final Sensors sensors;
-  private final StepPlayer player;
+  private final StepRunner steps;
 
   /**
    * @param run on an environment that is ready
@@ -57,7 +57,7 @@ final class ScenarioRunner {
             environment.probes(),
             environment.plan(),
             SamplingIntervals.USUAL);
-    player = new StepPlayer(run, Optional.of(sensors), scenario.skipsMissingTargets());
+    steps = new StepRunner(run, Optional.of(sensors), scenario.skipsMissingTargets());
     workload = new Workload(run.world(), recorder, environment.sessions(), scenario.workload());
   }
 
@@ -78,8 +78,8 @@ final class ScenarioRunner {
 
   private void runPhases() {
     sensors.start();
-    for (Blindfold blindfold : scenario.sensorsOff()) {
-      sensors.blind(blindfold.sensor(), blindfold.target());
+    for (Blindfold off : scenario.sensorsOff()) {
+      sensors.blind(off.sensor(), off.target());
     }
     if (!isClusterWarm) {
       awaitSensors();
@@ -91,14 +91,14 @@ final class ScenarioRunner {
     awaitSensors();
     enter(Phase.WARM_UP);
     run.interruption().pause(isClusterWarm ? restOfShortWarmUp(loadStarted) : scenario.warmUp());
-    player.resolver().rememberFirstLeader();
+    steps.resolver().rememberFirstLeader();
     enter(Phase.FAULTS);
     run.interruption().pause(ScenarioEngine.offset(scenario, run.world()));
-    playSteps();
+    runSteps();
     enter(Phase.HEAL);
-    player.injector().healAll();
-    player.operations().awaitAnswers();
-    player.operations().endMaintenance();
+    steps.injector().healAll();
+    steps.operations().awaitAnswers();
+    steps.operations().endMaintenance();
     enter(Phase.SETTLE);
     settle();
   }
@@ -117,14 +117,14 @@ final class ScenarioRunner {
             SENSORS_READY_LIMIT);
   }
 
-  private void playSteps() {
+  private void runSteps() {
     RandomGenerator pauses = run.world().random("pauses");
     for (int i = 0; i < scenario.steps().size(); i++) {
       Step step = scenario.steps().get(i);
       run.interruption()
           .pause(randomDuration(step.after().atLeast(), step.after().atMost(), pauses));
       recorder.record(new Event.StepStarted(recorder.nowNs(), i, step.text()));
-      StepResult result = player.play(step);
+      StepResult result = steps.run(step);
       recorder.record(result.event(recorder.nowNs(), i));
       if (!result.isMet()) {
         return;
@@ -140,7 +140,7 @@ final class ScenarioRunner {
             recorder.nowNs(), index, "settle within " + DurationText.of(scenario.settle())));
     boolean writesAreExpected = scenario.workload().writesPerSecond() > 0;
     StepResult result =
-        new Settling(run, player.resolver(), writesAreExpected).settle(scenario.settle());
+        new Settling(run, steps.resolver(), writesAreExpected).settle(scenario.settle());
     recorder.record(result.event(recorder.nowNs(), index));
     if (!result.isMet()) {
       logs.ifPresent(environment::collectStates);
@@ -156,7 +156,7 @@ final class ScenarioRunner {
       reason = reason.isEmpty() ? reasonOf(failure) : reason;
       throw failure;
     } finally {
-      player.close();
+      steps.close();
       recorder.record(new Event.RunEnded(recorder.nowNs(), reason.isEmpty(), reason));
     }
   }
@@ -170,12 +170,12 @@ final class ScenarioRunner {
     try {
       if (!abortReason.isEmpty()) {
         enter(Phase.HEAL);
-        player.healEverything();
+        steps.healEverything();
       }
       enter(Phase.COLLECT);
       workload.stop();
       if (abortReason.isEmpty()) {
-        var leader = player.resolver().awaitLeader();
+        var leader = steps.resolver().awaitLeader();
         new RowCollector(environment.probes(), recorder).collect(leader, workload.writers());
       }
       return abortReason;

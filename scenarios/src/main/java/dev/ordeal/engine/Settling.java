@@ -62,25 +62,25 @@ final class Settling {
     if (run.interruption().await(this::isSteady, POLL_INTERVAL, limit)) {
       return StepResult.met();
     }
-    String words = " within " + DurationText.of(limit) + ": " + missedCounts();
+    String detail = " within " + DurationText.of(limit) + ": " + missedCounts();
     // With the missing answers the environment might have passed enough checks.
     return steady + unanswered >= Math.min(STEADY_CHECKS, checks) && unanswered > 0
-        ? new Unknown("not observed to settle" + words)
-        : new Missed("not settled" + words);
+        ? new Unknown("not observed to settle" + detail)
+        : new Missed("not settled" + detail);
   }
 
   private boolean isSteady() {
     checks++;
     switch (check()) {
       case StepResult.Met _ -> steady++;
-      case Missed(String words) -> {
+      case Missed(String detail) -> {
         steady = 0;
         unanswered = 0;
-        missed.merge(words, 1, Integer::sum);
+        missed.merge(detail, 1, Integer::sum);
       }
-      case Unknown(String words) -> {
+      case Unknown(String detail) -> {
         unanswered++;
-        missed.merge(words, 1, Integer::sum);
+        missed.merge(detail, 1, Integer::sum);
       }
     }
     return steady >= STEADY_CHECKS;
@@ -105,7 +105,7 @@ final class Settling {
     return switch (members) {
       case StepResult.Met _ -> new Missed(NO_WRITES);
       case Missed missing -> missing;
-      case Unknown(String words) -> new Missed(words + ", and " + NO_WRITES);
+      case Unknown(String detail) -> new Missed(detail + ", and " + NO_WRITES);
     };
   }
 
@@ -119,8 +119,8 @@ final class Settling {
     }
     NodeName leader = cluster.leader().get();
     if (!cluster.answered()) {
-      String words = leader + " holds the leader key, but its server does not answer";
-      return resolver.isKnownDown(leader) ? new Missed(words) : new Unknown(words + " in time");
+      String detail = leader + " holds the leader key, but its server does not answer";
+      return resolver.isKnownDown(leader) ? new Missed(detail) : new Unknown(detail + " in time");
     }
     List<NodeName> others = plan().nodes().stream().filter(node -> !node.equals(leader)).toList();
     List<NodeName> silent = cluster.unknown().standbys();
@@ -137,8 +137,8 @@ final class Settling {
   private StepResult checkRoutes(NodeName leader, List<NodeName> others) {
     ProxyView view = run.environment().probes().proxy(plan().proxy().name(), LIMIT);
     if (view.reach() != Reach.ANSWERED) {
-      String words = "the proxy does not answer";
-      return view.reach() == Reach.REFUSED ? new Missed(words) : new Unknown(words);
+      String detail = "the proxy does not answer";
+      return view.reach() == Reach.REFUSED ? new Missed(detail) : new Unknown(detail);
     }
     if (!view.up("primary").contains(leader)) {
       return new Missed("the proxy does not route writes to " + leader);

@@ -17,10 +17,11 @@ import java.util.stream.Stream;
  *
  * @param sinceNs from when on the run deviated from its scenario
  * @param atNs when the deviation was detected
- * @param isLeftOut whether the scenario allows for it
- * @param words what did not happen, and why
+ * @param isSkipped whether the scenario allows for it
+ * @param detail what did not happen, and why
  */
-record StepNotDone(long sinceNs, long atNs, boolean isLeftOut, List<String> targets, String words) {
+record StepNotDone(
+    long sinceNs, long atNs, boolean isSkipped, List<String> targets, String detail) {
   private static final String LEFT_OUT = "left out ";
 
   StepNotDone {
@@ -28,7 +29,7 @@ record StepNotDone(long sinceNs, long atNs, boolean isLeftOut, List<String> targ
   }
 
   /** The text of the note for a skipped step. */
-  static String leftOut(Step step, String why) {
+  static String skipped(Step step, String why) {
     return "%s`%s`: %s".formatted(LEFT_OUT, step.text(), why);
   }
 
@@ -73,7 +74,7 @@ record StepNotDone(long sinceNs, long atNs, boolean isLeftOut, List<String> targ
           .map(mark -> of(mark, false));
     }
 
-    private StepNotDone of(Event.FaultMarked why, boolean isLeftOut) {
+    private StepNotDone of(Event.FaultMarked why, boolean isSkipped) {
       Event.FaultMarked request = marks.getFirst();
       // A fault with an observed effect happened as written; only its healing failed.
       boolean hadEffect =
@@ -81,7 +82,7 @@ record StepNotDone(long sinceNs, long atNs, boolean isLeftOut, List<String> targ
       return new StepNotDone(
           hadEffect ? why.atNs() : request.atNs(),
           why.atNs(),
-          isLeftOut,
+          isSkipped,
           why.targets(),
           name(request) + ": " + why.words());
     }

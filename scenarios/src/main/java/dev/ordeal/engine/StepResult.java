@@ -9,11 +9,11 @@ sealed interface StepResult {
   /** The state was observed, or the step waits for none. */
   record Met() implements StepResult {}
 
-  /** Another state was observed, which {@code words} describes. */
-  record Missed(String words) implements StepResult {}
+  /** Another state was observed, which {@code detail} describes. */
+  record Missed(String detail) implements StepResult {}
 
-  /** The state could not be observed; {@code words} says which answer is missing. */
-  record Unknown(String words) implements StepResult {}
+  /** The state could not be observed; {@code detail} says which answer is missing. */
+  record Unknown(String detail) implements StepResult {}
 
   static StepResult met() {
     return new Met();
@@ -24,11 +24,11 @@ sealed interface StepResult {
   }
 
   /** The same result with changed words. */
-  default StepResult reworded(UnaryOperator<String> change) {
+  default StepResult withDetail(UnaryOperator<String> change) {
     return switch (this) {
       case Met met -> met;
-      case Missed(String words) -> new Missed(change.apply(words));
-      case Unknown(String words) -> new Unknown(change.apply(words));
+      case Missed(String detail) -> new Missed(change.apply(detail));
+      case Unknown(String detail) -> new Unknown(change.apply(detail));
     };
   }
 
@@ -36,9 +36,9 @@ sealed interface StepResult {
   default Event.StepEnded event(long atNs, int index) {
     return switch (this) {
       case Met _ -> new Event.StepEnded(atNs, index, true, "");
-      case Missed(String words) -> new Event.StepEnded(atNs, index, false, words);
-      case Unknown(String words) ->
-          new Event.StepEnded(atNs, index, false, words, Optional.of(true));
+      case Missed(String detail) -> new Event.StepEnded(atNs, index, false, detail);
+      case Unknown(String detail) ->
+          new Event.StepEnded(atNs, index, false, detail, Optional.of(true));
     };
   }
 }

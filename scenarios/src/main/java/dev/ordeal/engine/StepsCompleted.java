@@ -53,17 +53,17 @@ public record StepsCompleted() implements Check {
           missed.stream().anyMatch(step -> step.ended().failed() && step.deviations().isEmpty());
       return verdict(
           fails ? Outcome.FAIL : Outcome.INCONCLUSIVE,
-          String.join(" ", missed.stream().map(Missed::words).toList()),
+          String.join(" ", missed.stream().map(Missed::detail).toList()),
           missed.stream().map(Missed::witness).toList());
     }
     List<StepNotDone> failed =
-        StepNotDone.in(evidence).stream().filter(each -> !each.isLeftOut()).toList();
+        StepNotDone.in(evidence).stream().filter(each -> !each.isSkipped()).toList();
     if (!failed.isEmpty()) {
       return verdict(
           Outcome.INCONCLUSIVE,
-          String.join(" ", failed.stream().map(each -> each.words() + ".").toList()),
+          String.join(" ", failed.stream().map(each -> each.detail() + ".").toList()),
           failed.stream()
-              .map(each -> new Witness(each.words(), each.targets(), each.atNs(), each.atNs()))
+              .map(each -> new Witness(each.detail(), each.targets(), each.atNs(), each.atNs()))
               .toList());
     }
     return completed(evidence, begun.size());
@@ -90,14 +90,14 @@ public record StepsCompleted() implements Check {
    */
   private record Missed(
       Event.StepStarted begun, Event.StepEnded ended, List<StepNotDone> deviations) {
-    String words() {
-      String words = "`%s`: %s.".formatted(begun.text(), ended.words());
+    String detail() {
+      String detail = "`%s`: %s.".formatted(begun.text(), ended.words());
       if (deviations.isEmpty()) {
-        return words;
+        return detail;
       }
-      return words
+      return detail
           + " This is inconclusive, because the run had deviated from the scenario: "
-          + String.join("; ", deviations.stream().map(StepNotDone::words).toList())
+          + String.join("; ", deviations.stream().map(StepNotDone::detail).toList())
           + ".";
     }
 
@@ -123,7 +123,7 @@ public record StepsCompleted() implements Check {
     return verdict(Outcome.PASS, "None of the " + steps + " steps failed.", List.of());
   }
 
-  private Verdict verdict(Outcome outcome, String words, List<Witness> witnesses) {
-    return new Verdict(promise(), bound(), outcome, words, witnesses, List.of());
+  private Verdict verdict(Outcome outcome, String detail, List<Witness> witnesses) {
+    return new Verdict(promise(), bound(), outcome, detail, witnesses, List.of());
   }
 }

@@ -4,7 +4,7 @@ package dev.ordeal.engine;
 final class UnresolvedTarget extends Exception {
   private static final long serialVersionUID = 1L;
 
-  UnresolvedTarget(String words) {
-    super(words);
+  UnresolvedTarget(String detail) {
+    super(detail);
   }
 }

@@ -64,7 +64,7 @@ record DraftScenario(
     file.put("warm-up", "2s");
     file.put("settle", "2m");
     file.put("missing-target", "skip");
-    file.put("steps", steps.stream().map(DraftStep::words).toList());
+    file.put("steps", steps.stream().map(DraftStep::asMapping).toList());
     file.put("promises", promises);
     var settings =
         DumpSettings.builder().setDefaultFlowStyle(FlowStyle.AUTO).setWidth(WIDTH).build();

@@ -35,18 +35,18 @@ record DraftStep(Duration after, String verb, Object meaning, Optional<Duration>
     return meaning instanceof Map<?, ?> group && group.containsKey(part);
   }
 
-  SequencedMap<String, Object> words() {
-    SequencedMap<String, Object> words = new LinkedHashMap<>();
+  SequencedMap<String, Object> asMapping() {
+    SequencedMap<String, Object> step = new LinkedHashMap<>();
     if (!after.isZero()) {
-      words.put("after", Quantity.words(after));
+      step.put("after", Quantity.words(after));
     }
-    words.put(verb, meaning);
+    step.put(verb, meaning);
     if (OPERATIONS.contains(verb)) {
-      words.put("background", true);
+      step.put("background", true);
     }
     String key = verb.equals(AWAIT) ? "within" : "for";
-    lasts.ifPresent(time -> words.put(key, Quantity.words(time)));
-    return words;
+    lasts.ifPresent(time -> step.put(key, Quantity.words(time)));
+    return step;
   }
 
   DraftStep after(Duration other) {

@@ -47,10 +47,10 @@ public final class Exploration {
   private final List<ExplorationState.Found> found;
   private final ExplorationState previous;
   private long next;
-  private long nextUnplayed;
+  private long nextUnstarted;
   private int running;
   private long runs;
-  private long plays;
+  private long simulations;
   private long inconclusive;
   private long repeated;
   private volatile boolean interrupted;
@@ -66,7 +66,7 @@ public final class Exploration {
    * @param shard the number of this shard, from 1 to {@code shards}
    * @param jobs the number of schedules played in parallel
    * @param keepsGoing whether it goes on after a broken promise
-   * @param shrinkingPlays the maximum number of plays for shrinking one schedule
+   * @param shrinkingLimit the maximum number of plays for shrinking one schedule
    * @param folder the folder for the state and the results
    */
   public record Settings(
@@ -78,7 +78,7 @@ public final class Exploration {
       int shards,
       int jobs,
       boolean keepsGoing,
-      int shrinkingPlays,
+      int shrinkingLimit,
       Path folder) {
     public Settings {
       environments = List.copyOf(environments);
@@ -92,11 +92,11 @@ public final class Exploration {
   /**
    * The progress of an exploration.
    *
-   * @param plays the number of plays, including those with added faults
+   * @param simulations the number of plays, including those with added faults
    * @param states the number of distinct states of the cluster
    */
   public record Progress(
-      long runs, long plays, double seconds, int states, int rules, int found, long next) {}
+      long runs, long simulations, double seconds, int states, int rules, int found, long next) {}
 
   /**
    * @param planted mistakes of the simulated agents, for tests of the explorer itself
@@ -116,7 +116,7 @@ public final class Exploration {
     this.rules = new TreeMap<>(previous.rules());
     this.found = new ArrayList<>(previous.found());
     this.next = previous.next();
-    this.nextUnplayed = previous.next();
+    this.nextUnstarted = previous.next();
   }
 
   /**
@@ -127,7 +127,7 @@ public final class Exploration {
     Path file = folder.resolve("drawn-" + seed + ".yaml");
     write(
         file,
-        PlayedSeed.of(new ScheduleGenerator(environments).generate(seed), seed, Set.of())
+        SeedRun.of(new ScheduleGenerator(environments).generate(seed), seed, Set.of())
             .draft()
             .text());
     return file;
@@ -181,7 +181,7 @@ public final class Exploration {
     try {
       Optional<Long> seed = takeSeed(startTime);
       while (seed.isPresent()) {
-        play(seed.get());
+        run(seed.get());
         seed = takeSeed(startTime);
       }
     } catch (RuntimeException failure) {
@@ -199,87 +199,84 @@ public final class Exploration {
     if (interrupted || timeIsUp || runs + running >= settings.runs()) {
       return Optional.empty();
     }
-    while (!settings.isInShard(nextUnplayed)) {
-      nextUnplayed++;
+    while (!settings.isInShard(nextUnstarted)) {
+      nextUnstarted++;
     }
     running++;
-    return Optional.of(nextUnplayed++);
+    return Optional.of(nextUnstarted++);
   }
 
-  private void play(long seed) {
-    PlayedSeed played = PlayedSeed.of(generator.generate(seed), seed, planted);
-    DraftScenario draft = played.draft();
-    SchedulePlay play = played.play();
+  private void run(long seed) {
+    SeedRun result = SeedRun.of(generator.generate(seed), seed, planted);
+    DraftScenario draft = result.draft();
+    ScheduleRun run = result.run();
     boolean repeats = Math.floorMod(seed, REPEAT_EVERY) == 0;
-    boolean same = !repeats || SchedulePlay.of(draft, seed, planted).isSameAs(play);
-    Optional<Verdict> broken = play.worst();
+    boolean same = !repeats || ScheduleRun.of(draft, seed, planted).isSameAs(run);
+    Optional<Verdict> broken = run.worst();
     Optional<ExplorationState.Found> shrunk = Optional.empty();
     if (!same) {
       shrunk = Optional.of(keep(draft, seed, SAME_AGAIN, "Two runs of one seed differ.", seed));
     } else if (broken.isPresent()) {
       shrunk = Optional.of(shrink(draft, seed, broken.get()));
     }
-    complete(seed, played, repeats && same, shrunk);
+    complete(seed, result, repeats && same, shrunk);
   }
 
   private ExplorationState.Found shrink(DraftScenario draft, long seed, Verdict broken) {
     ScheduleShrinker.Shrunk smallest =
-        ScheduleShrinker.shrink(draft, seed, broken.promise(), planted, settings.shrinkingPlays());
-    String words =
-        SchedulePlay.of(smallest.draft(), smallest.seed(), planted).broken().stream()
+        ScheduleShrinker.shrink(draft, seed, broken.promise(), planted, settings.shrinkingLimit());
+    String detail =
+        ScheduleRun.of(smallest.draft(), smallest.seed(), planted).broken().stream()
             .filter(verdict -> verdict.promise().equals(broken.promise()))
             .map(Verdict::words)
             .findFirst()
             .orElse(broken.words());
-    return keep(smallest.draft(), smallest.seed(), broken.promise(), words, seed);
+    return keep(smallest.draft(), smallest.seed(), broken.promise(), detail, seed);
   }
 
   private ExplorationState.Found keep(
-      DraftScenario draft, long seed, String promise, String words, long originalSeed) {
+      DraftScenario draft, long seed, String promise, String detail, long originalSeed) {
     DraftScenario described =
         draft.withTitle(
             "found by seed " + originalSeed + ": " + promise + " broken",
             "Generated and shortened by `ordeal explore`; with seed "
                 + seed
                 + " in simulation: "
-                + words);
+                + detail);
     Path file = settings.folder().resolve("found-%s-%d.yaml".formatted(promise, originalSeed));
     write(file, described.text());
     return new ExplorationState.Found(
         originalSeed,
         promise,
-        words,
+        detail,
         file.toString(),
         ShellCommand.ofRun(file, Optional.empty(), true, seed),
         draft.steps().size());
   }
 
   private synchronized void complete(
-      long seed,
-      PlayedSeed played,
-      boolean wasRepeated,
-      Optional<ExplorationState.Found> newlyFound) {
-    SchedulePlay play = played.play();
+      long seed, SeedRun result, boolean wasRepeated, Optional<ExplorationState.Found> newlyFound) {
+    ScheduleRun run = result.run();
     running--;
     runs++;
-    plays += played.plays();
-    inconclusive += play.conclusive() ? 0 : 1;
+    simulations += result.simulations();
+    inconclusive += run.conclusive() ? 0 : 1;
     repeated += wasRepeated ? 1 : 0;
-    states.addAll(play.paths().states());
-    play.paths().rules().forEach(rule -> rules.merge(rule, 1L, Long::sum));
+    states.addAll(run.paths().states());
+    run.paths().rules().forEach(rule -> rules.merge(rule, 1L, Long::sum));
     newlyFound.ifPresent(found::add);
     if (newlyFound.isPresent() && !settings.keepsGoing()) {
       interrupted = true;
     }
     completedAhead.add(seed);
-    while (next < nextUnplayed && (!settings.isInShard(next) || completedAhead.remove(next))) {
+    while (next < nextUnstarted && (!settings.isInShard(next) || completedAhead.remove(next))) {
       next++;
     }
   }
 
   private synchronized Progress progress(Moment startTime) {
     return new Progress(
-        runs, plays, seconds(startTime), states.size(), rules.size(), found.size(), next);
+        runs, simulations, seconds(startTime), states.size(), rules.size(), found.size(), next);
   }
 
   private double seconds(Moment startTime) {
@@ -293,7 +290,7 @@ public final class Exploration {
         next,
         previous.shard(),
         previous.runs() + runs,
-        previous.plays() + plays,
+        previous.plays() + simulations,
         previous.unsaid() + inconclusive,
         previous.repeated() + repeated,
         previous.seconds() + seconds(startTime),

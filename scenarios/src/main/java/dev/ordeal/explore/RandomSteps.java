@@ -103,8 +103,8 @@ record RandomSteps(
     return least + random.nextInt(most - least + 1);
   }
 
-  String pick(String... words) {
-    return words[random.nextInt(words.length)];
+  String pick(String... choices) {
+    return choices[random.nextInt(choices.length)];
   }
 
   <T> T pick(List<T> all) {

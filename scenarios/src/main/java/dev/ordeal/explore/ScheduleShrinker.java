@@ -25,43 +25,51 @@ final class ScheduleShrinker {
 
   private final String promise;
   private final Set<Misbehaviour> planted;
-  private final int mostPlays;
+  private final int maxSimulations;
   private DraftScenario draft;
   private long seed;
-  private int plays;
+  private int simulations;
 
   private ScheduleShrinker(
-      DraftScenario draft, long seed, String promise, Set<Misbehaviour> planted, int mostPlays) {
+      DraftScenario draft,
+      long seed,
+      String promise,
+      Set<Misbehaviour> planted,
+      int maxSimulations) {
     this.draft = draft;
     this.seed = seed;
     this.promise = promise;
     this.planted = planted;
-    this.mostPlays = mostPlays;
+    this.maxSimulations = maxSimulations;
   }
 
   /**
    * A schedule and the seed with which it breaks the promise.
    *
-   * @param plays the number of plays needed
+   * @param simulations the number of plays needed
    */
-  record Shrunk(DraftScenario draft, long seed, int plays) {}
+  record Shrunk(DraftScenario draft, long seed, int simulations) {}
 
   /**
-   * The smallest schedule found within {@code mostPlays} plays.
+   * The smallest schedule found within {@code maxSimulations} plays.
    *
    * @param draft a schedule that breaks {@code promise} with {@code seed}
    */
   static Shrunk shrink(
-      DraftScenario draft, long seed, String promise, Set<Misbehaviour> planted, int mostPlays) {
-    var shrinker = new ScheduleShrinker(draft, seed, promise, planted, mostPlays);
+      DraftScenario draft,
+      long seed,
+      String promise,
+      Set<Misbehaviour> planted,
+      int maxSimulations) {
+    var shrinker = new ScheduleShrinker(draft, seed, promise, planted, maxSimulations);
     shrinker.shrink();
-    return new Shrunk(shrinker.draft, shrinker.seed, shrinker.plays);
+    return new Shrunk(shrinker.draft, shrinker.seed, shrinker.simulations);
   }
 
   private void shrink() {
     keepOnePromise();
     boolean smaller = true;
-    while (smaller && plays < mostPlays) {
+    while (smaller && simulations < maxSimulations) {
       smaller = removeSteps();
       smaller |= shortenTimes();
       smaller |= simplifyWorkloadAndEnvironment();
@@ -181,9 +189,9 @@ final class ScheduleShrinker {
   }
 
   private boolean accept(DraftScenario smaller) {
-    for (int i = 0; i < SEEDS_PER_SCHEDULE && plays < mostPlays; i++) {
-      plays++;
-      if (SchedulePlay.of(smaller, seed + i, planted).breaks(promise)) {
+    for (int i = 0; i < SEEDS_PER_SCHEDULE && simulations < maxSimulations; i++) {
+      simulations++;
+      if (ScheduleRun.of(smaller, seed + i, planted).breaks(promise)) {
         draft = smaller;
         seed += i;
         return true;

@@ -36,7 +36,7 @@ final class TargetedFault {
 
   /** The schedule with an added fault; empty if the play had no turning point. */
   static Optional<DraftScenario> addTo(
-      DraftScenario draft, PlayTimeline timeline, RandomSteps randomSteps) {
+      DraftScenario draft, RunTimeline timeline, RandomSteps randomSteps) {
     SortedMap<String, List<TurningPoint>> byKind = new TreeMap<>();
     for (TurningPoint point : timeline.turningPoints()) {
       byKind.computeIfAbsent(point.what(), _ -> new ArrayList<>()).add(point);
@@ -81,7 +81,7 @@ final class TargetedFault {
    * possible.
    */
   static DraftScenario with(
-      DraftStep fault, long atNanos, DraftScenario draft, PlayTimeline timeline) {
+      DraftStep fault, long atNanos, DraftScenario draft, RunTimeline timeline) {
     int index = timeline.stepsDoneBy(atNanos);
     List<DraftStep> steps = new ArrayList<>(draft.steps());
     Duration wait = Duration.ofNanos(atNanos - timeline.stepFrom(index));

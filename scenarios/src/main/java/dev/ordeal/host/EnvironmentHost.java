@@ -249,7 +249,7 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
         sender,
         () -> {
           record(new Event.StepStarted(nowNs(), steps.getAndIncrement(), step.get().text()));
-          now.session().play(step.get());
+          now.session().run(step.get());
         });
   }
 

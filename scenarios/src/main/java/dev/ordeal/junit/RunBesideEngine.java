@@ -31,7 +31,7 @@ record RunBesideEngine(
    * @param folder the run folder, empty
    * @throws EnvironmentFailed when there is no evidence, with the reason
    */
-  Trial.Result play(BesideEngine engine, Path folder) {
+  Trial.Result run(BesideEngine engine, Path folder) {
     try {
       Path arrival = Files.createTempDirectory(folder.toAbsolutePath().getParent(), "arriving-");
       try {

@@ -129,11 +129,11 @@ public final class ScenarioTests implements AutoCloseable {
   /**
    * The same tests under another agent than the one in the scenarios' environments.
    *
-   * @param words {@code reference} or {@code patroni}, optionally with times after a colon, as on
+   * @param text {@code reference} or {@code patroni}, optionally with times after a colon, as on
    *     the command line
    */
-  public ScenarioTests under(String words) {
-    return new ScenarioTests(this, environment, Optional.of(words), inSimulation);
+  public ScenarioTests under(String text) {
+    return new ScenarioTests(this, environment, Optional.of(text), inSimulation);
   }
 
   /**
@@ -168,15 +168,26 @@ public final class ScenarioTests implements AutoCloseable {
             dynamicTest(
                 folder.relativize(file)
                     + environment.map(own -> " on " + nameOf(own)).orElse("")
-                    + agent.map(words -> " under " + words).orElse("")
+                    + agent.map(text -> " under " + text).orElse("")
                     + (inSimulation ? " in simulation" : ""),
                 // Reports show the name of a dynamic test only if it has its own source URI.
                 file.toUri(),
-                () -> play(file)));
+                () -> run(file)));
   }
 
-  /** Plays one scenario and compares the outcomes with the expected ones. */
+  /**
+   * Runs one scenario.
+   *
+   * @deprecated use {@link #run}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public void play(Path file) {
+    run(file);
+  }
+
+  /** Runs one scenario and compares the outcomes with the expected ones. */
+  public void run(Path file) {
     var problems = new Problems();
     Optional<Scenario> scenario =
         read(file, problems).flatMap(read -> AgentChoice.under(agent, read, problems));
@@ -198,14 +209,14 @@ public final class ScenarioTests implements AutoCloseable {
         runFolder(
             String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "")
                 + environment.map(own -> "-on-" + nameOf(own)).orElse("")
-                + agent.map(words -> "-under-" + words.replaceAll("[:/]", "-")).orElse("")
+                + agent.map(text -> "-under-" + text.replaceAll("[:/]", "-")).orElse("")
                 + "-"
                 + seed);
     Trial.Result result =
         elsewhere
             ? new RunBesideEngine(scenario.get(), file, environment, agent, seed)
-                .play(besideEngine, folder)
-            : play(scenario.get(), file, folder);
+                .run(besideEngine, folder)
+            : run(scenario.get(), file, folder);
     afterwards.accept(result);
     Judgement judgement = result.judgement();
     if (!judgement.surprises().isEmpty()) {
@@ -261,14 +272,14 @@ public final class ScenarioTests implements AutoCloseable {
     }
   }
 
-  private Trial.Result play(Scenario scenario, Path file, Path folder) {
+  private Trial.Result run(Scenario scenario, Path file, Path folder) {
     if (inSimulation) {
-      return Simulation.play(scenario, file, seed, folder, List.of());
+      return Simulation.run(scenario, file, seed, folder, List.of());
     }
     EnvironmentPool.Lease lease = pool.lease(scenario.plan());
     try {
       return new Trial(scenario, file, seed, world, lease.environment(), folder, List.of())
-          .play(lease.preparation());
+          .run(lease.preparation());
     } catch (RuntimeException failure) {
       // The state of the environment is unknown after a failure.
       pool.close();

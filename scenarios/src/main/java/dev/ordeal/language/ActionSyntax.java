@@ -30,15 +30,15 @@ final class ActionSyntax {
       Field.required("by", Scalars.oneOf("an agent", AgentPlan.Kind.OWN), "The new agent.");
   private static final Field<Sensor> SENSOR =
       Field.required("sensor", Scalars.oneOf("a sensor", Sensor.class), "The sensor.");
-  private static final Field<String> BLIND_TARGET =
+  private static final Field<String> SENSOR_TARGET =
       Field.optional(
           "target", Scalars.TEXT, "The member that it observes; without it all members.");
 
-  private static final Form BLINDFOLD = Form.of("a sensor to switch off", SENSOR, BLIND_TARGET);
+  private static final Form SENSOR_OFF = Form.of("a sensor to switch off", SENSOR, SENSOR_TARGET);
 
   /** A sensor to switch off, with the position of its target. */
-  static final Shape<Located<Scenario.Blindfold>> LOCATED_BLINDFOLD =
-      BLINDFOLD.map(values -> new Located<>(values.positionOf(BLIND_TARGET), blindfold(values)));
+  static final Shape<Located<Scenario.Blindfold>> LOCATED_SENSOR_OFF =
+      SENSOR_OFF.map(values -> new Located<>(values.positionOf(SENSOR_TARGET), sensorOff(values)));
 
   /** The faults of members and processes, which some of the healing verbs are for. */
   private static final Set<FaultType> OF_MEMBERS =
@@ -89,7 +89,7 @@ final class ActionSyntax {
               "Switches maintenance mode on or off, as `patronictl pause` and `resume`."),
           verb(
               "blind",
-              BLINDFOLD.map(values -> new StepAction.Blind(blindfold(values))),
+              SENSOR_OFF.map(values -> new StepAction.Blind(sensorOff(values))),
               "Switches a sensor off."));
 
   /** All verbs, in the order of the reference. */
@@ -106,8 +106,8 @@ final class ActionSyntax {
 
   private ActionSyntax() {}
 
-  private static Scenario.Blindfold blindfold(Values values) {
-    return new Scenario.Blindfold(values.need(SENSOR), values.get(BLIND_TARGET, "any"));
+  private static Scenario.Blindfold sensorOff(Values values) {
+    return new Scenario.Blindfold(values.need(SENSOR), values.get(SENSOR_TARGET, "any"));
   }
 
   private static Field<StepAction> verb(

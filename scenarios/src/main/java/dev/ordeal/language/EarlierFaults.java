@@ -34,7 +34,7 @@ final class EarlierFaults {
   }
 
   void add(WrittenStep written, Optional<Step> read) {
-    List<String> verbs = written.keys().stream().filter(StepForm.words()::contains).toList();
+    List<String> verbs = written.keys().stream().filter(StepForm.verbNames()::contains).toList();
     unknown |= verbs.isEmpty();
     Stream.of(FaultType.values())
         .filter(type -> !type.endsBy(FaultType.End.AGENTS) && verbs.contains(type.yamlName()))

@@ -112,7 +112,7 @@ final class ScenarioForm {
   static final Field<List<Located<Scenario.Blindfold>>> SENSORS_OFF =
       Field.optional(
           "sensors-off",
-          Shapes.partlyListOf("sensors", ActionSyntax.LOCATED_BLINDFOLD),
+          Shapes.partlyListOf("sensors", ActionSyntax.LOCATED_SENSOR_OFF),
           "Sensors that are off during the whole run.");
   static final Field<List<Step>> STEPS =
       Field.required(

@@ -234,7 +234,7 @@ public final class ScenarioReader {
     return expected;
   }
 
-  private static List<String> plain(List<Located<String>> words) {
-    return words.stream().map(Located::value).toList();
+  private static List<String> plain(List<Located<String>> values) {
+    return values.stream().map(Located::value).toList();
   }
 }

@@ -48,7 +48,7 @@ final class ScenarioRules {
         file.get(SENSORS_OFF)
             .ifPresent(all ->
                 all.forEach(
-                    off -> BlindfoldRules.check(off.value(), off.position(), found, problems))));
+                    off -> SensorOffRule.check(off.value(), off.position(), found, problems))));
   }
 
   /** Steps that wait for writes or kill a backend need clients that write or connect. */

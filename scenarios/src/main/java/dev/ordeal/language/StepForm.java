@@ -65,7 +65,7 @@ final class StepForm implements Shape<Step> {
   }
 
   /** The verbs of steps. */
-  static List<String> words() {
+  static List<String> verbNames() {
     return VERBS.stream().map(Field::name).toList();
   }
 
@@ -89,7 +89,7 @@ final class StepForm implements Shape<Step> {
           "a separate step for each");
     } else if (given.isEmpty() && problems.size() == before) {
       problems.add(
-          node.position(), "the step has no action", "one of " + String.join(", ", words()));
+          node.position(), "the step has no action", "one of " + String.join(", ", verbNames()));
     }
     return given.size() == 1 && values.get().get(given.getFirst()).isPresent()
         ? Optional.of(step(values.get(), given.getFirst(), problems))

@@ -99,9 +99,9 @@ final class StepRules {
           switchover.to().ifPresent(to -> nodesOnly(to, written, "`switchover`"));
       case StepAction.Heal heal -> heal(heal, written);
       case StepAction.Expect expect -> expectation(expect.expectation(), written);
-      case StepAction.Blind blind ->
+      case StepAction.Blind off ->
           plan.ifPresent(found ->
-              BlindfoldRules.check(blind.blindfold(), written.value("target"), found, problems));
+              SensorOffRule.check(off.blindfold(), written.value("target"), found, problems));
       default -> {}
     }
     if (needsAnotherNode(step.action()) && plan.filter(p -> p.nodes().size() < 2).isPresent()) {
@@ -170,7 +170,7 @@ final class StepRules {
         problems.add(
             written.word(name),
             "there is no member `" + name + "`",
-            Suggestion.nearest(name, words(members))
+            Suggestion.nearest(name, targets(members))
                 .map(near -> "meant `" + near + "`?")
                 .orElseGet(
                     () -> "one of " + String.join(", ", members) + ", or a role such as leader"));
@@ -179,11 +179,11 @@ final class StepRules {
   }
 
   /** The valid words for a target: member names first, then roles and references to faults. */
-  private static List<String> words(List<String> members) {
-    List<String> words = new ArrayList<>(members);
-    words.addAll(TargetSyntax.roles());
-    words.addAll(TargetSyntax.AFFECTED_BY.sequencedKeySet());
-    return words;
+  private static List<String> targets(List<String> members) {
+    List<String> targets = new ArrayList<>(members);
+    targets.addAll(TargetSyntax.roles());
+    targets.addAll(TargetSyntax.AFFECTED_BY.sequencedKeySet());
+    return targets;
   }
 
   private void role(Target.ByRole target, Step step, WrittenStep written) {

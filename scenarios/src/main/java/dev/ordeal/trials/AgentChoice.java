@@ -24,10 +24,10 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
 
   private static final Position PLACE = new Position(OPTION, 1, 1);
 
-  /** The agent chosen by {@code words}; empty, with a problem reported, if they are invalid. */
-  public static Optional<AgentChoice> read(String words, Problems problems) {
-    int colon = words.indexOf(':');
-    String name = colon < 0 ? words : words.substring(0, colon);
+  /** The agent chosen by {@code text}; empty, with a problem reported, if they are invalid. */
+  public static Optional<AgentChoice> read(String text, Problems problems) {
+    int colon = text.indexOf(':');
+    String name = colon < 0 ? text : text.substring(0, colon);
     Optional<AgentPlan.Kind> kind =
         AgentPlan.Kind.OWN.stream().filter(each -> name(each).equals(name)).findFirst();
     if (kind.isEmpty()) {
@@ -40,16 +40,16 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
     if (colon < 0) {
       return Optional.of(new AgentChoice(kind.get(), Optional.empty()));
     }
-    return AgentTiming.read(words.substring(colon + 1), kind.get(), PLACE, problems)
+    return AgentTiming.read(text.substring(colon + 1), kind.get(), PLACE, problems)
         .map(timing -> new AgentChoice(kind.get(), Optional.of(timing)));
   }
 
-  /** {@code scenario} under the agent chosen by {@code words}; unchanged without any. */
+  /** {@code scenario} under the agent chosen by {@code text}; unchanged without any. */
   public static Optional<Scenario> under(
-      Optional<String> words, Scenario scenario, Problems problems) {
-    return words.isEmpty()
+      Optional<String> text, Scenario scenario, Problems problems) {
+    return text.isEmpty()
         ? Optional.of(scenario)
-        : read(words.get(), problems).flatMap(choice -> choice.of(scenario, problems));
+        : read(text.get(), problems).flatMap(choice -> choice.of(scenario, problems));
   }
 
   /** The agent of a plan; one that Ordeal does not know has no times. */
@@ -77,7 +77,7 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
             .formatted(
                 scenario.plan().name(),
                 name(kind),
-                timing.map(times -> ", " + times.words()).orElse(""));
+                timing.map(times -> ", " + times.yaml()).orElse(""));
     return LocatedYaml.read(OPTION, changes, problems)
         .flatMap(node -> EnvironmentReader.changed(scenario.plan(), node, problems))
         .filter(plan -> GuardianRule.holds(scenario.steps(), plan, problems))

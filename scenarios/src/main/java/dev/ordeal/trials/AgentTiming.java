@@ -28,12 +28,12 @@ public record AgentTiming(Duration ttl, Duration loopWait, Duration retryTimeout
 
   /** {@code default}, {@code minimum}, or {@code ttl/loop_wait/retry_timeout}. */
   static Optional<AgentTiming> read(
-      String words, AgentPlan.Kind kind, Position place, Problems problems) {
-    Matcher numbers = NUMBERS.matcher(words);
-    if (words.equals("default")) {
+      String text, AgentPlan.Kind kind, Position place, Problems problems) {
+    Matcher numbers = NUMBERS.matcher(text);
+    if (text.equals("default")) {
       return Optional.of(DEFAULT);
     }
-    if (words.equals("minimum")) {
+    if (text.equals("minimum")) {
       return Optional.of(minimum(kind));
     }
     if (numbers.matches()) {
@@ -41,7 +41,7 @@ public record AgentTiming(Duration ttl, Duration loopWait, Duration retryTimeout
     }
     return problems.none(
         place,
-        "`" + words + "` is not a timing",
+        "`" + text + "` is not a timing",
         "default, minimum, or ttl/loop_wait/retry_timeout in seconds, such as " + minimum(kind));
   }
 
@@ -60,7 +60,7 @@ public record AgentTiming(Duration ttl, Duration loopWait, Duration retryTimeout
   }
 
   /** The syntax of environment files. */
-  String words() {
+  String yaml() {
     return "ttl: %dms, loop-wait: %dms, retry-timeout: %dms"
         .formatted(ttl.toMillis(), loopWait.toMillis(), retryTimeout.toMillis());
   }

@@ -21,7 +21,7 @@ public final class OrdealVersion {
   private static final String ARTIFACT =
       "/META-INF/maven/dev.ordeal/ordeal-scenarios/pom.properties";
   private static final int SHOWN = 12;
-  private static final String WORDS =
+  private static final String TEXT =
       artifact().orElse("built from source")
           + Optional.ofNullable(System.getProperty("ordeal.home"))
               .flatMap(home -> commit(Path.of(home, ".git")))
@@ -31,13 +31,13 @@ public final class OrdealVersion {
   private OrdealVersion() {}
 
   /** {@code 0.1.0, commit 2ac3f9960b1d}. */
-  public static String words() {
-    return WORDS;
+  public static String text() {
+    return TEXT;
   }
 
   static SortedMap<String, String> asEntry() {
     var versions = new TreeMap<String, String>();
-    versions.put(NAME, WORDS);
+    versions.put(NAME, TEXT);
     return versions;
   }
 

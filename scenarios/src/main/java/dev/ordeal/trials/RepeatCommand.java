@@ -48,15 +48,15 @@ public final class RepeatCommand {
   }
 
   private static String ofTrial(RunDescription run, Path scenario) {
-    List<String> words = new ArrayList<>(List.of("trials", scenario.toString()));
+    List<String> arguments = new ArrayList<>(List.of("trials", scenario.toString()));
     environment(run, scenario)
-        .ifPresent(environment -> words.addAll(List.of("--environment", environment)));
-    agent(run, scenario).ifPresent(agent -> words.addAll(List.of(AgentChoice.OPTION, agent)));
+        .ifPresent(environment -> arguments.addAll(List.of("--environment", environment)));
+    agent(run, scenario).ifPresent(agent -> arguments.addAll(List.of(AgentChoice.OPTION, agent)));
     if (isSimulated(run)) {
-      words.addAll(List.of("--world", Simulation.WORLD));
+      arguments.addAll(List.of("--world", Simulation.WORLD));
     }
-    words.addAll(List.of("--count", "1", "--seed", Long.toString(run.seed())));
-    return ShellCommand.of(words.toArray(String[]::new));
+    arguments.addAll(List.of("--count", "1", "--seed", Long.toString(run.seed())));
+    return ShellCommand.of(arguments.toArray(String[]::new));
   }
 
   private static boolean isSimulated(RunDescription run) {

@@ -18,8 +18,8 @@ public final class ShellCommand {
   private ShellCommand() {}
 
   /** {@code ./ordeal run 'my scenario.yaml'} for {@code run} and {@code my scenario.yaml}. */
-  public static String of(String... words) {
-    return Stream.concat(Stream.of(launcher()), Arrays.stream(words))
+  public static String of(String... arguments) {
+    return Stream.concat(Stream.of(launcher()), Arrays.stream(arguments))
         .map(ShellCommand::quoted)
         .collect(Collectors.joining(" "));
   }
@@ -40,14 +40,14 @@ public final class ShellCommand {
       Optional<String> agent,
       boolean simulated,
       long seed) {
-    List<String> words = new ArrayList<>(List.of("run", file.toString()));
-    environment.ifPresent(chosen -> words.addAll(List.of("--environment", chosen)));
-    agent.ifPresent(chosen -> words.addAll(List.of(AgentChoice.OPTION, chosen)));
+    List<String> arguments = new ArrayList<>(List.of("run", file.toString()));
+    environment.ifPresent(chosen -> arguments.addAll(List.of("--environment", chosen)));
+    agent.ifPresent(chosen -> arguments.addAll(List.of(AgentChoice.OPTION, chosen)));
     if (simulated) {
-      words.addAll(List.of("--world", Simulation.WORLD));
+      arguments.addAll(List.of("--world", Simulation.WORLD));
     }
-    words.addAll(List.of("--seed", Long.toString(seed)));
-    return of(words.toArray(String[]::new));
+    arguments.addAll(List.of("--seed", Long.toString(seed)));
+    return of(arguments.toArray(String[]::new));
   }
 
   /** The path of the launcher, relative if the working directory is inside the checkout. */

@@ -46,7 +46,7 @@ public final class Simulation {
     if (!beginsWithReferenceAgents(scenario.plan().agent())) {
       problems.add(
           scenario.position(),
-          "only the reference agent can be simulated, not " + AgentWords.of(scenario.plan()),
+          "only the reference agent can be simulated, not " + AgentDescription.of(scenario.plan()),
           "a run in containers");
       return false;
     }
@@ -71,7 +71,7 @@ public final class Simulation {
    * @throws IllegalArgumentException if a node has another agent than the reference agent, or is to
    *     get one, since only that one is simulated
    */
-  public static Trial.Result play(
+  public static Trial.Result run(
       Scenario scenario, Path file, long seed, Path folder, List<Consumer<Event>> listeners) {
     return record(scenario, file, seed, folder, listeners, DelaysFile.shipped()).judge();
   }
@@ -125,7 +125,7 @@ public final class Simulation {
           var recorder = new MemoryRecorder(world);
           try (var environment = new SimulatedEnvironment(scenario.plan(), world, planted)) {
             new ScenarioEngine(world, environment, scenario, recorder, List.of(), Optional.empty())
-                .play(Environment::start);
+                .run(Environment::start);
             return atTheEnd.apply(
                 new Seen(
                     new Evidence(description, recorder.events()),

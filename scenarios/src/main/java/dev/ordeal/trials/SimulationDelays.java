@@ -37,8 +37,8 @@ public record SimulationDelays(Optional<Path> file, DelaysFile delays) {
 
   /** The command line options that select these delays. */
   List<String> options() {
-    List<String> words = new ArrayList<>(List.of("--world", Simulation.WORLD));
-    file.ifPresent(from -> words.addAll(List.of(OPTION, from.toString())));
-    return words;
+    List<String> arguments = new ArrayList<>(List.of("--world", Simulation.WORLD));
+    file.ifPresent(from -> arguments.addAll(List.of(OPTION, from.toString())));
+    return arguments;
   }
 }

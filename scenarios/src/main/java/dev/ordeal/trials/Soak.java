@@ -61,7 +61,7 @@ public final class Soak implements AutoCloseable {
    * @param progress receives every round as soon as it is judged
    * @throws RuntimeException if Ordeal itself failed, or the environment does not become steady
    */
-  public List<SoakRound> play(Consumer<SoakRound> progress) {
+  public List<SoakRound> run(Consumer<SoakRound> progress) {
     Moment begin = world.monotonic();
     List<SoakRound> rounds = new ArrayList<>();
     boolean continues = true;
@@ -92,7 +92,7 @@ public final class Soak implements AutoCloseable {
     currentTrial.started(trial);
     try {
       Judgement judgement =
-          trial.play(isFirst ? Environment::start : _ -> current.prepareNextTrial()).judgement();
+          trial.run(isFirst ? Environment::start : _ -> current.prepareNextTrial()).judgement();
       return new SoakRound(
           number,
           file,

@@ -44,7 +44,7 @@ public record StoredVerdict(
   static StoredVerdict of(Judgement judgement, RunDescription run) {
     return new StoredVerdict(
         SCHEMA,
-        OrdealVersion.words(),
+        OrdealVersion.text(),
         run.scenarioSha256(),
         judgement.outcome(),
         judgement.surprises().isEmpty(),

@@ -89,7 +89,7 @@ public final class Trial {
   }
 
   /** Plays the scenario, judges the recorded evidence and writes the page of the run. */
-  public Result play(ScenarioEngine.Preparation preparation) {
+  public Result run(ScenarioEngine.Preparation preparation) {
     record(preparation);
     return judge();
   }
@@ -97,7 +97,7 @@ public final class Trial {
   /** Plays the scenario. Afterwards the environment is no longer needed. */
   void record(ScenarioEngine.Preparation preparation) {
     try (writer) {
-      engine.play(withVersions(preparation));
+      engine.run(withVersions(preparation));
     }
   }
 

@@ -57,7 +57,7 @@ public final class TrialSeries implements AutoCloseable {
    *
    * @throws EnvironmentFailed when no container can be reached from here
    */
-  public PlayedTrial play(TrialSet set, long seed, List<Consumer<Event>> listeners) {
+  public FinishedTrial run(TrialSet set, long seed, List<Consumer<Event>> listeners) {
     Path folder = runs.resolve(set.folder(seed));
     if (set.delays().isPresent()) {
       return simulated(set, set.delays().get(), seed, folder, listeners);
@@ -81,27 +81,27 @@ public final class TrialSeries implements AutoCloseable {
               listeners);
       currentTrial.started(trial);
       trial.record(lease.preparation());
-      int played = before + 1;
+      int count = before + 1;
       boolean canGoOn =
-          isSameCluster && played < TRIALS_ON_ONE_CLUSTER && !set.scenario().changesSettings();
+          isSameCluster && count < TRIALS_ON_ONE_CLUSTER && !set.scenario().changesSettings();
       if (canGoOn) {
         pool.prepareSameCluster();
       }
       Trial.Result result = judge(trial);
       if (canGoOn && result.judgement().outcome() == Outcome.PASS) {
-        trialsOnCluster = played;
+        trialsOnCluster = count;
       }
-      return new PlayedTrial(set, seed, folder, Optional.of(result.judgement()), "");
+      return new FinishedTrial(set, seed, folder, Optional.of(result.judgement()), "");
     } catch (RuntimeException | VirtualMachineError failure) {
       // The state of the environment is unknown after a failure.
       pool.close();
-      return new PlayedTrial(set, seed, folder, Optional.empty(), words(failure));
+      return new FinishedTrial(set, seed, folder, Optional.empty(), text(failure));
     } finally {
       currentTrial.ended();
     }
   }
 
-  private PlayedTrial simulated(
+  private FinishedTrial simulated(
       TrialSet set,
       SimulationDelays delays,
       long seed,
@@ -112,13 +112,13 @@ public final class TrialSeries implements AutoCloseable {
           judge(
               Simulation.record(
                   set.scenario(), set.file(), seed, folder, listeners, delays.delays()));
-      return new PlayedTrial(set, seed, folder, Optional.of(result.judgement()), "");
+      return new FinishedTrial(set, seed, folder, Optional.of(result.judgement()), "");
     } catch (RuntimeException | VirtualMachineError failure) {
-      return new PlayedTrial(set, seed, folder, Optional.empty(), words(failure));
+      return new FinishedTrial(set, seed, folder, Optional.empty(), text(failure));
     }
   }
 
-  private static String words(Throwable failure) {
+  private static String text(Throwable failure) {
     String message = failure.getMessage();
     return message == null ? failure.toString() : message;
   }

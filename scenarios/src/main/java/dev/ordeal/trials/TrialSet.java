@@ -43,26 +43,26 @@ public record TrialSet(
   }
 
   /** The environment if it was chosen, the agent with its times, and the world if simulated. */
-  public String player() {
+  public String label() {
     return environment.map(name -> name.replaceFirst("\\.ya?ml$", "") + ", ").orElse("")
-        + AgentWords.of(scenario.plan())
+        + AgentDescription.of(scenario.plan())
         + (delays.isPresent() ? ", simulated" : "");
   }
 
   /** The name of the run folder for {@code seed}. */
   public String folder(long seed) {
-    return "%s-%s-%d".formatted(name(), player().replaceAll("[:/ ,]+", "-"), seed);
+    return "%s-%s-%d".formatted(name(), label().replaceAll("[:/ ,]+", "-"), seed);
   }
 
   /** The command that repeats {@code count} trials, starting with {@code seed}. */
   public String again(int count, long seed) {
-    List<String> words = new ArrayList<>(List.of("trials", file.toString()));
-    environment.ifPresent(name -> words.addAll(List.of("--environment", name)));
+    List<String> arguments = new ArrayList<>(List.of("trials", file.toString()));
+    environment.ifPresent(name -> arguments.addAll(List.of("--environment", name)));
     if (scenario.plan().compose().isEmpty()) {
-      words.addAll(List.of(AgentChoice.OPTION, agent().toString()));
+      arguments.addAll(List.of(AgentChoice.OPTION, agent().toString()));
     }
-    delays.map(SimulationDelays::options).ifPresent(words::addAll);
-    words.addAll(List.of("--count", Integer.toString(count), "--seed", Long.toString(seed)));
-    return ShellCommand.of(words.toArray(String[]::new));
+    delays.map(SimulationDelays::options).ifPresent(arguments::addAll);
+    arguments.addAll(List.of("--count", Integer.toString(count), "--seed", Long.toString(seed)));
+    return ShellCommand.of(arguments.toArray(String[]::new));
   }
 }

@@ -14,42 +14,43 @@ import java.util.TreeMap;
  * The summary of the trials of one set.
  *
  * @param outcomes the number of trials by outcome, without those that could not be played
- * @param unplayed the number of trials that could not be played
- * @param foreseen the number of trials with a broken or inconclusive promise and only expected
+ * @param notRun the number of trials that could not be played
+ * @param asExpected the number of trials with a broken or inconclusive promise and only expected
  *     outcomes
  * @param figures the figures of all conclusive verdicts
  */
 public record TrialSetSummary(
     TrialSet set,
     Map<Outcome, Integer> outcomes,
-    int unplayed,
-    int foreseen,
+    int notRun,
+    int asExpected,
     List<FigureSummary> figures) {
 
   /** A summary for each set, in the order of their first trials. */
-  public static List<TrialSetSummary> each(List<PlayedTrial> all) {
-    Map<TrialSet, List<PlayedTrial>> bySet = new LinkedHashMap<>();
-    all.forEach(played -> bySet.computeIfAbsent(played.set(), _ -> new ArrayList<>()).add(played));
+  public static List<TrialSetSummary> each(List<FinishedTrial> all) {
+    Map<TrialSet, List<FinishedTrial>> bySet = new LinkedHashMap<>();
+    all.forEach(
+        finished -> bySet.computeIfAbsent(finished.set(), _ -> new ArrayList<>()).add(finished));
     return bySet.values().stream().map(TrialSetSummary::of).toList();
   }
 
   /**
-   * @param played the trials of one set, at least one
+   * @param finished the trials of one set, at least one
    */
-  public static TrialSetSummary of(List<PlayedTrial> played) {
+  public static TrialSetSummary of(List<FinishedTrial> finished) {
     List<Judgement> judgements =
-        played.stream().map(PlayedTrial::judgement).flatMap(Optional::stream).toList();
+        finished.stream().map(FinishedTrial::judgement).flatMap(Optional::stream).toList();
     Map<Outcome, Integer> outcomes = new TreeMap<>();
     judgements.forEach(judgement -> outcomes.merge(judgement.outcome(), 1, Integer::sum));
     return new TrialSetSummary(
-        played.getFirst().set(),
+        finished.getFirst().set(),
         outcomes,
-        played.size() - judgements.size(),
-        (int) judgements.stream().filter(TrialSetSummary::isForeseen).count(),
+        finished.size() - judgements.size(),
+        (int) judgements.stream().filter(TrialSetSummary::failsAsExpected).count(),
         FigureSummary.of(judgements.stream().map(TrialSetSummary::conclusive).toList()));
   }
 
-  private static boolean isForeseen(Judgement judgement) {
+  private static boolean failsAsExpected(Judgement judgement) {
     return judgement.outcome() != Outcome.PASS && judgement.surprises().isEmpty();
   }
 

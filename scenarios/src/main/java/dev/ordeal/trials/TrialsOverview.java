@@ -30,9 +30,10 @@ public final class TrialsOverview {
    * @param folder the folder of the run folders
    * @return the file
    */
-  public static Path write(List<PlayedTrial> all, Path folder) {
-    Map<TrialSet, List<PlayedTrial>> sets = new LinkedHashMap<>();
-    all.forEach(played -> sets.computeIfAbsent(played.set(), _ -> new ArrayList<>()).add(played));
+  public static Path write(List<FinishedTrial> all, Path folder) {
+    Map<TrialSet, List<FinishedTrial>> sets = new LinkedHashMap<>();
+    all.forEach(
+        finished -> sets.computeIfAbsent(finished.set(), _ -> new ArrayList<>()).add(finished));
     Path page = folder.resolve(RunFolder.PAGE);
     try {
       Files.createDirectories(folder);
@@ -44,11 +45,11 @@ public final class TrialsOverview {
     return page;
   }
 
-  private static TrialGroup group(List<PlayedTrial> played) {
-    TrialSetSummary summary = TrialSetSummary.of(played);
+  private static TrialGroup group(List<FinishedTrial> finished) {
+    TrialSetSummary summary = TrialSetSummary.of(finished);
     return new TrialGroup(
         summary.set().name(),
-        summary.set().player(),
+        summary.set().label(),
         WritesOut.limit(summary.set().scenario().promises())
             .map(most ->
                 new TrialGroup.Limit(most.toNanos() / 1e9, "at most " + DurationText.of(most))),
@@ -57,8 +58,8 @@ public final class TrialsOverview {
             .map(TrialsOverview::spread)
             .findFirst()
             .orElse(""),
-        played.stream().flatMap(TrialsOverview::shown).toList(),
-        summary.unplayed(),
+        finished.stream().flatMap(TrialsOverview::shown).toList(),
+        summary.notRun(),
         Optional.empty());
   }
 
@@ -72,14 +73,14 @@ public final class TrialsOverview {
     return new Figure(figure.figure(), value, figure.unit()).text();
   }
 
-  private static Stream<ShownTrial> shown(PlayedTrial played) {
-    return played.judgement().stream().map(judgement -> shown(played, judgement));
+  private static Stream<ShownTrial> shown(FinishedTrial finished) {
+    return finished.judgement().stream().map(judgement -> shown(finished, judgement));
   }
 
-  private static ShownTrial shown(PlayedTrial played, Judgement judgement) {
+  private static ShownTrial shown(FinishedTrial finished, Judgement judgement) {
     return new ShownTrial(
-        played.seed(),
-        Optional.of(PageFrame.link(played.folder().getFileName() + "/" + RunFolder.PAGE)),
+        finished.seed(),
+        Optional.of(PageFrame.link(finished.folder().getFileName() + "/" + RunFolder.PAGE)),
         judgement.outcome(),
         ShownTrial.outage(judgement.verdicts()));
   }

@@ -30,8 +30,8 @@ final class Registers implements OperationStream.Source {
   @Override
   public DueOperation due(long dueNs) {
     String key = "r" + (1 + operations++ % registers);
-    double draw = random.nextDouble();
-    if (draw < READS) {
+    double choice = random.nextDouble();
+    if (choice < READS) {
       return new DueOperation(
           dueNs,
           OperationKind.REGISTER_READ,
@@ -41,7 +41,7 @@ final class Registers implements OperationStream.Source {
               seen(key, SessionCalls.readRegister(session, request, limit)));
     }
     long value = ++lastValue;
-    if (draw < READS + WRITES) {
+    if (choice < READS + WRITES) {
       return new DueOperation(
           dueNs,
           OperationKind.REGISTER_WRITE,

@@ -39,7 +39,7 @@ class CertificationReportTest {
     plan = CertificationState.read(sample).plan();
   }
 
-  private void play(int count, Outcome outcome, double seconds) {
+  private void run(int count, Outcome outcome, double seconds) {
     for (int i = 0; i < count; i++) {
       var found = new TreeMap<String, Found>();
       found.put(PROMISE, new Found(outcome, OptionalDouble.of(seconds)));
@@ -72,8 +72,8 @@ class CertificationReportTest {
 
   @Test
   void a_shown_promise_comes_with_its_distribution() {
-    play(28, Outcome.PASS, 0.5);
-    play(1, Outcome.PASS, 0.59);
+    run(28, Outcome.PASS, 0.5);
+    run(1, Outcome.PASS, 0.59);
     Certification.Objective objective = report().objectives().getFirst();
     assertThat(objective.result()).isEqualTo(Result.SHOWN);
     assertThat(objective.distribution().orElseThrow().bound()).isEqualTo(0.6);
@@ -83,16 +83,16 @@ class CertificationReportTest {
 
   @Test
   void a_refuted_promise_is_not_among_those_not_shown() {
-    play(7, Outcome.FAIL, 2);
+    run(7, Outcome.FAIL, 2);
     assertThat(report().result()).isEqualTo(Result.REFUTED);
     assertThat(report().notShown()).hasSize(2);
   }
 
   @Test
   void what_was_not_shown_has_its_reason() {
-    play(26, Outcome.PASS, 0.5);
-    play(1, Outcome.FAIL, 2);
-    play(2, Outcome.INCONCLUSIVE, 0.1);
+    run(26, Outcome.PASS, 0.5);
+    run(1, Outcome.FAIL, 2);
+    run(2, Outcome.INCONCLUSIVE, 0.1);
     Certification report = report();
     assertThat(report.result()).isEqualTo(Result.NOT_SHOWN);
     assertThat(report.notShown().getFirst())
@@ -107,7 +107,7 @@ class CertificationReportTest {
   /** The trials of older releases, as in the sample, each had a new one. */
   @Test
   void a_cluster_that_served_all_trials_is_named(@TempDir Path folder) throws IOException {
-    play(29, Outcome.PASS, 0.5);
+    run(29, Outcome.PASS, 0.5);
     assertThat(report().notShown()).noneMatch(words -> words.startsWith("A cluster "));
     Files.writeString(
         folder.resolve("certification.json"),

@@ -11,7 +11,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.SimulationDelays;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
@@ -79,9 +79,9 @@ class CertificationRunTest {
     return new CertificationRun(state, List.of(set), RealWorld.of(1));
   }
 
-  private PlayedTrial simulate(TrialSet each, long seed) {
+  private FinishedTrial simulate(TrialSet each, long seed) {
     try (var series = TrialSeries.withoutPages(state.evidence(), seed, false)) {
-      return series.play(each, seed, List.of());
+      return series.run(each, seed, List.of());
     }
   }
 
@@ -98,7 +98,7 @@ class CertificationRunTest {
 
   @Test
   void the_recorded_offset_is_the_one_that_was_played() {
-    run().play(set, FIRST, this::simulate);
+    run().run(set, FIRST, this::simulate);
     Evidence seen = new RunFolder(evidence(FIRST)).read();
     long faults =
         seen.of(Event.PhaseStarted.class)
@@ -115,8 +115,8 @@ class CertificationRunTest {
   @Test
   void only_misses_and_a_sample_keep_their_evidence() {
     CertificationRun run = run();
-    run.play(set, FIRST, this::simulate);
-    run.play(set, FIRST + 1, this::simulate);
+    run.run(set, FIRST, this::simulate);
+    run.run(set, FIRST + 1, this::simulate);
     assertThat(evidence(FIRST)).isDirectory();
     assertThat(evidence(FIRST).resolve("page.html")).doesNotExist();
     assertThat(evidence(FIRST + 1)).doesNotExist();
@@ -125,9 +125,9 @@ class CertificationRunTest {
 
   @Test
   void a_trial_that_was_cut_off_is_played_again_once() throws IOException {
-    run().play(set, FIRST, this::simulate);
+    run().run(set, FIRST, this::simulate);
     cutOff(FIRST + 1, 50);
-    run().play(set, FIRST + 1, this::simulate);
+    run().run(set, FIRST + 1, this::simulate);
     assertThat(state.trials().getLast())
         .returns(true, StoredTrial::cutOff)
         .returns(Outcome.PASS, trial -> trial.trial().outcome());
@@ -135,7 +135,7 @@ class CertificationRunTest {
     cutOff(FIRST + 2, 50);
     Files.move(evidence(FIRST + 2), cutOffEvidence(FIRST + 2));
     cutOff(FIRST + 2, 50);
-    run().play(set, FIRST + 2, CertificationRunTest::refuse);
+    run().run(set, FIRST + 2, CertificationRunTest::refuse);
     assertThat(state.trials().getLast().trial())
         .returns(Outcome.INCONCLUSIVE, trial -> trial.outcome())
         .returns("It could not be played: it was cut off twice", trial -> trial.words());
@@ -145,13 +145,13 @@ class CertificationRunTest {
   void a_miss_counts_even_if_the_rest_was_cut_off() throws IOException {
     close();
     begin("1ms");
-    run().play(set, FIRST, this::simulate);
+    run().run(set, FIRST, this::simulate);
     simulate(set, FIRST + 1);
     Path events = new RunFolder(evidence(FIRST + 1)).events();
     List<String> all = Files.readAllLines(events);
     Files.write(events, all.subList(0, all.size() - 1));
     Files.delete(evidence(FIRST + 1).resolve("SHA256SUMS"));
-    run().play(set, FIRST + 1, CertificationRunTest::refuse);
+    run().run(set, FIRST + 1, CertificationRunTest::refuse);
     assertThat(state.trials().getLast().trial())
         .returns(Outcome.FAIL, trial -> trial.outcome())
         .returns(true, trial -> trial.kept().isPresent());
@@ -160,22 +160,22 @@ class CertificationRunTest {
 
   @Test
   void a_complete_trial_is_recorded_after_all() {
-    run().play(set, FIRST, this::simulate);
+    run().run(set, FIRST, this::simulate);
     simulate(set, FIRST + 1);
-    run().play(set, FIRST + 1, CertificationRunTest::refuse);
+    run().run(set, FIRST + 1, CertificationRunTest::refuse);
     assertThat(state.trials().getLast().trial().outcome()).isEqualTo(Outcome.PASS);
   }
 
   @Test
   void what_is_recorded_after_a_trial_was_abandoned_does_not_count() throws IOException {
-    run().play(set, FIRST, this::simulate);
+    run().run(set, FIRST, this::simulate);
     CertificationRun run = run();
-    Optional<PlayedTrial> abandoned =
-        run.play(
+    Optional<FinishedTrial> abandoned =
+        run.run(
             set,
             FIRST + 1,
             (each, seed) -> {
-              PlayedTrial played = simulate(each, seed);
+              FinishedTrial played = simulate(each, seed);
               Path events = new RunFolder(played.folder()).events();
               try {
                 List<String> all = Files.readAllLines(events);
@@ -190,7 +190,7 @@ class CertificationRunTest {
     assertThat(abandoned).isEmpty();
     assertThat(state.trials()).hasSize(1);
 
-    run().play(set, FIRST + 1, this::simulate);
+    run().run(set, FIRST + 1, this::simulate);
     assertThat(Files.readAllLines(new RunFolder(cutOffEvidence(FIRST + 1)).events())).hasSize(50);
     assertThat(state.trials().getLast()).returns(true, StoredTrial::cutOff);
   }
@@ -198,7 +198,7 @@ class CertificationRunTest {
   @Test
   void split_brain_in_an_attempt_that_was_cut_off_is_recorded_with_its_evidence()
       throws IOException {
-    run().play(set, FIRST, this::simulate);
+    run().run(set, FIRST, this::simulate);
     simulate(set, FIRST + 1);
     Path events = new RunFolder(evidence(FIRST + 1)).events();
     List<String> all = new ArrayList<>(Files.readAllLines(events));
@@ -211,7 +211,7 @@ class CertificationRunTest {
                 .replace("node2", "node3")
                 .replace("node0", "node2"));
     Files.write(events, all);
-    run().play(set, FIRST + 1, this::simulate);
+    run().run(set, FIRST + 1, this::simulate);
     assertThat(state.trials().getLast().trial())
         .returns(Outcome.PASS, trial -> trial.outcome())
         .returns(Outcome.FAIL, trial -> trial.safety().orElseThrow().leaders().outcome())
@@ -222,16 +222,16 @@ class CertificationRunTest {
     return state.evidence().resolve(set.folder(seed) + "-cut-off");
   }
 
-  private static PlayedTrial fail(TrialSet set, long seed) {
-    return new PlayedTrial(set, seed, Path.of("none"), Optional.empty(), "the engine hung");
+  private static FinishedTrial fail(TrialSet set, long seed) {
+    return new FinishedTrial(set, seed, Path.of("none"), Optional.empty(), "the engine hung");
   }
 
   @Test
   void a_trial_that_could_not_be_played_gets_one_more_attempt() {
     CertificationRun run = run();
-    run.play(set, FIRST, this::simulate);
+    run.run(set, FIRST, this::simulate);
     var failures = new AtomicInteger(1);
-    run.play(
+    run.run(
         set,
         FIRST + 1,
         (each, seed) -> failures.getAndDecrement() > 0 ? fail(each, seed) : simulate(each, seed));
@@ -242,15 +242,15 @@ class CertificationRunTest {
 
   @Test
   void a_machine_that_cannot_play_ends_the_call_and_not_the_certification() {
-    run().play(set, FIRST, this::simulate);
-    assertThatThrownBy(() -> run().play(set, FIRST + 1, CertificationRunTest::fail))
+    run().run(set, FIRST, this::simulate);
+    assertThatThrownBy(() -> run().run(set, FIRST + 1, CertificationRunTest::fail))
         .isInstanceOf(IllegalStateException.class)
         .hasMessage(
             "server-crashes with seed 6 could not be played: the engine hung; the same command"
                 + " continues");
     assertThat(state.trials()).hasSize(1);
 
-    run().play(set, FIRST + 1, CertificationRunTest::fail);
+    run().run(set, FIRST + 1, CertificationRunTest::fail);
     assertThat(state.trials().getLast().trial())
         .returns(Outcome.INCONCLUSIVE, trial -> trial.outcome())
         .returns("It could not be played: the engine hung", trial -> trial.words())
@@ -261,14 +261,14 @@ class CertificationRunTest {
   void a_miss_counts_even_if_the_trial_failed_afterwards() {
     close();
     begin("1ms");
-    run().play(set, FIRST, this::simulate);
+    run().run(set, FIRST, this::simulate);
     run()
-        .play(
+        .run(
             set,
             FIRST + 1,
             (each, seed) -> {
               Path played = simulate(each, seed).folder();
-              return new PlayedTrial(each, seed, played, Optional.empty(), "the engine hung");
+              return new FinishedTrial(each, seed, played, Optional.empty(), "the engine hung");
             });
     assertThat(state.trials().getLast().trial())
         .returns(Outcome.FAIL, trial -> trial.outcome())
@@ -279,33 +279,34 @@ class CertificationRunTest {
   void nothing_begins_where_the_first_trial_cannot_be_played() {
     assertThatThrownBy(() ->
             run()
-                .play(
+                .run(
                     set,
                     FIRST,
                     (each, seed) ->
-                        new PlayedTrial(each, seed, evidence(seed), Optional.empty(), "no engine")))
+                        new FinishedTrial(
+                            each, seed, evidence(seed), Optional.empty(), "no engine")))
         .hasMessage("the first trial could not be played: no engine");
     assertThat(state.trials()).isEmpty();
   }
 
   @Test
   void other_versions_refuse_to_go_on() throws IOException {
-    run().play(set, FIRST, this::simulate);
+    run().run(set, FIRST, this::simulate);
     simulate(set, FIRST + 1);
     Path description = new RunFolder(evidence(FIRST + 1)).description();
     String text = Files.readString(description);
     Files.writeString(
         description, text.replaceFirst("(\"agent\" : \")([^\"]*\"[^}]*\"ordeal\")", "$1other $2"));
     assertThat(description).content().isNotEqualTo(text);
-    assertThatThrownBy(() -> run().play(set, FIRST + 1, CertificationRunTest::refuse))
+    assertThatThrownBy(() -> run().run(set, FIRST + 1, CertificationRunTest::refuse))
         .isInstanceOf(UnreadableEvidence.class)
         .hasMessageContaining("it ran with agent other ");
     assertThat(state.trials()).hasSize(1);
-    run().play(set, FIRST + 1, this::simulate);
+    run().run(set, FIRST + 1, this::simulate);
     assertThat(state.trials()).hasSize(2);
   }
 
-  private static PlayedTrial refuse(TrialSet set, long seed) {
+  private static FinishedTrial refuse(TrialSet set, long seed) {
     throw new AssertionError("seed " + seed + " of " + set.name() + " is played again");
   }
 }

@@ -89,14 +89,14 @@ class JoinedShardsTest {
 
   @Test
   void the_trials_of_a_shard_stay_in_a_row_for_the_test_of_independence() throws IOException {
-    playedAt(first, 7, "09:56:00", "09:58:00");
-    playedAt(second, 8, "09:55:00", "09:57:00");
+    ranAt(first, 7, "09:56:00", "09:58:00");
+    ranAt(second, 8, "09:55:00", "09:57:00");
     assertThat(JoinedShards.of(List.of(first, second)).content().trials())
         .extracting(trial -> trial.trial().seed())
         .containsExactly(8L, 10L, 7L, 9L);
   }
 
-  private static void playedAt(Path shard, int seed, String... times) throws IOException {
+  private static void ranAt(Path shard, int seed, String... times) throws IOException {
     String trial = Files.readString(shard.resolve(TRIALS));
     var lines = new StringBuilder();
     for (int i = 0; i < times.length; i++) {

@@ -52,7 +52,7 @@ class ProgressTest {
   private final Progress progress = new Progress(PLAN, List.of());
   private long seed = 1;
 
-  private void play(int count, Outcome writes, Outcome leaders, boolean storyHeld) {
+  private void run(int count, Outcome writes, Outcome leaders, boolean storyHeld) {
     for (int i = 0; i < count; i++) {
       var found = new TreeMap<String, Found>();
       found.put("writes-out", new Found(writes, OptionalDouble.empty()));
@@ -79,43 +79,43 @@ class ProgressTest {
 
   @Test
   void ends_only_when_every_promise_is_decided() {
-    play(TRIALS - 1, Outcome.PASS, Outcome.PASS, true);
+    run(TRIALS - 1, Outcome.PASS, Outcome.PASS, true);
     assertThat(progress.hasEnded()).isFalse();
     assertThat(progress.result()).isEqualTo(Result.NOT_SHOWN);
-    play(1, Outcome.PASS, Outcome.PASS, true);
+    run(1, Outcome.PASS, Outcome.PASS, true);
     assertThat(progress.hasEnded()).isTrue();
     assertThat(progress.result()).isEqualTo(Result.SHOWN);
   }
 
   @Test
   void a_broken_promise_of_every_trial_leaves_the_others_to_be_shown() {
-    play(1, Outcome.PASS, Outcome.FAIL, true);
+    run(1, Outcome.PASS, Outcome.FAIL, true);
     assertThat(progress.result()).isEqualTo(Result.REFUTED);
     assertThat(progress.hasEnded()).isFalse();
-    play(TRIALS - 1, Outcome.PASS, Outcome.PASS, true);
+    run(TRIALS - 1, Outcome.PASS, Outcome.PASS, true);
     assertThat(progress.hasEnded()).isTrue();
     assertThat(progress.result("crash", WRITES)).isEqualTo(Result.SHOWN);
   }
 
   @Test
   void a_refuted_promise_ends_it_for_those_of_every_trial_too() {
-    play(WRITES.plan().missesRefuting(), Outcome.FAIL, Outcome.PASS, true);
+    run(WRITES.plan().missesRefuting(), Outcome.FAIL, Outcome.PASS, true);
     assertThat(progress.hasEnded()).isTrue();
     assertThat(progress.result("crash", LEADERS)).isEqualTo(Result.NOT_SHOWN);
   }
 
   @Test
   void too_many_inconclusive_trials_end_it_without_a_result() {
-    play(WRITES.plan().missesRefuting(), Outcome.INCONCLUSIVE, Outcome.PASS, true);
+    run(WRITES.plan().missesRefuting(), Outcome.INCONCLUSIVE, Outcome.PASS, true);
     assertThat(progress.hasEnded()).isTrue();
     assertThat(progress.result()).isEqualTo(Result.NOT_SHOWN);
   }
 
   @Test
   void a_story_that_was_not_played_to_its_end_shows_nothing() {
-    play(1, Outcome.PASS, Outcome.PASS, false);
+    run(1, Outcome.PASS, Outcome.PASS, false);
     assertThat(progress.count("crash", WRITES)).isEqualTo(new TrialCount(0, 0, 1));
-    play(1, Outcome.FAIL, Outcome.PASS, false);
+    run(1, Outcome.FAIL, Outcome.PASS, false);
     assertThat(progress.count("crash", WRITES)).isEqualTo(new TrialCount(0, 1, 1));
   }
 

@@ -30,7 +30,7 @@ final class TrialRecorderTest {
     // Trials draw the offset from a longer time than single runs.
     TrialSet set = TrialSet.of(FILE, written, Optional.empty());
     List<Event> events = new ArrayList<>();
-    Simulation.play(set.scenario(), FILE, 7, runs.resolve("run"), List.of(events::add));
+    Simulation.run(set.scenario(), FILE, 7, runs.resolve("run"), List.of(events::add));
     long warmedUp =
         events.stream()
             .filter(

@@ -34,7 +34,7 @@ final class AnotherNodeTest {
       })
   void after_a_second_fault_it_is_not_the_second_leader(String second) {
     Evidence evidence =
-        play(
+        run(
             FIRST_FAILOVER
                 + """
                   - SECOND
@@ -50,7 +50,7 @@ final class AnotherNodeTest {
   @Test
   void a_switchover_after_a_failover_leads_to_another_node() {
     Evidence evidence =
-        play(
+        run(
             FIRST_FAILOVER
                 + """
                   - switchover: { to: any-replica }
@@ -67,7 +67,7 @@ final class AnotherNodeTest {
   @Test
   void the_first_leader_is_another_node_than_the_second() {
     Evidence evidence =
-        play(
+        run(
             "{ based-on: three-nodes, nodes: 2 }",
             FIRST_FAILOVER.replace("streaming: 2", "streaming: 1")
                 + """
@@ -81,7 +81,7 @@ final class AnotherNodeTest {
   @Test
   void a_leader_that_returns_before_a_takeover_is_not_another_node() {
     Evidence evidence =
-        play(
+        run(
             """
               - kill: { server: leader }
               - expect: { leader: another-node }
@@ -93,7 +93,7 @@ final class AnotherNodeTest {
   @Test
   void a_completed_failover_still_counts_after_a_fault_on_a_replica() {
     Evidence evidence =
-        play(
+        run(
             """
               - power-off: leader
               - wait: 15s
@@ -107,7 +107,7 @@ final class AnotherNodeTest {
   @Test
   void the_same_node_is_the_one_that_led_when_the_latest_fault_began() {
     Evidence evidence =
-        play(
+        run(
             FIRST_FAILOVER
                 + """
                   - kill: any-replica
@@ -151,11 +151,11 @@ final class AnotherNodeTest {
         .orElseThrow();
   }
 
-  private static Evidence play(String steps) {
-    return play("three-nodes", steps);
+  private static Evidence run(String steps) {
+    return run("three-nodes", steps);
   }
 
-  private static Evidence play(String environment, String steps) {
+  private static Evidence run(String environment, String steps) {
     Scenario scenario =
         SimulatedRun.written(
             "scenario: leaders change\nenvironment: "
@@ -163,6 +163,6 @@ final class AnotherNodeTest {
                 + "\nworkload: { writes: 50/s }\nsteps:\n"
                 + steps
                 + "promises:\n  leaders-at-once: { at-most: 1 }\n");
-    return SimulatedRun.play(scenario, 1);
+    return SimulatedRun.run(scenario, 1);
   }
 }

@@ -18,7 +18,7 @@ final class AnotherReplicaTest {
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void it_is_not_a_replica_that_an_earlier_fault_affected(long seed) {
     List<Event.FaultMarked> marks =
-        play(
+        run(
             seed,
             """
               - cut: { between: any-replica, and: proxy, services: rest, by: silence }
@@ -36,7 +36,7 @@ final class AnotherReplicaTest {
   @Test
   void it_matches_none_once_every_replica_was_affected() {
     List<Event.FaultMarked> marks =
-        play(
+        run(
             1,
             """
               - cut: { between: every-replica, and: proxy, services: rest, by: silence }
@@ -85,7 +85,7 @@ final class AnotherReplicaTest {
         .isGreaterThan(run.leaders().handovers().getFirst().to().fromNs());
   }
 
-  private static List<Event.FaultMarked> play(long seed, String steps) {
+  private static List<Event.FaultMarked> run(long seed, String steps) {
     return evidence(seed, steps).of(Event.FaultMarked.class).toList();
   }
 
@@ -99,6 +99,6 @@ final class AnotherReplicaTest {
                 + steps
                 + "promises:\n"
                 + "  leaders-at-once: { at-most: 1 }\n");
-    return SimulatedRun.play(scenario, seed);
+    return SimulatedRun.run(scenario, seed);
   }
 }

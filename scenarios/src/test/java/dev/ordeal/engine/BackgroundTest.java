@@ -50,7 +50,7 @@ final class BackgroundTest {
   @Test
   void the_next_step_begins_during_the_operation() {
     Scenario scenario = killDuringSwitchover("on");
-    Evidence evidence = SimulatedRun.play(scenario, 3);
+    Evidence evidence = SimulatedRun.run(scenario, 3);
     Event.FaultMarked answered = mark(evidence, "switchover", FaultMark.APPLIED);
     assertThat(mark(evidence, "kill", FaultMark.APPLIED).atNs()).isLessThan(answered.atNs());
     assertThat(answered.words()).as("a refusal does not fail the run").doesNotStartWith("200");
@@ -59,7 +59,7 @@ final class BackgroundTest {
 
   @Test
   void without_background_the_next_step_waits_for_the_answer() {
-    Evidence evidence = SimulatedRun.play(killDuringSwitchover("off"), 3);
+    Evidence evidence = SimulatedRun.run(killDuringSwitchover("off"), 3);
     assertThat(mark(evidence, "kill", FaultMark.ASKED).atNs())
         .isGreaterThan(mark(evidence, "switchover", FaultMark.APPLIED).atNs());
   }
@@ -109,7 +109,7 @@ final class BackgroundTest {
                         engine.interrupt("enough");
                       });
             }
-            engine.play(Environment::start);
+            engine.run(Environment::start);
             return world.nanos() / 1e9;
           }
         });

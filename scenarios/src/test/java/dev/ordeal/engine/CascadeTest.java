@@ -34,7 +34,7 @@ final class CascadeTest {
             """
                 .formatted(environment));
 
-    Evidence evidence = SimulatedRun.play(scenario, 1);
+    Evidence evidence = SimulatedRun.run(scenario, 1);
 
     assertThat(Judgement.of(scenario, evidence).verdicts())
         .hasSize(2)

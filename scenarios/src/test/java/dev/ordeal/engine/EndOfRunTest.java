@@ -83,7 +83,7 @@ final class EndOfRunTest {
                           world.sleep(Duration.ofSeconds(5));
                           engine.interrupt("enough");
                         });
-                engine.play(Environment::start);
+                engine.run(Environment::start);
                 world.sleep(Duration.ofSeconds(5));
                 return recorder.events();
               }
@@ -106,7 +106,7 @@ final class EndOfRunTest {
                 var engine =
                     new ScenarioEngine(
                         world, environment, SCENARIO, recorder, List.of(), Optional.of(file));
-                assertThatThrownBy(() -> engine.play(Environment::start))
+                assertThatThrownBy(() -> engine.run(Environment::start))
                     .isInstanceOf(UncheckedIOException.class);
                 return recorder.events();
               }

@@ -37,7 +37,7 @@ final class ExpectationsTest {
             """
                 .formatted(fault, expected));
 
-    Verdict verdict = new StepsCompleted().judge(Run.of(SimulatedRun.play(scenario, 1)));
+    Verdict verdict = new StepsCompleted().judge(Run.of(SimulatedRun.run(scenario, 1)));
 
     assertThat(verdict.outcome()).as(verdict.words()).isEqualTo(outcome);
     assertThat(verdict.words()).contains(words);

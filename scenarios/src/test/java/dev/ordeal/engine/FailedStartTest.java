@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FailedStartTest {
   @Test
   void logs_of_started_components_are_kept(@TempDir Path folder) throws Exception {
-    List<Event> events = play(folder, true);
+    List<Event> events = run(folder, true);
     assertThat(folder.resolve("node1.log")).hasContent("could not bootstrap");
     assertThat(events.getLast())
         .isInstanceOfSatisfying(
@@ -32,7 +32,7 @@ final class FailedStartTest {
 
   @Test
   void unreadable_logs_do_not_hide_the_failure(@TempDir Path folder) throws Exception {
-    List<Event> events = play(folder, false);
+    List<Event> events = run(folder, false);
     assertThat(events)
         .filteredOn(Event.Note.class::isInstance)
         .extracting(event -> ((Event.Note) event).words())
@@ -42,7 +42,7 @@ final class FailedStartTest {
             Event.RunEnded.class, end -> assertThat(end.reason()).contains("node1 did not start"));
   }
 
-  private static List<Event> play(Path folder, boolean logsCanBeRead) {
+  private static List<Event> run(Path folder, boolean logsCanBeRead) {
     return SimulatedWorld.compute(
         1,
         SimulationLimits.USUAL,
@@ -56,7 +56,7 @@ final class FailedStartTest {
                   recorder,
                   List.of(),
                   Optional.of(folder));
-          assertThatThrownBy(() -> engine.play(Environment::start))
+          assertThatThrownBy(() -> engine.run(Environment::start))
               .isInstanceOf(EnvironmentFailed.class);
           return recorder.events();
         });

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 /** Interactive steps in the simulated environment, in virtual time. */
 final class InteractiveSessionTest {
   private record Fixture(World world, InteractiveSession session, MemoryRecorder recorder) {
-    void play(String text) {
+    void run(String text) {
       var problems = new Problems();
       Step step =
           session
               .read("step", text, problems)
               .orElseThrow(() -> new AssertionError(problems.inOrder()));
-      session.play(step);
+      session.run(step);
     }
 
     List<FaultMark> marks(String fault) {
@@ -71,11 +71,11 @@ final class InteractiveSessionTest {
   @Test
   void a_fault_has_taken_effect_on_return_and_lasts_until_healed() {
     withSession(fixture -> {
-      fixture.play("power-off: leader");
+      fixture.run("power-off: leader");
       assertThat(fixture.marks("power-off"))
           .containsExactly(FaultMark.ASKED, FaultMark.APPLIED, FaultMark.SEEN_TO_BITE);
       assertThat(fixture.inForce()).containsExactly("power-off");
-      fixture.play("start: the-powered-off");
+      fixture.run("start: the-powered-off");
       assertThat(fixture.marks("power-off")).endsWith(FaultMark.HEALED);
       assertThat(fixture.inForce()).isEmpty();
     });
@@ -84,9 +84,9 @@ final class InteractiveSessionTest {
   @Test
   void heal_all_heals_every_fault_and_ends_maintenance() {
     withSession(fixture -> {
-      fixture.play("pause: { agent: any-replica }");
-      fixture.play("cut: { between: leader, and: etcd1, by: silence }");
-      fixture.play("maintenance: on");
+      fixture.run("pause: { agent: any-replica }");
+      fixture.run("cut: { between: leader, and: etcd1, by: silence }");
+      fixture.run("maintenance: on");
       assertThat(fixture.inForce()).containsExactly("pause", "cut", "maintenance");
       assertThat(fixture.session().healAll()).isEqualTo(3);
       assertThat(fixture.inForce()).isEmpty();
@@ -97,14 +97,14 @@ final class InteractiveSessionTest {
   @Test
   void an_operation_on_several_nodes_is_requested_for_each() {
     withSession(fixture -> {
-      fixture.play("restart-server: every-replica");
+      fixture.run("restart-server: every-replica");
       assertThat(fixture.recorder().of(Event.FaultMarked.class))
           .filteredOn(mark -> mark.mark() == FaultMark.APPLIED)
           .extracting(Event.FaultMarked::targets)
           .hasSize(2)
           .doesNotHaveDuplicates();
       assertThat(fixture.marks("restart-server")).doesNotContain(FaultMark.FAILED);
-      fixture.play("reinitialize: every-replica\nbackground: true");
+      fixture.run("reinitialize: every-replica\nbackground: true");
       assertThat(fixture.marks("reinitialize")).contains(FaultMark.APPLIED);
     });
   }
@@ -112,7 +112,7 @@ final class InteractiveSessionTest {
   @Test
   void a_fault_with_a_duration_is_healed_automatically() {
     withSession(fixture -> {
-      fixture.play("pause: leader\nfor: 10s");
+      fixture.run("pause: leader\nfor: 10s");
       assertThat(fixture.inForce()).containsExactly("pause");
       fixture.world().sleep(Duration.ofSeconds(11));
       assertThat(fixture.inForce()).isEmpty();
@@ -122,9 +122,9 @@ final class InteractiveSessionTest {
   @Test
   void a_target_without_a_match_leaves_a_failed_mark() {
     withSession(fixture -> {
-      fixture.play("kill: every-node");
+      fixture.run("kill: every-node");
       fixture.world().sleep(Duration.ofSeconds(40));
-      fixture.play("switchover: {}");
+      fixture.run("switchover: {}");
       assertThat(fixture.marks("switchover")).containsExactly(FaultMark.ASKED, FaultMark.FAILED);
     });
   }
@@ -132,10 +132,10 @@ final class InteractiveSessionTest {
   @Test
   void an_interruption_aborts_a_step_that_waits_for_its_target() {
     withSession(fixture -> {
-      fixture.play("kill: every-node");
+      fixture.run("kill: every-node");
       fixture.world().sleep(Duration.ofSeconds(40));
       fixture.session().interrupt("the end");
-      assertThatThrownBy(() -> fixture.play("pause: leader")).hasMessage("the end");
+      assertThatThrownBy(() -> fixture.run("pause: leader")).hasMessage("the end");
     });
   }
 }

@@ -29,26 +29,26 @@ final class MissingTargetTest {
 
   @Test
   void by_default_the_steps_are_inconclusive() {
-    Evidence evidence = play("", NO_SUCH_MEMBER);
+    Evidence evidence = run("", NO_SUCH_MEMBER);
     assertThat(stepsOutcome(evidence)).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(evidence.of(Event.FaultMarked.class))
         .anyMatch(mark -> mark.mark() == FaultMark.FAILED);
-    assertThat(evidence.of(Event.Note.class)).noneMatch(MissingTargetTest::isLeftOut);
+    assertThat(evidence.of(Event.Note.class)).noneMatch(MissingTargetTest::isSkipped);
   }
 
   @Test
   void with_skip_the_scenario_goes_on_without_the_step() {
-    Evidence evidence = play("missing-target: skip\n", NO_SUCH_MEMBER);
+    Evidence evidence = run("missing-target: skip\n", NO_SUCH_MEMBER);
     assertThat(stepsOutcome(evidence)).isEqualTo(Outcome.PASS);
     assertThat(evidence.of(Event.FaultMarked.class))
         .noneMatch(mark -> mark.mark() == FaultMark.FAILED);
-    assertThat(evidence.of(Event.Note.class)).anyMatch(MissingTargetTest::isLeftOut);
+    assertThat(evidence.of(Event.Note.class)).anyMatch(MissingTargetTest::isSkipped);
   }
 
   @Test
   void the_same_holds_if_the_process_is_not_running() {
-    assertThat(stepsOutcome(play("", ALREADY_KILLED))).isEqualTo(Outcome.INCONCLUSIVE);
-    Evidence evidence = play("missing-target: skip\n", ALREADY_KILLED);
+    assertThat(stepsOutcome(run("", ALREADY_KILLED))).isEqualTo(Outcome.INCONCLUSIVE);
+    Evidence evidence = run("missing-target: skip\n", ALREADY_KILLED);
     assertThat(stepsOutcome(evidence)).isEqualTo(Outcome.PASS);
     assertThat(evidence.of(Event.FaultMarked.class))
         .filteredOn(mark -> mark.fault().equals("pause"))
@@ -69,7 +69,7 @@ final class MissingTargetTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "missing-target: skip\n"})
   void an_expectation_missed_after_a_skipped_or_failed_step_is_inconclusive(String missingTarget) {
-    Verdict verdict = new StepsCompleted().judge(Run.of(play(missingTarget, STORE_DEAD)));
+    Verdict verdict = new StepsCompleted().judge(Run.of(run(missingTarget, STORE_DEAD)));
     assertThat(verdict.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(verdict.words())
         .contains("expect", "not within 5 s", "no member matches `dcs-leader` now");
@@ -78,13 +78,13 @@ final class MissingTargetTest {
   @Test
   void an_expectation_missed_before_it_fails() {
     String missedFirst = STORE_DEAD.replace("kill: dcs-leader\n", "wait: 8s\n");
-    assertThat(stepsOutcome(play("", missedFirst))).isEqualTo(Outcome.FAIL);
+    assertThat(stepsOutcome(run("", missedFirst))).isEqualTo(Outcome.FAIL);
   }
 
   @Test
   void a_skipped_fault_is_not_the_latest_of_its_name() {
     Evidence evidence =
-        play(
+        run(
             "missing-target: skip\n",
             """
               - kill: { agent: node3 }
@@ -110,7 +110,7 @@ final class MissingTargetTest {
         .atNs();
   }
 
-  private static boolean isLeftOut(Event.Note note) {
+  private static boolean isSkipped(Event.Note note) {
     return note.words().startsWith(LEFT_OUT);
   }
 
@@ -118,7 +118,7 @@ final class MissingTargetTest {
     return new StepsCompleted().judge(Run.of(evidence)).outcome();
   }
 
-  private static Evidence play(String missingTarget, String steps) {
+  private static Evidence run(String missingTarget, String steps) {
     var scenario =
         SimulatedRun.written(
             "scenario: no member matches\n"
@@ -128,6 +128,6 @@ final class MissingTargetTest {
                 + "steps:\n"
                 + steps
                 + "promises:\n  leaders-at-once: { at-most: 1 }\n");
-    return SimulatedRun.play(scenario, 1);
+    return SimulatedRun.run(scenario, 1);
   }
 }

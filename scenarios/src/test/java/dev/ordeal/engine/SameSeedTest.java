@@ -29,7 +29,7 @@ final class SameSeedTest {
 
   private static List<String> eventLines(String scenario, long seed) {
     List<String> lines = new ArrayList<>();
-    SimulatedRun.play(SimulatedRun.shipped(scenario), seed)
+    SimulatedRun.run(SimulatedRun.shipped(scenario), seed)
         .events()
         .forEach(event -> lines.add(EventCodec.line(event)));
     return lines;

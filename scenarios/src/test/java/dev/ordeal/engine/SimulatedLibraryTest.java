@@ -46,7 +46,7 @@ final class SimulatedLibraryTest {
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
       return files.stream()
           .map(file -> {
-            var judged = processors.submit(() -> play(file));
+            var judged = processors.submit(() -> run(file));
             return DynamicTest.dynamicTest(name(file), () -> verify(file, judged.get()));
           })
           .toList();
@@ -58,9 +58,9 @@ final class SimulatedLibraryTest {
     return file.subpath(1, file.getNameCount()).toString().replaceFirst("\\.yaml$", "");
   }
 
-  private static Judgement play(Path file) {
+  private static Judgement run(Path file) {
     Scenario scenario = SimulatedRun.read(file);
-    return Judgement.of(scenario, SimulatedRun.play(scenario, 3));
+    return Judgement.of(scenario, SimulatedRun.run(scenario, 3));
   }
 
   private static void verify(Path file, Judgement judgement) {

@@ -36,7 +36,7 @@ final class SimulatedRun {
         .orElseThrow(() -> new AssertionError(String.valueOf(problems.inOrder())));
   }
 
-  static Evidence play(Scenario scenario, long seed, Misbehaviour... planted) {
+  static Evidence run(Scenario scenario, long seed, Misbehaviour... planted) {
     Set<Misbehaviour> set = Arrays.stream(planted).collect(Collectors.toUnmodifiableSet());
     return Simulation.watch(scenario, seed, set).evidence();
   }

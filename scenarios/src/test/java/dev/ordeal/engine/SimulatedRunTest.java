@@ -30,7 +30,7 @@ final class SimulatedRunTest {
       })
   void scenarios_of_the_library_come_out_as_expected(String name) {
     Scenario scenario = SimulatedRun.shipped(name);
-    Judgement judgement = Judgement.of(scenario, SimulatedRun.play(scenario, 3));
+    Judgement judgement = Judgement.of(scenario, SimulatedRun.run(scenario, 3));
     assertThat(judgement.surprises()).isEmpty();
   }
 
@@ -54,14 +54,14 @@ final class SimulatedRunTest {
               leaders-at-once: { at-most: 1 }
             """
                 .replace("VERB", verb));
-    assertThat(verdict(scenario, SimulatedRun.play(scenario, 3), "story").outcome())
+    assertThat(verdict(scenario, SimulatedRun.run(scenario, 3), "story").outcome())
         .isEqualTo(outcome);
   }
 
   @Test
   void a_primary_that_keeps_writing_without_its_lease_breaks_leaders_at_once() {
     Scenario scenario = SimulatedRun.shipped("primary-isolated-with-its-clients");
-    Evidence evidence = SimulatedRun.play(scenario, 3, Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE);
+    Evidence evidence = SimulatedRun.run(scenario, 3, Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE);
     assertThat(verdict(scenario, evidence, "leaders-at-once").outcome()).isEqualTo(Outcome.FAIL);
   }
 
@@ -84,10 +84,10 @@ final class SimulatedRunTest {
             promises:
               acknowledged-writes-lost: { exactly: 0 }
             """);
-    Evidence right = SimulatedRun.play(scenario, 3);
+    Evidence right = SimulatedRun.run(scenario, 3);
     assertThat(verdict(scenario, right, "acknowledged-writes-lost").outcome())
         .isEqualTo(Outcome.PASS);
-    Evidence wrong = SimulatedRun.play(scenario, 3, Misbehaviour.LOSES_ACKNOWLEDGED_WRITES);
+    Evidence wrong = SimulatedRun.run(scenario, 3, Misbehaviour.LOSES_ACKNOWLEDGED_WRITES);
     assertThat(verdict(scenario, wrong, "acknowledged-writes-lost").outcome())
         .isEqualTo(Outcome.FAIL);
   }
@@ -108,9 +108,9 @@ final class SimulatedRunTest {
             promises:
               writes-misrouted: { at-most: 0 }
             """);
-    Evidence right = SimulatedRun.play(scenario, 3);
+    Evidence right = SimulatedRun.run(scenario, 3);
     assertThat(verdict(scenario, right, "writes-misrouted").outcome()).isEqualTo(Outcome.PASS);
-    Evidence wrong = SimulatedRun.play(scenario, 3, Misbehaviour.ROUTES_TO_ANY_SERVER);
+    Evidence wrong = SimulatedRun.run(scenario, 3, Misbehaviour.ROUTES_TO_ANY_SERVER);
     assertThat(verdict(scenario, wrong, "writes-misrouted").outcome()).isEqualTo(Outcome.FAIL);
   }
 
@@ -129,9 +129,9 @@ final class SimulatedRunTest {
             promises:
               writes-out: { at-most: 1s }
             """);
-    Evidence right = SimulatedRun.play(scenario, 3);
+    Evidence right = SimulatedRun.run(scenario, 3);
     assertThat(verdict(scenario, right, "writes-out").outcome()).isEqualTo(Outcome.PASS);
-    Evidence wrong = SimulatedRun.play(scenario, 3, Misbehaviour.KEEPS_ONE_STORE_ENDPOINT);
+    Evidence wrong = SimulatedRun.run(scenario, 3, Misbehaviour.KEEPS_ONE_STORE_ENDPOINT);
     assertThat(verdict(scenario, wrong, "writes-out").outcome()).isEqualTo(Outcome.FAIL);
   }
 
@@ -152,18 +152,18 @@ final class SimulatedRunTest {
               old-sessions-closed: { within: 2s }
             """);
     // The proxy closes them when the agent stops answering, long before the leader key expires.
-    Evidence right = SimulatedRun.play(scenario, 3);
+    Evidence right = SimulatedRun.run(scenario, 3);
     assertThat(verdict(scenario, right, "old-sessions-closed").outcome()).isEqualTo(Outcome.PASS);
-    Evidence wrong = SimulatedRun.play(scenario, 3, Misbehaviour.LEAVES_OLD_SESSIONS_OPEN);
+    Evidence wrong = SimulatedRun.run(scenario, 3, Misbehaviour.LEAVES_OLD_SESSIONS_OPEN);
     assertThat(verdict(scenario, wrong, "old-sessions-closed").outcome()).isEqualTo(Outcome.FAIL);
   }
 
   @Test
   void the_same_seed_gives_the_same_events() {
     Scenario scenario = SimulatedRun.shipped("primary-loses-power");
-    Evidence first = SimulatedRun.play(scenario, 11);
+    Evidence first = SimulatedRun.run(scenario, 11);
     assertThat(first.events()).hasSizeGreaterThan(1000);
-    assertThat(SimulatedRun.play(scenario, 11).events()).isEqualTo(first.events());
+    assertThat(SimulatedRun.run(scenario, 11).events()).isEqualTo(first.events());
   }
 
   private static Verdict verdict(Scenario scenario, Evidence evidence, String promise) {
@@ -181,7 +181,7 @@ final class SimulatedRunTest {
   }
 
   private static List<String> surprises(Scenario scenario, Misbehaviour... planted) {
-    return Judgement.of(scenario, SimulatedRun.play(scenario, 3, planted)).surprises().stream()
+    return Judgement.of(scenario, SimulatedRun.run(scenario, 3, planted)).surprises().stream()
         .map(verdict -> verdict.promise())
         .toList();
   }

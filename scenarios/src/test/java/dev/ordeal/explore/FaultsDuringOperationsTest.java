@@ -20,7 +20,7 @@ final class FaultsDuringOperationsTest {
       List<DraftStep> steps = new FaultsDuringOperations().steps(randomSteps);
       DraftStep operation = steps.getFirst();
       assertThat(OPERATIONS).contains(operation.verb());
-      assertThat(operation.words()).containsEntry("background", true);
+      assertThat(operation.asMapping()).containsEntry("background", true);
       assertThat(steps.get(1).after()).isBetween(Duration.ofNanos(1), Duration.ofSeconds(2));
     }
   }

@@ -53,6 +53,6 @@ final class LongLeaderFailureTest {
                 EnvironmentLibrary.shipped(),
                 problems)
             .orElseThrow(() -> new AssertionError(problems.inOrder()));
-    return SchedulePlay.of(scenario, 1, Set.of()).broken().stream().map(Verdict::promise).toList();
+    return ScheduleRun.of(scenario, 1, Set.of()).broken().stream().map(Verdict::promise).toList();
   }
 }

@@ -24,7 +24,7 @@ final class StoreOutageTest {
     for (long seed : seeds) {
       DraftScenario draft = generator.generate(seed).draft();
       assertThat(draft.promises().get("writes-out")).hasToString("{at-most=500ms}");
-      assertThat(SchedulePlay.of(draft, seed, Set.of()).broken()).as(draft.text()).isEmpty();
+      assertThat(ScheduleRun.of(draft, seed, Set.of()).broken()).as(draft.text()).isEmpty();
     }
   }
 

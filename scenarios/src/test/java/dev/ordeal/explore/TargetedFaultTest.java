@@ -42,8 +42,8 @@ final class TargetedFaultTest {
         lasts == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(lasts)));
   }
 
-  private static List<Long> kills(SchedulePlay play, String target) {
-    return play.events().stream()
+  private static List<Long> kills(ScheduleRun run, String target) {
+    return run.events().stream()
         .filter(Event.FaultMarked.class::isInstance)
         .map(Event.FaultMarked.class::cast)
         .filter(mark -> mark.mark() == FaultMark.ASKED && mark.fault().equals("kill"))
@@ -52,31 +52,31 @@ final class TargetedFaultTest {
         .toList();
   }
 
-  private static TurningPoint point(SchedulePlay play, String what) {
-    return play.timeline().turningPoints().stream()
+  private static TurningPoint point(ScheduleRun run, String what) {
+    return run.timeline().turningPoints().stream()
         .filter(each -> each.what().equals(what))
         .findFirst()
         .orElseThrow();
   }
 
-  private static SchedulePlay playWithFault(SchedulePlay before, TurningPoint point) {
+  private static ScheduleRun runWithFault(ScheduleRun before, TurningPoint point) {
     var fault = step(0, "kill", RandomSteps.group("agent", point.node().value()), 2_000);
     DraftScenario withFault =
         TargetedFault.with(fault, point.atNanos() + LATE, SWITCHOVER, before.timeline());
     assertThat(withFault.steps()).hasSize(4);
-    return SchedulePlay.of(withFault, SEED, Set.of());
+    return ScheduleRun.of(withFault, SEED, Set.of());
   }
 
   @Test
   void the_fault_and_the_later_steps_keep_their_times() {
-    SchedulePlay before = SchedulePlay.of(SWITCHOVER, SEED, Set.of());
+    ScheduleRun before = ScheduleRun.of(SWITCHOVER, SEED, Set.of());
     for (String what : List.of("stop begins", "handLeaderKey has ended", "promote has ended")) {
       TurningPoint point = point(before, what);
-      SchedulePlay play = playWithFault(before, point);
-      assertThat(kills(play, point.node() + "/agent"))
+      ScheduleRun run = runWithFault(before, point);
+      assertThat(kills(run, point.node() + "/agent"))
           .as(what)
           .containsExactly(point.atNanos() + LATE);
-      assertThat(kills(play, "").getLast())
+      assertThat(kills(run, "").getLast())
           .as("the step after it")
           .isCloseTo(kills(before, "").getLast(), org.assertj.core.data.Offset.offset(50_000_000L));
     }
@@ -93,7 +93,7 @@ final class TargetedFaultTest {
   void a_mistake_that_shows_only_for_an_instant_is_found(
       Misbehaviour planted, String what, long late, String verb) {
     for (Set<Misbehaviour> mistakes : List.of(Set.of(planted), Set.<Misbehaviour>of())) {
-      SchedulePlay before = SchedulePlay.of(SWITCHOVER, SEED, mistakes);
+      ScheduleRun before = ScheduleRun.of(SWITCHOVER, SEED, mistakes);
       TurningPoint point = point(before, what);
       String node = point.node().value();
       Object meaning =
@@ -106,7 +106,7 @@ final class TargetedFaultTest {
       DraftScenario base = SWITCHOVER.withSteps(steps);
       DraftScenario withFault =
           TargetedFault.with(fault, point.atNanos() + late, base, before.timeline());
-      assertThat(SchedulePlay.of(withFault, SEED, mistakes).breaks("leaders-at-once"))
+      assertThat(ScheduleRun.of(withFault, SEED, mistakes).breaks("leaders-at-once"))
           .as("%s", mistakes)
           .isEqualTo(!mistakes.isEmpty());
     }
@@ -115,6 +115,6 @@ final class TargetedFaultTest {
   @Test
   void without_a_turning_point_no_fault_is_added() {
     var randomSteps = new ScheduleGenerator(List.of("three-nodes")).generate(1).randomSteps();
-    assertThat(TargetedFault.addTo(SWITCHOVER, PlayTimeline.NONE, randomSteps)).isEmpty();
+    assertThat(TargetedFault.addTo(SWITCHOVER, RunTimeline.NONE, randomSteps)).isEmpty();
   }
 }

@@ -87,7 +87,7 @@ class ScenarioTestsTest {
     Path file = folder.resolve("canary.yml");
     Files.move(folder.resolve("scenarios/canary.yaml"), file);
     try (var scenarios = new ScenarioTests(folder.resolve("runs"), 1, _ -> {})) {
-      scenarios.inSimulation().play(file);
+      scenarios.inSimulation().run(file);
     }
     assertThat(folder.resolve("runs")).isDirectoryContaining("glob:**/canary-1");
   }
@@ -114,7 +114,7 @@ class ScenarioTestsTest {
     List<Trial.Result> results = new ArrayList<>();
     String copy = "echo \"$@\" >%s/arguments; cp -r %s \"${@: -1}/20261222-canary\"; exit 1";
     try (var scenarios = besideEngine(results, copy.formatted(folder, played))) {
-      scenarios.under("reference:2/1/1").play(file);
+      scenarios.under("reference:2/1/1").run(file);
     }
     Path folderOfRun = folder.resolve("runs/canary-under-reference-2-1-1-1");
     assertThat(folder.resolve("arguments"))
@@ -131,7 +131,7 @@ class ScenarioTestsTest {
   void a_run_beside_the_engine_that_fails_says_why() throws Throwable {
     canary(QUIET);
     try (var scenarios = besideEngine(new ArrayList<>(), "echo the engine is gone; exit 4")) {
-      assertThatThrownBy(() -> scenarios.play(folder.resolve("scenarios/canary.yaml")))
+      assertThatThrownBy(() -> scenarios.run(folder.resolve("scenarios/canary.yaml")))
           .isInstanceOf(EnvironmentFailed.class)
           .hasMessageContaining("the engine is gone");
     }

@@ -105,7 +105,7 @@ class ManualTest {
             .results()
             .map(example -> example.group(1))
             .collect(Collectors.joining());
-    assertThat(StepForm.words())
+    assertThat(StepForm.verbNames())
         .allSatisfy(verb -> assertThat(examples).containsPattern("(?m)^(- |  )" + verb + ":"));
   }
 

@@ -12,7 +12,7 @@ class PhaseTimesTest {
 
   private final PhaseTimes times = new PhaseTimes();
 
-  private void play(int start, int steps) {
+  private void run(int start, int steps) {
     times.accept(new Event.PhaseStarted(SECOND, Phase.START));
     times.accept(new Event.PhaseStarted((1 + start) * SECOND, Phase.FAULTS));
     times.accept(new Event.RunEnded((1 + start + steps) * SECOND, true, ""));
@@ -20,11 +20,11 @@ class PhaseTimesTest {
 
   @Test
   void the_line_has_the_median_of_each_phase_and_the_trials_an_hour() {
-    play(4, 3);
+    run(4, 3);
     times.endTrial(Duration.ofSeconds(8), true);
-    play(5, 4);
+    run(5, 4);
     times.endTrial(Duration.ofSeconds(10), true);
-    play(50, 40);
+    run(50, 40);
     times.endTrial(Duration.ofSeconds(92), true);
     assertThat(times.text())
         .isEqualTo(
@@ -45,10 +45,10 @@ class PhaseTimesTest {
 
   @Test
   void a_trial_that_could_not_be_played_is_left_out() {
-    play(60, 1);
+    run(60, 1);
     times.endTrial(Duration.ofSeconds(61), false);
     assertThat(times.text()).isEmpty();
-    play(2, 1);
+    run(2, 1);
     times.endTrial(Duration.ofSeconds(3), true);
     assertThat(times.text()).contains("start 2.0, steps 1.0, judging 0.0");
   }

@@ -46,9 +46,9 @@ class SameClusterIT {
     TrialSet plain = set("plain", "");
     TrialSet changing = set("changing", "- reconfigure: { maximum_lag_on_failover: 1000000 }");
     try (var series = new TrialSeries(folder, 1, true)) {
-      List<Integer> first = timelines(series.play(plain, 1, List.of()));
-      List<Integer> second = timelines(series.play(changing, 2, List.of()));
-      List<Integer> third = timelines(series.play(plain, 3, List.of()));
+      List<Integer> first = timelines(series.run(plain, 1, List.of()));
+      List<Integer> second = timelines(series.run(changing, 2, List.of()));
+      List<Integer> third = timelines(series.run(plain, 3, List.of()));
       assertThat(second.getFirst()).isEqualTo(first.getLast()).isGreaterThan(first.getFirst());
       assertThat(third).isEqualTo(first);
     }
@@ -64,7 +64,7 @@ class SameClusterIT {
   }
 
   /** Those of all acknowledged test writes, without repetition. */
-  private static List<Integer> timelines(PlayedTrial trial) {
+  private static List<Integer> timelines(FinishedTrial trial) {
     assertThat(trial.failure()).isEmpty();
     return new RunFolder(trial.folder())
         .read().events().stream()

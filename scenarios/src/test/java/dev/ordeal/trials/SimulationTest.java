@@ -57,11 +57,10 @@ class SimulationTest {
     assertThat(Simulation.takes(scenario, problems)).isFalse();
     assertThat(problems.inOrder()).extracting(Problem::toString).containsExactly(problem);
     Path run = folder.resolve("run");
-    assertThatThrownBy(() -> Simulation.play(scenario, file, 1, run, List.of()))
-        .hasMessage(problem);
+    assertThatThrownBy(() -> Simulation.run(scenario, file, 1, run, List.of())).hasMessage(problem);
     assertThat(run).doesNotExist();
     try (var tests = new ScenarioTests(folder.resolve("runs"), 1, _ -> {})) {
-      assertThatThrownBy(() -> tests.inSimulation().play(file)).hasMessage(problem);
+      assertThatThrownBy(() -> tests.inSimulation().run(file)).hasMessage(problem);
     }
   }
 

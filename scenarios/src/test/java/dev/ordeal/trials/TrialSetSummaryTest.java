@@ -20,7 +20,7 @@ class TrialSetSummaryTest {
   private static final TrialSet SET =
       TrialSet.of(FILE, ScenarioReader.read(FILE, new Problems()).orElseThrow(), Optional.empty());
 
-  private static PlayedTrial played(Outcome outcome, double seconds) {
+  private static FinishedTrial played(Outcome outcome, double seconds) {
     var verdict =
         new Verdict(
             "writes-out",
@@ -30,11 +30,12 @@ class TrialSetSummaryTest {
             List.of(),
             List.of(new Figure("writes out", seconds, "s")));
     var judgement = new Judgement(List.of(verdict), Expected.HOLDS);
-    return new PlayedTrial(SET, 1, Path.of("run"), Optional.of(judgement), "");
+    return new FinishedTrial(SET, 1, Path.of("run"), Optional.of(judgement), "");
   }
 
-  private static PlayedTrial unplayed() {
-    return new PlayedTrial(SET, 1, Path.of("run"), Optional.empty(), "no container engine answers");
+  private static FinishedTrial notRun() {
+    return new FinishedTrial(
+        SET, 1, Path.of("run"), Optional.empty(), "no container engine answers");
   }
 
   @Test
@@ -44,12 +45,12 @@ class TrialSetSummaryTest {
             List.of(
                 played(Outcome.PASS, 3),
                 played(Outcome.FAIL, 9),
-                unplayed(),
+                notRun(),
                 played(Outcome.PASS, 4)));
     assertThat(summary.count(Outcome.PASS)).isEqualTo(2);
     assertThat(summary.count(Outcome.FAIL)).isEqualTo(1);
     assertThat(summary.count(Outcome.INCONCLUSIVE)).isZero();
-    assertThat(summary.unplayed()).isEqualTo(1);
+    assertThat(summary.notRun()).isEqualTo(1);
   }
 
   @Test
@@ -69,6 +70,6 @@ class TrialSetSummaryTest {
     assertThat(played(Outcome.PASS, 3).held()).isTrue();
     assertThat(played(Outcome.FAIL, 3).held()).isFalse();
     assertThat(played(Outcome.INCONCLUSIVE, 3).held()).isFalse();
-    assertThat(unplayed().held()).isFalse();
+    assertThat(notRun().held()).isFalse();
   }
 }

@@ -25,7 +25,7 @@ class TrialTest {
   void a_run_starts_at_time_zero_of_its_events_and_has_versions() {
     Scenario scenario = ScenarioReader.read(FILE, new Problems()).orElseThrow();
     Evidence evidence =
-        Simulation.play(scenario, FILE, 1, folder.resolve("run"), List.of()).evidence();
+        Simulation.run(scenario, FILE, 1, folder.resolve("run"), List.of()).evidence();
     // The origin of virtual time; the start of the environment already takes some of it.
     assertThat(evidence.run().startedAt()).isEqualTo("2026-01-01T00:00:00Z");
     assertThat(evidence.run().versions()).containsKeys("agent", "ordeal");
@@ -37,11 +37,11 @@ class TrialTest {
   void the_verdict_stands_beside_the_hashes_of_what_was_run() throws Exception {
     Scenario scenario = ScenarioReader.read(FILE, new Problems()).orElseThrow();
     Path run = folder.resolve("run");
-    Trial.Result result = Simulation.play(scenario, FILE, 1, run, List.of());
+    Trial.Result result = Simulation.run(scenario, FILE, 1, run, List.of());
     JsonNode verdict = JsonMapper.shared().readTree(Files.readString(run.resolve("verdict.json")));
     assertThat(verdict.path("outcome").asString())
         .isEqualTo(result.judgement().outcome().toString());
-    assertThat(verdict.path("ordeal").asString()).isEqualTo(OrdealVersion.words());
+    assertThat(verdict.path("ordeal").asString()).isEqualTo(OrdealVersion.text());
     assertThat(verdict.path("scenarioSha256").asString())
         .isEqualTo(result.evidence().run().scenarioSha256());
     assertThat(verdict.path("verdicts").size()).isEqualTo(result.judgement().verdicts().size());

@@ -10,7 +10,7 @@ import dev.ordeal.certify.StoredTrial;
 import dev.ordeal.cli.output.CertificationPrinter;
 import dev.ordeal.cli.output.TrialLines;
 import dev.ordeal.terminal.SignalHandler;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.World;
@@ -101,8 +101,8 @@ final class CertificationSession {
         continue;
       }
       lines.printStart(next.set(), next.seed());
-      Optional<PlayedTrial> result =
-          run.play(next.set(), next.seed(), (set, seed) -> series.play(set, seed, lines.live(set)));
+      Optional<FinishedTrial> result =
+          run.run(next.set(), next.seed(), (set, seed) -> series.run(set, seed, lines.live(set)));
       result.ifPresent(trial ->
           lines.printEnd(
               trial,

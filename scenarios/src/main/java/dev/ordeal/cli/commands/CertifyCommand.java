@@ -22,7 +22,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
-import dev.ordeal.trials.AgentWords;
+import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
 import dev.ordeal.trials.TrialSet;
@@ -221,7 +221,7 @@ public final class CertifyCommand implements Callable<Integer> {
                 TrialSet.of(scenario.path(), played, delaysOfSets)
                     .on(environmentOptions.environment());
             sets.add(set);
-            AgentWords.replacedTimes(written, played)
+            AgentDescription.replacedTimes(written, played)
                 .ifPresent(text ->
                     notes.add("note: %s under %s: %s".formatted(set.name(), set.agent(), text)));
           });

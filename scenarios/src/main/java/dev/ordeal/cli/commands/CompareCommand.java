@@ -4,7 +4,7 @@ import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.cli.options.TrialResultFiles;
 import dev.ordeal.cli.output.ComparisonPrinter;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public final class CompareCommand implements Callable<Integer> {
     PrintWriter out = resultFiles.textOut(spec.commandLine());
     options.notes().forEach(out::println);
     var order = TrialOrder.interleaved(sets, first, options.count(), block);
-    List<PlayedTrial> all =
+    List<FinishedTrial> all =
         order.play(first, options.folder("compare", first), options.isSameCluster(), out);
     new ComparisonPrinter(out).print(all);
     resultFiles.write(all, order.stops().size(), spec.commandLine());

@@ -29,9 +29,9 @@ import dev.ordeal.terminal.Terminal;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.EnvironmentPool;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.FolderName;
 import dev.ordeal.trials.JavaErrors;
-import dev.ordeal.trials.PlayedTrial;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.Trial;
@@ -131,7 +131,7 @@ public final class RunCommand implements Callable<Integer> {
     options.notes().forEach(textOut::println);
     var order = TrialOrder.interleaved(sets, chosenSeed, 1, 1);
     Path folder = options.folder("run", chosenSeed);
-    List<PlayedTrial> all = order.play(chosenSeed, folder, false, textOut);
+    List<FinishedTrial> all = order.play(chosenSeed, folder, false, textOut);
     new RunsPrinter(textOut).print(all, options.skipped(), folder);
     List<RunResult> results = all.stream().map(RunResult::of).toList();
     if (json) {
@@ -186,8 +186,7 @@ public final class RunCommand implements Callable<Integer> {
       PrintWriter textOut,
       Function<Trial.Result, Integer> printResult) {
     var progress = new ProgressLines(textOut, false, scenario.steps());
-    return printResult.apply(
-        Simulation.play(scenario, file, chosenSeed, folder, List.of(progress)));
+    return printResult.apply(Simulation.run(scenario, file, chosenSeed, folder, List.of(progress)));
   }
 
   private int print(Trial.Result result, RunText runText, long chosenSeed, PrintWriter textOut) {
@@ -235,7 +234,7 @@ public final class RunCommand implements Callable<Integer> {
         };
     try (var _ = SignalHandler.install(interrupt, pool::close);
         pool) {
-      Trial.Result result = trial.play(lease.preparation());
+      Trial.Result result = trial.run(lease.preparation());
       progress.end();
       int code = printResult.apply(result);
       if (keep && !host.isEndRequested()) {

@@ -114,7 +114,7 @@ public final class SoakCommand implements Callable<Integer> {
                 folder));
     try (var _ = SignalHandler.install(soak::interrupt, soak::close);
         soak) {
-      List<SoakRound> rounds = soak.play(printer::line);
+      List<SoakRound> rounds = soak.run(printer::line);
       return printer.print(rounds).number();
     }
   }

@@ -6,8 +6,8 @@ import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.PhaseTimes;
-import dev.ordeal.trials.PlayedTrial;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.trials.TrialsOverview;
@@ -52,9 +52,9 @@ record TrialOrder(List<NextTrial> stops) {
    *
    * @param isSameCluster as in {@link TrialSeries}
    */
-  List<PlayedTrial> play(long first, Path folder, boolean isSameCluster, PrintWriter out) {
+  List<FinishedTrial> play(long first, Path folder, boolean isSameCluster, PrintWriter out) {
     out.println(stops.size() + " trials, first seed: " + first + ", folder: " + folder);
-    List<PlayedTrial> all = new ArrayList<>();
+    List<FinishedTrial> all = new ArrayList<>();
     var lines = new TrialLines(out, stops.size());
     var times = new PhaseTimes();
     World world = RealWorld.of(first);
@@ -66,7 +66,7 @@ record TrialOrder(List<NextTrial> stops) {
           List<Consumer<Event>> listeners = new ArrayList<>(lines.live(stop.set()));
           listeners.add(times);
           Moment begun = world.monotonic();
-          PlayedTrial played = series.play(stop.set(), stop.seed(), listeners);
+          FinishedTrial played = series.run(stop.set(), stop.seed(), listeners);
           boolean inContainers = stop.set().delays().isEmpty();
           times.endTrial(
               world.monotonic().since(begun), inContainers && played.judgement().isPresent());
@@ -87,7 +87,7 @@ record TrialOrder(List<NextTrial> stops) {
    * The exit code of the worst outcome; {@link ExitCode#COULD_NOT_RUN} if a trial could not be
    * played.
    */
-  ExitCode exitCode(List<PlayedTrial> all) {
+  ExitCode exitCode(List<FinishedTrial> all) {
     if (all.size() < stops.size()
         || all.stream().anyMatch(played -> played.judgement().isEmpty())) {
       return ExitCode.COULD_NOT_RUN;

@@ -4,7 +4,7 @@ import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.cli.options.TrialResultFiles;
 import dev.ordeal.cli.output.TrialsPrinter;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class TrialsCommand implements Callable<Integer> {
     PrintWriter out = resultFiles.textOut(spec.commandLine());
     options.notes().forEach(out::println);
     var order = TrialOrder.interleaved(sets, first, options.count(), options.count());
-    List<PlayedTrial> all =
+    List<FinishedTrial> all =
         order.play(first, options.folder("trials", first), options.isSameCluster(), out);
     new TrialsPrinter(out).print(all);
     resultFiles.write(all, order.stops().size(), spec.commandLine());

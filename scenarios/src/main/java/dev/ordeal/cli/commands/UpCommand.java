@@ -16,7 +16,7 @@ import dev.ordeal.host.control.ControlSocketFolder;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
-import dev.ordeal.trials.AgentWords;
+import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.JavaErrors;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
@@ -108,7 +108,7 @@ public final class UpCommand implements Callable<Integer> {
         var controlServer =
             ControlServer.open(ControlSocketFolder.userDefault(), plan.name(), host)) {
       out.println(controlServer.name() + " is starting, seed " + chosenSeed);
-      out.println("agent: " + AgentWords.explained(plan));
+      out.println("agent: " + AgentDescription.explained(plan));
       out.flush();
       Moment from = world.monotonic();
       environment.start();

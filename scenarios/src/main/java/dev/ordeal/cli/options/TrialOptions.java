@@ -10,7 +10,7 @@ import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
-import dev.ordeal.trials.AgentWords;
+import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.FolderName;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
@@ -254,7 +254,7 @@ public final class TrialOptions {
     }
     TrialSet set =
         TrialSet.of(file, played.get(), delaysOfSet).on(environment.map(ChosenEnvironment::given));
-    AgentWords.replacedTimes(read.get(), played.get())
+    AgentDescription.replacedTimes(read.get(), played.get())
         .ifPresent(text -> notes.add("%s under %s: %s".formatted(set.name(), set.agent(), text)));
     return Optional.of(set);
   }

@@ -2,7 +2,7 @@ package dev.ordeal.cli.options;
 
 import dev.ordeal.cli.results.RunResult;
 import dev.ordeal.cli.results.TrialResults;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine;
@@ -25,7 +25,7 @@ public final class TrialResultFiles extends ResultFiles {
    *
    * @param planned the number of trials that were to be played
    */
-  public void write(List<PlayedTrial> all, int planned, CommandLine command) {
+  public void write(List<FinishedTrial> all, int planned, CommandLine command) {
     List<RunResult> results = all.stream().map(RunResult::of).toList();
     if (json) {
       command.getOut().println(TrialResults.json(results, planned));

@@ -68,7 +68,7 @@ public final class CertificationPrinter {
     for (String scenario : plan.scenarios()) {
       for (PlannedPromise promise : plan.promises()) {
         TrialCount count = progress.count(scenario, promise);
-        if (promise.share().isPresent() && count.played() > 0) {
+        if (promise.share().isPresent() && count.total() > 0) {
           out.println("  so far: " + soFar(scenario, promise, count));
         }
       }
@@ -85,14 +85,14 @@ public final class CertificationPrinter {
 
   private String soFar(String scenario, PlannedPromise promise, TrialCount count) {
     int against = count.misses() + count.inconclusive();
-    double shown = SamplingPlan.shownShare(count.played(), against, plan.confidence());
+    double shown = SamplingPlan.shownShare(count.total(), against, plan.confidence());
     return String.format(
         Locale.ROOT,
         "%s, %s %s: %d of %d trials, %d missed, %d inconclusive; shown for at least %.1f %%%s",
         scenario,
         promise.name(),
         promise.bound(),
-        count.played(),
+        count.total(),
         plan.trials(),
         count.misses(),
         count.inconclusive(),

@@ -6,7 +6,7 @@ import com.github.freva.asciitable.ColumnData;
 import com.github.freva.asciitable.HorizontalAlign;
 import dev.ordeal.terminal.TextTable;
 import dev.ordeal.trials.FigureSummary;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -33,10 +33,10 @@ public final class ComparisonPrinter {
    */
   private record Row(String scenario, String figure, List<Optional<FigureSummary>> byPlayer) {}
 
-  public void print(List<PlayedTrial> all) {
+  public void print(List<FinishedTrial> all) {
     List<TrialSetSummary> summaries = TrialSetSummary.each(all);
     List<String> players =
-        summaries.stream().map(summary -> summary.set().player()).distinct().toList();
+        summaries.stream().map(summary -> summary.set().label()).distinct().toList();
     List<Row> rows = rows(summaries, players);
     out.println();
     if (!rows.isEmpty()) {
@@ -74,7 +74,7 @@ public final class ComparisonPrinter {
   private static Optional<FigureSummary> find(
       List<TrialSetSummary> summaries, String player, String figure) {
     return summaries.stream()
-        .filter(summary -> summary.set().player().equals(player))
+        .filter(summary -> summary.set().label().equals(player))
         .flatMap(ComparisonPrinter::times)
         .filter(each -> each.figure().equals(figure))
         .findFirst();

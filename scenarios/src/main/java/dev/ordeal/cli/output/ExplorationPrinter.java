@@ -25,8 +25,8 @@ public final class ExplorationPrinter {
         Locale.ROOT,
         "%8d schedules, %d runs, %.1f runs/s, %d cluster states, %d agent rules, %d broken%n",
         progress.runs(),
-        progress.plays(),
-        progress.seconds() > 0 ? progress.plays() / progress.seconds() : 0,
+        progress.simulations(),
+        progress.seconds() > 0 ? progress.simulations() / progress.seconds() : 0,
         progress.states(),
         progress.rules(),
         progress.found());

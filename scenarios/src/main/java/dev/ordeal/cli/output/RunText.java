@@ -5,7 +5,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
-import dev.ordeal.trials.AgentWords;
+import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.ShellCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public record RunText(Scenario read, Scenario played, String world) {
     lines.add(
         "\"%s\", world: %s, seed: %d, folder: %s"
             .formatted(TerminalText.line(played.title()), world, seed, folder));
-    lines.add("agent: " + AgentWords.explained(played.plan()));
+    lines.add("agent: " + AgentDescription.explained(played.plan()));
     lines.addAll(replacedTimes());
     if (!played.plan().takesReads()) {
       lines.add("note: " + NO_READS);
@@ -52,7 +52,7 @@ public record RunText(Scenario read, Scenario played, String world) {
                 .formatted(
                     TrialLines.those(judgement, judgement.outcome()),
                     judgement.outcome().text(),
-                    AgentWords.inWords(played.plan()),
+                    AgentDescription.names(played.plan()),
                     ExitCode.of(judgement.outcome()).number()));
       }
     }
@@ -60,6 +60,7 @@ public record RunText(Scenario read, Scenario played, String world) {
   }
 
   private List<String> replacedTimes() {
-    return AgentWords.replacedTimes(read, played).map(words -> "note: " + words).stream().toList();
+    return AgentDescription.replacedTimes(read, played).map(words -> "note: " + words).stream()
+        .toList();
   }
 }

@@ -9,7 +9,7 @@ import dev.ordeal.checks.VerdictTable;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.terminal.TextTable;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class RunsPrinter {
    * @param skipped how many scenarios could not be played on the environment
    * @param folder the folder of the run folders
    */
-  public void print(List<PlayedTrial> all, int skipped, Path folder) {
+  public void print(List<FinishedTrial> all, int skipped, Path folder) {
     List<Row> rows = all.stream().flatMap(played -> rows(played).stream()).toList();
     out.println();
     if (!rows.isEmpty()) {
@@ -66,7 +66,7 @@ public final class RunsPrinter {
     return folder.resolve(RunFolder.PAGE);
   }
 
-  private static long played(List<PlayedTrial> all, Outcome outcome) {
+  private static long played(List<FinishedTrial> all, Outcome outcome) {
     return all.stream()
         .flatMap(played -> played.judgement().stream())
         .filter(judgement -> judgement.outcome() == outcome)
@@ -83,12 +83,12 @@ public final class RunsPrinter {
    * The promises that did not hold, and the time without writes; else the first promise. Where the
    * story was not played as written, that is why others are inconclusive.
    */
-  private static List<Row> rows(PlayedTrial trial) {
+  private static List<Row> rows(FinishedTrial trial) {
     List<VerdictTable.Row> promises =
         trial.judgement().stream()
             .flatMap(judgement -> VerdictTable.of(judgement.verdicts()).rows().stream())
             .toList();
-    boolean isPlayed =
+    boolean hasRun =
         promises.stream()
             .noneMatch(row -> row.promise().equals(STORY) && row.outcome() == Outcome.INCONCLUSIVE);
     List<VerdictTable.Row> shown =
@@ -96,7 +96,7 @@ public final class RunsPrinter {
             .filter(row ->
                 switch (row.outcome()) {
                   case PASS -> row.promise().equals(MAIN_PROMISE);
-                  case INCONCLUSIVE -> isPlayed || row.promise().equals(STORY);
+                  case INCONCLUSIVE -> hasRun || row.promise().equals(STORY);
                   case FAIL -> true;
                 })
             .toList();

@@ -8,7 +8,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.Terminal;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import java.io.PrintWriter;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class TrialLines {
             started,
             total,
             set.name(),
-            set.player(),
+            set.label(),
             seed);
     out.print(start);
     out.flush();
@@ -68,12 +68,12 @@ public final class TrialLines {
     return terminal && set.delays().isEmpty();
   }
 
-  public void printEnd(PlayedTrial played) {
+  public void printEnd(FinishedTrial played) {
     printEnd(played, List.of());
   }
 
   /** The same for a trial of a certification, with any lost writes and split brain. */
-  public void printEnd(PlayedTrial played, List<SafetyFinding> safety) {
+  public void printEnd(FinishedTrial played, List<SafetyFinding> safety) {
     if (isLive(played.set())) {
       clearLine();
       out.print(start);

@@ -1,7 +1,7 @@
 package dev.ordeal.cli.output;
 
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,27 +19,27 @@ final class TrialText {
     count(counts, summary.count(Outcome.PASS), Outcome.PASS.text());
     count(counts, summary.count(Outcome.FAIL), Outcome.FAIL.text());
     count(counts, summary.count(Outcome.INCONCLUSIVE), Outcome.INCONCLUSIVE.text());
-    count(counts, summary.unplayed(), "failed to run");
+    count(counts, summary.notRun(), "failed to run");
     return "%s under %s: %s%s."
         .formatted(
             summary.set().name(),
-            summary.set().player(),
+            summary.set().label(),
             String.join(", ", counts),
-            summary.foreseen() > 0
-                ? "; " + summary.foreseen() + " broken or inconclusive as expected"
+            summary.asExpected() > 0
+                ? "; " + summary.asExpected() + " broken or inconclusive as expected"
                 : "");
   }
 
   /**
    * The commands that repeat the trials that did not hold; one for each range of consecutive seeds.
    */
-  static List<String> again(List<PlayedTrial> all) {
-    List<PlayedTrial> notHeld = all.stream().filter(played -> !played.held()).toList();
+  static List<String> again(List<FinishedTrial> all) {
+    List<FinishedTrial> notHeld = all.stream().filter(played -> !played.held()).toList();
     List<String> lines = new ArrayList<>();
     int first = 0;
     for (int next = 1; next <= notHeld.size(); next++) {
       if (next == notHeld.size() || !follows(notHeld.get(next), notHeld.get(next - 1))) {
-        PlayedTrial firstTrial = notHeld.get(first);
+        FinishedTrial firstTrial = notHeld.get(first);
         lines.add("Repeat: " + firstTrial.set().again(next - first, firstTrial.seed()));
         first = next;
       }
@@ -47,7 +47,7 @@ final class TrialText {
     return lines;
   }
 
-  private static boolean follows(PlayedTrial next, PlayedTrial last) {
+  private static boolean follows(FinishedTrial next, FinishedTrial last) {
     return next.set().equals(last.set()) && next.seed() == last.seed() + 1;
   }
 

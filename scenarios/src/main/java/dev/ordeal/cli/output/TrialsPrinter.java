@@ -6,7 +6,7 @@ import com.github.freva.asciitable.ColumnData;
 import com.github.freva.asciitable.HorizontalAlign;
 import dev.ordeal.terminal.TextTable;
 import dev.ordeal.trials.FigureSummary;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
 import dev.ordeal.world.DurationText;
 import java.io.PrintWriter;
@@ -25,7 +25,7 @@ public final class TrialsPrinter {
   /** One figure of one set; scenario and agent are named in the first row of a set only. */
   private record Row(String scenario, String agent, FigureSummary figure) {}
 
-  public void print(List<PlayedTrial> all) {
+  public void print(List<FinishedTrial> all) {
     List<TrialSetSummary> summaries = TrialSetSummary.each(all);
     List<Row> rows = rows(summaries);
     out.println();
@@ -40,7 +40,7 @@ public final class TrialsPrinter {
     List<Row> rows = new ArrayList<>();
     for (TrialSetSummary summary : summaries) {
       String scenario = summary.set().name();
-      String agent = summary.set().player();
+      String agent = summary.set().label();
       for (FigureSummary figure : summary.figures()) {
         if (figure.unit().equals(TrialText.SECONDS)) {
           rows.add(new Row(scenario, agent, figure));

@@ -7,7 +7,7 @@ import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.trials.AgentChoice;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param planned the number of trials that were to be played
  * @param unplayed the number of trials without evidence, because they could not be played
  */
-public record JudgedTrials(int planned, int unplayed, List<PlayedTrial> all) {
+public record JudgedTrials(int planned, int unplayed, List<FinishedTrial> all) {
   /**
    * The name of a trial's run folder: scenario, agent with its times, world, seed. Those of single
    * runs begin with their time.
@@ -114,7 +114,7 @@ public record JudgedTrials(int planned, int unplayed, List<PlayedTrial> all) {
   public static JudgedTrials of(
       List<Path> folders, Optional<Path> replacement, List<String> errors, Consumer<JudgedRun> each)
       throws IOException {
-    List<PlayedTrial> all = new ArrayList<>();
+    List<FinishedTrial> all = new ArrayList<>();
     Map<SetKey, TrialSet> sets = new HashMap<>();
     int planned = 0;
     int unplayed = 0;
@@ -135,7 +135,7 @@ public record JudgedTrials(int planned, int unplayed, List<PlayedTrial> all) {
           TrialSet set =
               sets.computeIfAbsent(SetKey.of(trial, judged.get()), _ -> set(judged.get()));
           Optional<Judgement> judgement = Optional.of(judged.get().judgement());
-          all.add(new PlayedTrial(set, trial.seed(), run, judgement, ""));
+          all.add(new FinishedTrial(set, trial.seed(), run, judgement, ""));
         }
       }
     }

@@ -5,8 +5,8 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
-import dev.ordeal.trials.AgentWords;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.AgentDescription;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.Trial;
@@ -62,13 +62,13 @@ public record RunResult(
   }
 
   /** The result of one of several trials. */
-  public static RunResult of(PlayedTrial played) {
+  public static RunResult of(FinishedTrial played) {
     var plan = played.set().scenario().plan();
     return new RunResult(
         played.set().name(),
         played.set().scenario().title(),
         plan.name(),
-        AgentWords.of(plan),
+        AgentDescription.of(plan),
         played.set().delays().isPresent() ? Simulation.WORLD : "containers",
         played.seed(),
         played.folder(),

@@ -5,8 +5,8 @@ import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.OrdealVersion;
-import dev.ordeal.trials.PlayedTrial;
 import dev.ordeal.trials.RepeatCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -121,7 +121,7 @@ public final class TrialResults {
   public static String json(List<RunResult> all, int planned, Function<Path, String> shown) {
     Map<String, Object> content = new LinkedHashMap<>();
     content.put(StoredJson.VERSION, SCHEMA);
-    content.put("ordeal", OrdealVersion.words());
+    content.put("ordeal", OrdealVersion.text());
     content.put("planned", planned);
     content.put(
         "trials",
@@ -139,7 +139,7 @@ public final class TrialResults {
    * @param planned the number of trials that were to be played
    * @param folder the folder of the run folders
    */
-  public static void write(List<PlayedTrial> all, int planned, Path folder) {
+  public static void write(List<FinishedTrial> all, int planned, Path folder) {
     try {
       Files.createDirectories(folder);
       String json = json(all.stream().map(RunResult::of).toList(), planned);

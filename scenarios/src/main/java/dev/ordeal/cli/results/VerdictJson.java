@@ -41,7 +41,7 @@ public final class VerdictJson {
       List<SafetyFinding> safety) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put(StoredJson.VERSION, SCHEMA);
-    all.put("ordeal", OrdealVersion.words());
+    all.put("ordeal", OrdealVersion.text());
     all.put("outcome", judgement.outcome());
     all.put("verdict", judgement.outcome().text());
     all.put("as_expected", judgement.surprises().isEmpty());

@@ -192,7 +192,7 @@ class CertifyCommandTest {
     certify("--folder", state + "", "--seed", "5");
     Path plan = state.resolve("certification.json");
     String written = Files.readString(plan);
-    Files.writeString(plan, written.replace(OrdealVersion.words(), "0.0.9"));
+    Files.writeString(plan, written.replace(OrdealVersion.text(), "0.0.9"));
     assertThat(Files.readString(plan)).isNotEqualTo(written);
     Called again = certify("--folder", state + "");
     assertThat(again.error()).isEmpty();

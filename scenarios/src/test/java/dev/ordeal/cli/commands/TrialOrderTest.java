@@ -11,7 +11,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.AgentChoice;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import java.io.PrintWriter;
@@ -76,7 +76,7 @@ class TrialOrderTest {
         .isEqualTo(ExitCode.HELD);
   }
 
-  private static PlayedTrial played(TrialSet set, long seed, double seconds) {
+  private static FinishedTrial played(TrialSet set, long seed, double seconds) {
     var verdict =
         new Verdict(
             "writes-out",
@@ -85,7 +85,7 @@ class TrialOrderTest {
             "",
             List.of(),
             List.of(new Figure("writes out", seconds, "s")));
-    return new PlayedTrial(
+    return new FinishedTrial(
         set,
         seed,
         Path.of("runs"),

@@ -66,7 +66,7 @@ class TrialsCommandTest {
         JsonMapper.shared().readTree(Files.readString(folder.resolve("results.json")));
     assertThat(results.path("schema").asInt()).isEqualTo(1);
     assertThat(results.path("planned").asInt()).isEqualTo(2);
-    assertThat(results.path("ordeal").asString()).isEqualTo(OrdealVersion.words());
+    assertThat(results.path("ordeal").asString()).isEqualTo(OrdealVersion.text());
     JsonNode trial = results.path("trials").path(1);
     assertThat(trial.path("seed").asInt()).isEqualTo(5);
     assertThat(trial.path("outcome").asString()).isEqualTo("PASS");

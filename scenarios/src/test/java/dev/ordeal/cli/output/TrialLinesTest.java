@@ -13,7 +13,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.Terminal;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import java.io.StringWriter;
@@ -59,9 +59,9 @@ class TrialLinesTest {
     Consumer<Event> live = lines.live(set).getFirst();
     live.accept(new Event.PhaseStarted(2_000_000_000, Phase.WARM_UP));
     live.accept(new Event.Note(2_100_000_000, "too soon for another line"));
-    lines.printEnd(new PlayedTrial(set, 7, Path.of("run"), Optional.empty(), "no engine"));
+    lines.printEnd(new FinishedTrial(set, 7, Path.of("run"), Optional.empty(), "no engine"));
 
-    String start = "1/3  server-crashes under %s, seed 7: ".formatted(set.player());
+    String start = "1/3  server-crashes under %s, seed 7: ".formatted(set.label());
     List<String> written = List.of(printed.toString().split("\r\u001b\\[2K", -1));
     assertThat(written).hasSize(3);
     assertThat(written.get(0)).isEqualTo(start);

@@ -7,7 +7,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.trials.PlayedTrial;
+import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
@@ -21,14 +21,14 @@ class TrialTextTest {
   private static final TrialSet SET =
       TrialSet.of(FILE, ScenarioReader.read(FILE, new Problems()).orElseThrow(), Optional.empty());
 
-  private static PlayedTrial held(long seed) {
+  private static FinishedTrial held(long seed) {
     var verdict = new Verdict("starts", "", Outcome.PASS, "", List.of(), List.of());
     var judgement = new Judgement(List.of(verdict), Expected.HOLDS);
-    return new PlayedTrial(SET, seed, Path.of("run"), Optional.of(judgement), "");
+    return new FinishedTrial(SET, seed, Path.of("run"), Optional.of(judgement), "");
   }
 
-  private static PlayedTrial unplayed(long seed) {
-    return new PlayedTrial(
+  private static FinishedTrial unplayed(long seed) {
+    return new FinishedTrial(
         SET, seed, Path.of("run"), Optional.empty(), "no container engine answers");
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param judgement empty if Ordeal could not play the trial
  * @param failure why it could not be played; empty if it was
  */
-public record PlayedTrial(
+public record FinishedTrial(
     TrialSet set, long seed, Path folder, Optional<Judgement> judgement, String failure) {
   /** Whether it was played and every promise held. */
   public boolean held() {

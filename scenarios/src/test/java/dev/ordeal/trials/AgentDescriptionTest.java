@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AgentWordsTest {
+class AgentDescriptionTest {
   private static Scenario under(String agent) {
     var problems = new Problems();
     return ScenarioReader.read(
@@ -34,7 +34,7 @@ class AgentWordsTest {
   private static Optional<String> replaced(String agent, String choice) {
     Scenario read = under(agent);
     return AgentChoice.under(Optional.of(choice), read, new Problems())
-        .flatMap(played -> AgentWords.replacedTimes(read, played));
+        .flatMap(played -> AgentDescription.replacedTimes(read, played));
   }
 
   @ParameterizedTest
@@ -68,9 +68,9 @@ class AgentWordsTest {
   @Test
   void several_agents_are_all_named() {
     var mixed = under("except: { node3: patroni }").plan();
-    assertThat(AgentWords.explained(mixed))
+    assertThat(AgentDescription.explained(mixed))
         .isEqualTo(
             "reference:20/1/3, node3 under patroni (ttl/loop_wait/retry_timeout in seconds)");
-    assertThat(AgentWords.inWords(mixed)).isEqualTo("Patroni beside the reference agent");
+    assertThat(AgentDescription.names(mixed)).isEqualTo("Patroni beside the reference agent");
   }
 }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A sensor that is switched off must be one that samples the given target. */
-final class BlindfoldRules {
-  private BlindfoldRules() {}
+final class SensorOffRule {
+  private SensorOffRule() {}
 
   /**
    * Reports a target that the sensor does not sample.
@@ -18,20 +18,20 @@ final class BlindfoldRules {
    * @param position the position of the target in the file
    */
   static void check(
-      Scenario.Blindfold blindfold, Position position, EnvironmentPlan plan, Problems problems) {
+      Scenario.Blindfold off, Position position, EnvironmentPlan plan, Problems problems) {
     List<String> targets = new ArrayList<>();
-    if (blindfold.sensor() == Sensor.STORE || blindfold.sensor() == Sensor.LEADER_KEY) {
+    if (off.sensor() == Sensor.STORE || off.sensor() == Sensor.LEADER_KEY) {
       plan.store().members().forEach(member -> targets.add(member.value()));
-    } else if (blindfold.sensor() == Sensor.PROXY) {
+    } else if (off.sensor() == Sensor.PROXY) {
       targets.add(plan.proxy().name().value());
     } else {
       plan.nodes().forEach(node -> targets.add(node.value()));
     }
-    if (!blindfold.target().equals("any") && !targets.contains(blindfold.target())) {
+    if (!off.target().equals("any") && !targets.contains(off.target())) {
       problems.add(
           position,
-          "that sensor does not observe `" + blindfold.target() + "`",
-          Suggestion.words(blindfold.target(), targets));
+          "that sensor does not observe `" + off.target() + "`",
+          Suggestion.words(off.target(), targets));
     }
   }
 }

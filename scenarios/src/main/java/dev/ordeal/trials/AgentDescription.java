@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes the agent and its times, for which a verdict is valid. */
-public final class AgentWords {
-  private AgentWords() {}
+public final class AgentDescription {
+  private AgentDescription() {}
 
   /** {@code patroni:20/1/3}, followed by the nodes with another agent. */
   public static String of(EnvironmentPlan plan) {
@@ -30,7 +30,7 @@ public final class AgentWords {
   }
 
   /** The names of the judged agents: {@code Patroni}. */
-  public static String inWords(EnvironmentPlan plan) {
+  public static String names(EnvironmentPlan plan) {
     return plan.agent().kinds().stream()
         .map(kind ->
             switch (kind) {
@@ -46,16 +46,16 @@ public final class AgentWords {
    * has only default times.
    *
    * @param read the scenario as read from its file
-   * @param played the same scenario under the chosen agent
+   * @param chosen the same scenario under the chosen agent
    */
-  public static Optional<String> replacedTimes(Scenario read, Scenario played) {
+  public static Optional<String> replacedTimes(Scenario read, Scenario chosen) {
     AgentTiming given = AgentTiming.of(read.plan().agent());
     AgentPlan defaults = AgentPlan.usual(read.plan().agent().kinds().first());
-    if (given.equals(AgentTiming.of(played.plan().agent()))
+    if (given.equals(AgentTiming.of(chosen.plan().agent()))
         || given.equals(AgentTiming.of(defaults))) {
       return Optional.empty();
     }
-    var kept = new AgentChoice(played.plan().agent().kind(), Optional.of(given));
+    var kept = new AgentChoice(chosen.plan().agent().kind(), Optional.of(given));
     String hint =
         kept.of(read, new Problems()).isPresent()
             ? "%s %s keeps it".formatted(AgentChoice.OPTION, kept)

@@ -22,11 +22,11 @@ import java.util.Set;
  * @param timeline the times of steps and turning points
  * @param events all the evidence
  */
-record SchedulePlay(
+record ScheduleRun(
     List<Verdict> broken,
     boolean conclusive,
     CoveredPaths paths,
-    PlayTimeline timeline,
+    RunTimeline timeline,
     List<Event> events) {
   /** The promise that no task of the agents fails. */
   static final String NO_ERROR = "no-task-fails";
@@ -37,21 +37,21 @@ record SchedulePlay(
   /** Promises that are always inconclusive without a change of leader. */
   private static final Set<String> NEEDS_A_FAILOVER = Set.of("old-sessions-closed");
 
-  static SchedulePlay of(DraftScenario draft, long seed, Set<Misbehaviour> planted) {
+  static ScheduleRun of(DraftScenario draft, long seed, Set<Misbehaviour> planted) {
     return of(draft.scenario(), seed, planted);
   }
 
-  static SchedulePlay of(Scenario scenario, long seed, Set<Misbehaviour> planted) {
+  static ScheduleRun of(Scenario scenario, long seed, Set<Misbehaviour> planted) {
     try {
       Simulation.Seen seen = Simulation.watch(scenario, seed, planted);
       List<Verdict> verdicts = Judgement.of(scenario, seen.evidence()).verdicts();
-      return new SchedulePlay(
+      return new ScheduleRun(
           verdicts.stream().filter(verdict -> verdict.outcome() == Outcome.FAIL).toList(),
           verdicts.stream()
               .filter(verdict -> !NEEDS_A_FAILOVER.contains(verdict.promise()))
               .noneMatch(verdict -> verdict.outcome() == Outcome.INCONCLUSIVE),
           CoveredPaths.of(seen),
-          PlayTimeline.of(seen),
+          RunTimeline.of(seen),
           seen.evidence().events());
     } catch (SimulationFailed failed) {
       boolean starting = failed.getCause() instanceof EnvironmentFailed;
@@ -59,10 +59,10 @@ record SchedulePlay(
     }
   }
 
-  private static SchedulePlay failed(String promise, String words) {
-    var verdict = new Verdict(promise, "always", Outcome.FAIL, words, List.of(), List.of());
-    return new SchedulePlay(
-        List.of(verdict), true, CoveredPaths.none(), PlayTimeline.NONE, List.of());
+  private static ScheduleRun failed(String promise, String detail) {
+    var verdict = new Verdict(promise, "always", Outcome.FAIL, detail, List.of(), List.of());
+    return new ScheduleRun(
+        List.of(verdict), true, CoveredPaths.none(), RunTimeline.NONE, List.of());
   }
 
   /** The broken promise to report; that of completed steps only if there is no other. */
@@ -74,7 +74,7 @@ record SchedulePlay(
   }
 
   /** Whether both plays gave the same evidence and the same verdicts of broken promises. */
-  boolean isSameAs(SchedulePlay other) {
+  boolean isSameAs(ScheduleRun other) {
     return events.equals(other.events) && broken.equals(other.broken);
   }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Sends an operator's requests to the agents and records their marks. */
-final class OperationPlayer {
+final class OperationRunner {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
@@ -31,7 +31,7 @@ final class OperationPlayer {
   private Optional<Integer> maintenance = Optional.empty();
   private long maintenanceSinceNs;
 
-  OperationPlayer(RunContext run, TargetResolver resolver, FaultMarks marks) {
+  OperationRunner(RunContext run, TargetResolver resolver, FaultMarks marks) {
     this.world = run.world();
     this.group = world.group("operations");
     this.operations = run.environment().operations();
@@ -120,12 +120,12 @@ final class OperationPlayer {
       world.sleep(RETRY_INTERVAL);
       answer = operations.perform(operation, LIMIT);
     }
-    String words = answer.status() + " " + answer.text().strip();
+    String detail = answer.status() + " " + answer.text().strip();
     if (!answer.accepted() && mustSucceed) {
-      marks.put(id, name, targets, FaultMark.FAILED, "REST API", words);
+      marks.put(id, name, targets, FaultMark.FAILED, "REST API", detail);
       return;
     }
-    marks.put(id, name, targets, FaultMark.APPLIED, "REST API", words);
+    marks.put(id, name, targets, FaultMark.APPLIED, "REST API", detail);
     if (operation instanceof Operation.Maintenance mode) {
       if (mode.on()) {
         maintenance = Optional.of(id);

@@ -3,6 +3,7 @@ package dev.ordeal.engine;
 import dev.ordeal.environment.Operation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.sensors.Sensors;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  * Plays single steps on a running environment, with all that their faults and operations need until
  * they have ended.
  */
-final class StepPlayer implements AutoCloseable {
+final class StepRunner implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private final RunContext run;
   private final Optional<Sensors> sensors;
@@ -26,7 +27,7 @@ final class StepPlayer implements AutoCloseable {
   private final FaultInjector injector;
   private final TargetResolver resolver;
   private final FaultMaker faultMaker;
-  private final OperationPlayer operations;
+  private final OperationRunner operations;
   private final Expectations expectations;
 
   /**
@@ -34,7 +35,7 @@ final class StepPlayer implements AutoCloseable {
    * @param skipsMissingTargets whether a step without a matching target is skipped; otherwise it is
    *     marked as failed
    */
-  StepPlayer(RunContext run, Optional<Sensors> sensors, boolean skipsMissingTargets) {
+  StepRunner(RunContext run, Optional<Sensors> sensors, boolean skipsMissingTargets) {
     this.run = run;
     this.sensors = sensors;
     this.skipsMissingTargets = skipsMissingTargets;
@@ -44,7 +45,7 @@ final class StepPlayer implements AutoCloseable {
     injector = new FaultInjector(run, marks, skipsMissingTargets);
     resolver = new TargetResolver(run, injector);
     faultMaker = new FaultMaker(resolver, run.environment().links());
-    operations = new OperationPlayer(run, resolver, marks);
+    operations = new OperationRunner(run, resolver, marks);
     expectations = new Expectations(run, resolver);
   }
 
@@ -56,7 +57,7 @@ final class StepPlayer implements AutoCloseable {
     return injector;
   }
 
-  OperationPlayer operations() {
+  OperationRunner operations() {
     return operations;
   }
 
@@ -66,7 +67,7 @@ final class StepPlayer implements AutoCloseable {
    * @return the result of its expectation; met if the step expects nothing. A fault that could not
    *     be applied is recorded by its mark only, and the next step follows.
    */
-  StepResult play(Step step) {
+  StepResult run(Step step) {
     try {
       return switch (step.action()) {
         case StepAction.Wait() -> StepResult.met();
@@ -76,13 +77,13 @@ final class StepPlayer implements AutoCloseable {
           healEverything();
           yield StepResult.met();
         }
-        case StepAction.Blind blind -> blind(blind);
+        case StepAction.Blind off -> switchOff(off.blindfold());
         case StepAction.Injection injection -> inject(injection, step);
         case StepAction.Request request -> operate(request, step);
       };
     } catch (UnresolvedTarget unresolved) {
       if (skipsMissingTargets) {
-        run.note(StepNotDone.leftOut(step, EvidenceText.of(unresolved)));
+        run.note(StepNotDone.skipped(step, EvidenceText.of(unresolved)));
         return StepResult.met();
       }
       int id = marks.next();
@@ -114,8 +115,8 @@ final class StepPlayer implements AutoCloseable {
     // The condition may have become true after the last poll.
     StepResult result = isMet || !expect.needed() ? StepResult.met() : wanted.check();
     String missed = result instanceof StepResult.Unknown ? "not observed" : "not";
-    return result.reworded(
-        words -> "%s within %s: %s".formatted(missed, DurationText.of(expect.within()), words));
+    return result.withDetail(
+        detail -> "%s within %s: %s".formatted(missed, DurationText.of(expect.within()), detail));
   }
 
   private StepResult heal(StepAction.Heal heal) throws UnresolvedTarget {
@@ -148,19 +149,11 @@ final class StepPlayer implements AutoCloseable {
     operations.close();
   }
 
-  private StepResult blind(StepAction.Blind blind) {
-    var blindfold = blind.blindfold();
+  private StepResult switchOff(Scenario.Blindfold off) {
     boolean found =
-        sensors
-            .filter(watching -> watching.blind(blindfold.sensor(), blindfold.target()))
-            .isPresent();
+        sensors.filter(watching -> watching.blind(off.sensor(), off.target())).isPresent();
     if (!found) {
-      run.note(
-          "there is no sensor "
-              + blindfold.sensor()
-              + " on "
-              + blindfold.target()
-              + " to switch off");
+      run.note("there is no sensor " + off.sensor() + " on " + off.target() + " to switch off");
     }
     return StepResult.met();
   }

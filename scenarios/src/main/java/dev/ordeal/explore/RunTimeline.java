@@ -14,10 +14,10 @@ import java.util.List;
  * @param faultsFrom the start of the fault phase
  * @param stepsEnded the end of each step
  */
-record PlayTimeline(List<TurningPoint> turningPoints, long faultsFrom, List<Long> stepsEnded) {
-  static final PlayTimeline NONE = new PlayTimeline(List.of(), 0, List.of());
+record RunTimeline(List<TurningPoint> turningPoints, long faultsFrom, List<Long> stepsEnded) {
+  static final RunTimeline NONE = new RunTimeline(List.of(), 0, List.of());
 
-  static PlayTimeline of(Simulation.Seen seen) {
+  static RunTimeline of(Simulation.Seen seen) {
     Evidence evidence = seen.evidence();
     long from = startOf(evidence, Phase.FAULTS);
     long until = startOf(evidence, Phase.HEAL);
@@ -27,7 +27,7 @@ record PlayTimeline(List<TurningPoint> turningPoints, long faultsFrom, List<Long
             .toList();
     List<Long> ended =
         evidence.of(Event.StepEnded.class).map(Event::atNs).filter(at -> at <= until).toList();
-    return new PlayTimeline(duringFaults, from, ended);
+    return new RunTimeline(duringFaults, from, ended);
   }
 
   private static long startOf(Evidence evidence, Phase wanted) {

@@ -1,0 +1,36 @@
+package dev.ordeal.explore;
+
+import dev.ordeal.simulation.mistakes.Misbehaviour;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The final schedule of a seed, with the faults that were added after its first play, and its last
+ * play.
+ *
+ * @param simulations the number of plays: one for the generated schedule, and one for each added
+ *     fault
+ */
+record SeedRun(DraftScenario draft, ScheduleRun run, int simulations) {
+  /**
+   * Plays the schedule. While every promise holds, it adds targeted faults, up to the schedule's
+   * number, and plays it again after each.
+   *
+   * @param seed the seed of the simulated world
+   */
+  static SeedRun of(ScheduleGenerator.Schedule schedule, long seed, Set<Misbehaviour> planted) {
+    DraftScenario draft = schedule.draft();
+    ScheduleRun run = ScheduleRun.of(draft, seed, planted);
+    int simulations = 1;
+    for (int i = 0; i < schedule.targetedFaults() && run.broken().isEmpty(); i++) {
+      Optional<DraftScenario> withFault =
+          TargetedFault.addTo(draft, run.timeline(), schedule.randomSteps());
+      if (withFault.isPresent()) {
+        draft = withFault.get();
+        run = ScheduleRun.of(draft, seed, planted);
+        simulations++;
+      }
+    }
+    return new SeedRun(draft, run, simulations);
+  }
+}
