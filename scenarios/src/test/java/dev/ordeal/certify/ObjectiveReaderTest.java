@@ -136,8 +136,9 @@ class ObjectiveReaderTest {
                 + " `primary-loses-power`?",
             "orders.yaml:5:34: trials can show a share from 50% to less than 100%; such as 99%, or"
                 + " no `in` for a promise that must hold in every trial",
-            "orders.yaml:6:13: expected a percentage, not `95`; a number with %, such as 99.5%",
-            "orders.yaml:7:1: an objective file has no key `validfor`; meant `valid-for`?");
+            "orders.yaml:6:13: expected a percentage, not `95`; use a number with %, such as 99.5%",
+            "orders.yaml:7:1: unknown key `validfor` in an objective file; did you mean"
+                + " `valid-for`?");
   }
 
   @Test
@@ -162,9 +163,9 @@ class ObjectiveReaderTest {
         """);
     assertThat(lines())
         .containsExactly(
-            "orders.yaml:4:26: expected a time, not `30`; a number with its unit (ms, s, m, h, d),"
-                + " such as 250ms, 5s or 1m30s",
-            "orders.yaml:5:3: `promises` has no key `writes-ot`; meant `writes-out`?",
+            "orders.yaml:4:26: expected a duration, not `30`; use a number with its unit (ms, s, m,"
+                + " h, d), such as 250ms, 5s or 1m30s",
+            "orders.yaml:5:3: unknown key `writes-ot` in `promises`; did you mean `writes-out`?",
             "orders.yaml:5:3: `registers-linearizable` needs `registers` in the"
                 + " workload; `registers: 50/s`");
   }
@@ -230,9 +231,10 @@ class ObjectiveReaderTest {
     assertThat(reader.read(options, problems)).isEmpty();
     assertThat(lines())
         .containsExactly(
-            "--confidence:1:1: expected a percentage, not `much`; a number with %, such as 99.5%",
-            "--promise:1:24: expected a time, not `5`; a number with its unit (ms, s, m, h, d),"
-                + " such as 250ms, 5s or 1m30s");
+            "--confidence:1:1: expected a percentage, not `much`; use a number with %, such as"
+                + " 99.5%",
+            "--promise:1:24: expected a duration, not `5`; use a number with its unit (ms, s, m, h,"
+                + " d), such as 250ms, 5s or 1m30s");
   }
 
   @Test

@@ -51,7 +51,7 @@ class BadInputTest {
     for (var called :
         List.of(Called.with("validate", "/"), Called.with("validate", "--environments", "/"))) {
       assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-      assertThat(called.error()).startsWith("/:1:1: the file cannot be read as text");
+      assertThat(called.error()).startsWith("/:1:1: could not read the file: it is a folder");
     }
   }
 
@@ -60,7 +60,7 @@ class BadInputTest {
     Path file = BAD.resolve("scenarios/unknown-verb.yaml");
     var called = Called.with("run", file.toString());
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-    assertThat(called.error()).contains("unknown-verb.yaml:5:5: a step has no key `kil`");
+    assertThat(called.error()).contains("unknown-verb.yaml:5:5: unknown key `kil` in a step");
     assertThat(called.output()).isEmpty();
   }
 

@@ -29,7 +29,7 @@ class OrdealTest {
     var called = Called.with(call.split(" ", -1));
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(called.error())
-        .isEqualTo("ordeal: there is no command `valdate`; meant `validate`?\n");
+        .isEqualTo("ordeal: there is no command `valdate`; did you mean `validate`?\n");
     assertThat(called.output()).isEmpty();
   }
 
@@ -37,7 +37,7 @@ class OrdealTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "run --sede 3 x.yaml | ordeal run: there is no option `--sede`; meant `--seed`?",
+        "run --sede 3 x.yaml | ordeal run: there is no option `--sede`; did you mean `--seed`?",
         "up x.yaml y.yaml | ordeal up: unexpected argument `y.yaml`",
         "run | ordeal run: Missing required parameter: 'FILE'",
         "run --seed x y.yaml | ordeal run: Invalid value for option '--seed': 'x' is not a"

@@ -143,7 +143,8 @@ class VerbsTest {
     try (var _ = startHost()) {
       var wrong = Called.with("fault", "kil: leader");
       assertThat(wrong.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-      assertThat(wrong.error()).isEqualTo("step:1:1: a step has no key `kil`; meant `kill`?\n");
+      assertThat(wrong.error())
+          .isEqualTo("step:1:1: unknown key `kil` in a step; did you mean `kill`?\n");
       assertThat(wrong.output()).isEmpty();
     }
   }
@@ -222,7 +223,8 @@ class VerbsTest {
     var name = Called.with("up", "three-node");
     assertThat(name.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(name.error())
-        .isEqualTo("three-node:1:1: there is no environment `three-node`; meant `three-nodes`?\n");
+        .isEqualTo(
+            "three-node:1:1: there is no environment `three-node`; did you mean `three-nodes`?\n");
     var file = Called.with("up", "no/such.yaml");
     assertThat(file.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(file.error()).isEqualTo("no/such.yaml:1:1: there is no such file\n");

@@ -66,11 +66,11 @@ class ManualTest {
   @Test
   void a_misspelt_word_in_an_example_is_found() throws IOException {
     assertThat(problemsOf("- pwoer-off: leader\n"))
-        .containsExactly("a step has no key `pwoer-off`");
+        .containsExactly("unknown key `pwoer-off` in a step");
     assertThat(problemsOf("workload: { writes: 100/s, raeds: 50/s }\n"))
-        .containsExactly("`workload` has no key `raeds`");
+        .containsExactly("unknown key `raeds` in `workload`");
     assertThat(problemsOf("nodes: 3\ndisc: 1GB\n"))
-        .containsExactly("an environment has no key `disc`");
+        .containsExactly("unknown key `disc` in an environment");
   }
 
   @TestFactory

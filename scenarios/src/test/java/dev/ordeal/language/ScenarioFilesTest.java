@@ -97,7 +97,7 @@ class ScenarioFilesTest {
         .extracting(Problem::toString)
         .containsExactly(
             folder.resolve("further/away.yml")
-                + ":2:10: `proxy` has no key `chek`; meant `check`?");
+                + ":2:10: unknown key `chek` in `proxy`; did you mean `check`?");
   }
 
   @Test

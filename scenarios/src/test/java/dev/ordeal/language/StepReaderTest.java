@@ -40,7 +40,7 @@ final class StepReaderTest {
   @Test
   void problems_name_their_position() {
     assertThat(problemsOf("kil: leader"))
-        .containsExactly("step:1:1: a step has no key `kil`; meant `kill`?");
+        .containsExactly("step:1:1: unknown key `kil` in a step; did you mean `kill`?");
     assertThat(problemsOf("kill: node9"))
         .containsExactly("step:1:7: there is no member `node9`; meant `node1`?");
     assertThat(problemsOf("power-off leader")).hasSize(1).first().asString().startsWith("step:1:1");

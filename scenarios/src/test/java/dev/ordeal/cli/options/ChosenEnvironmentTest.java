@@ -221,7 +221,8 @@ class ChosenEnvironmentTest {
     String copy = folder.resolve("copy.yaml").toString();
 
     assertThat(call("run", "three-node").error())
-        .isEqualTo("--environment: there is no environment `three-node`; meant `three-nodes`?\n");
+        .isEqualTo(
+            "--environment: there is no environment `three-node`; did you mean `three-nodes`?\n");
     assertThat(call("run", "no/such.yaml").error())
         .isEqualTo("no/such.yaml:1:1: there is no such file\n");
     assertThat(call("run", copy, "--world", "simulated").error())

@@ -147,8 +147,8 @@ class HaproxyReaderTest {
           """
           inter 3sec  | haproxy.cfg:3:24: expected a time of HAProxy, not `3sec`; such as 3s or 500ms
           inter ${I}  | haproxy.cfg:3:24: expected a time of HAProxy, not `${I}`; such as 3s or 500ms
-          inter 0     | haproxy.cfg:3:24: a time must be longer than zero; such as 5s or 250ms
-          fall 0      | haproxy.cfg:3:23: expected a whole number, not `0`; from 1 to 100
+          inter 0     | haproxy.cfg:3:24: a duration must be greater than zero; use a value such as 5s or 250ms
+          fall 0      | haproxy.cfg:3:23: expected a whole number, not `0`; valid values are from 1 to 100
           fall "3     | haproxy.cfg:3:23: the quote has no end on this line
           """)
   void a_mistake_has_its_place_in_the_configuration(String options, String expected)

@@ -202,7 +202,7 @@ class PatroniReaderTest {
           '{synchronous_mode: on, synchronous_node_count: 3}' | patroni.yml:1:48: 3 synchronous standbys are too many for 3 nodes; at most 2
           services: {}                            | patroni.yml:1:1: this is no configuration of Patroni; patroni.yml, or the output of `patronictl show-config`
           just words                              | patroni.yml:1:1: this is no configuration of Patroni; patroni.yml, or the output of `patronictl show-config`
-          'ttl: {{ ttl }}'                        | patroni.yml:1:7: a key must be a scalar
+          'ttl: {{ ttl }}'                        | patroni.yml:1:7: a key must be a scalar, not a list or mapping
           """)
   void a_mistake_has_its_place_in_the_configuration(String configuration, String expected)
       throws IOException {
@@ -218,7 +218,7 @@ class PatroniReaderTest {
           agent: { configuration-file: patroni.yaml }     | mine.yaml:1:30: there is no file `patroni.yaml`; a path from the folder of this file
           agent: { configuration-file: . }                | mine.yaml:1:30: there is no file `.`; a path from the folder of this file
           agent: { configuration-file: "a\\0b" }          | mine.yaml:1:30: there is no file `a\\u0000b`; a path from the folder of this file
-          agent: { configuration-file: [patroni.yml] }    | mine.yaml:1:30: expected a text, not a list; at least one character
+          agent: { configuration-file: [patroni.yml] }    | mine.yaml:1:30: expected a string, not a list; write at least one character
           proxy: { configuration-file: patroni.yml }      | patroni.yml:1:1: no `listen` or `backend` section has servers here; HAProxy's configuration
           """)
   void a_wrong_path_has_its_place_in_the_environment(String environment, String expected)

@@ -37,7 +37,8 @@ class EnvironmentReaderTest {
 
     assertThat(problems.inOrder())
         .extracting(Problem::toString)
-        .containsExactly("s.yaml:2:14: there is no environment `tree-nodes`; meant `three-nodes`?");
+        .containsExactly(
+            "s.yaml:2:14: there is no environment `tree-nodes`; did you mean `three-nodes`?");
   }
 
   @ParameterizedTest
@@ -60,21 +61,21 @@ class EnvironmentReaderTest {
           agent: {kind: stolon}                               | e.yaml:1:15: `stolon` is not a kind of agent
           agent: {configuration: {ttl: 30}}                   | e.yaml:1:25: `ttl` cannot be set here; meant `agent.ttl`?
           store: {heartbeat: 200ms}                           | e.yaml:1:20: etcd refuses
-          store: {election-timeout: 60s}                      | e.yaml:1:27: etcd takes
+          store: {election-timeout: 60s}                      | e.yaml:1:27: etcd accepts only
           nodes: [node1, node1]                               | e.yaml:1:16: the name `node1` is a duplicate
           nodes: [node1, clients]                             | e.yaml:1:16: the name `clients` is reserved
           nodes: [Node_1]                                     | e.yaml:1:9: expected a name, not `Node_1`
           nodes: 0                                            | e.yaml:1:8: expected a whole number, not `0`
-          node: 3                                             | e.yaml:1:1: an environment has no key `node`; meant `nodes`?
-          proxy: {check-interval: 5}                          | e.yaml:1:25: expected a time, not `5`
-          proxy: {check-interval: 0s}                         | e.yaml:1:25: a time must be longer than zero
+          node: 3                                             | e.yaml:1:1: unknown key `node` in an environment; did you mean `nodes`?
+          proxy: {check-interval: 5}                          | e.yaml:1:25: expected a duration, not `5`
+          proxy: {check-interval: 0s}                         | e.yaml:1:25: a duration must be greater than zero
           proxy: {fall: 0}                                    | e.yaml:1:15: expected a whole number
           proxy: {check: udp}                                 | e.yaml:1:16: `udp` is not a health check
           proxy: {name: etcd1}                                | e.yaml:1:15: the name `etcd1` is a duplicate
           disk: 10MB                                          | e.yaml:1:7: a data volume cannot have
           disk: large                                         | e.yaml:1:7: expected a size, not `large`
           postgresql: {parameters: {port: 5433}}              | e.yaml:1:27: `port` cannot be set here
-          'nodes: 3, nodes: 4'                                | e.yaml:1:16: not YAML
+          'nodes: 3, nodes: 4'                                | e.yaml:1:16: invalid YAML
           """)
   void a_problem_is_reported_at_its_position(String text, String expected) {
     List<String> problems = problemsOf(text.replaceAll("^'|'$", ""));

@@ -15,7 +15,8 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
   public static Lsn parse(String text) {
     int slash = text.indexOf('/');
     if (slash < 1 || slash > 8 || text.length() - slash - 1 > 8 || slash == text.length() - 1) {
-      throw new IllegalArgumentException("not a log sequence number: '" + text + "'");
+      throw new IllegalArgumentException(
+          "invalid LSN '" + text + "'; expected a value such as 0/3000060");
     }
     long high = HexFormat.fromHexDigitsToLong(text, 0, slash);
     long low = HexFormat.fromHexDigitsToLong(text, slash + 1, text.length());

@@ -11,7 +11,10 @@ public record NodeName(String value) implements Comparable<NodeName> {
 
   public NodeName {
     if (!isValid(value)) {
-      throw new IllegalArgumentException("not a host name label: '" + value + "'");
+      throw new IllegalArgumentException(
+          "invalid name '"
+              + value
+              + "'; use up to 63 lower-case letters, digits and inner hyphens");
     }
   }
 

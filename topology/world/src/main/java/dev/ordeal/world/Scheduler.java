@@ -153,9 +153,10 @@ final class Scheduler {
     checkQueueLength(dueNow.size() + later.size(), "wake-ups are due");
   }
 
-  void checkQueueLength(int length, String words) {
+  void checkQueueLength(int length, String what) {
     if (length > limits.queueLength()) {
-      throw new IllegalStateException("more than " + limits.queueLength() + " " + words);
+      throw new IllegalStateException(
+          "simulation limit exceeded: more than " + limits.queueLength() + " " + what);
     }
   }
 
@@ -223,7 +224,7 @@ final class Scheduler {
           runAction(action);
         }
       } else {
-        fail("no task can continue: " + waitingTasks(), null);
+        fail("deadlock in the simulation, no task can continue: " + waitingTasks(), null);
       }
     }
     return null;
@@ -286,11 +287,15 @@ final class Scheduler {
       now = instant;
     }
     if (++wakeUps > limits.wakeUps()) {
-      fail("more than " + limits.wakeUps() + " wake-ups", null);
+      fail("simulation limit exceeded: more than " + limits.wakeUps() + " wake-ups", null);
       return false;
     }
     if (now > lastInstant) {
-      fail("more than " + DurationText.of(limits.virtualTime()) + " of virtual time", null);
+      fail(
+          "simulation limit exceeded: more than "
+              + DurationText.of(limits.virtualTime())
+              + " of virtual time",
+          null);
       return false;
     }
     return true;
@@ -301,22 +306,22 @@ final class Scheduler {
     try {
       action.run();
     } catch (Throwable error) {
-      fail("an action failed: " + error, error);
+      fail("a scheduled action failed: " + error, error);
     } finally {
       inAction = false;
     }
   }
 
   private String waitingTasks() {
-    List<String> words = new ArrayList<>();
+    List<String> waits = new ArrayList<>();
     for (SimulatedTask task : waiting) {
       if (!task.isDone()) {
-        words.add(
+        waits.add(
             task + " waits for " + task.waitsFor + (task.group.isFrozen() ? " and is frozen" : ""));
       }
     }
-    int more = words.size() - MOST_NAMED;
-    String named = String.join(", ", words.subList(0, Math.min(words.size(), MOST_NAMED)));
+    int more = waits.size() - MOST_NAMED;
+    String named = String.join(", ", waits.subList(0, Math.min(waits.size(), MOST_NAMED)));
     return (named.isEmpty() ? "no task is left" : named)
         + (more > 0 ? ", and " + more + " more" : "");
   }
@@ -329,15 +334,15 @@ final class Scheduler {
   }
 
   /** Ends the run with a message that names the running task, the virtual time and the seed. */
-  private void fail(String words, @Nullable Throwable cause) {
+  private void fail(String reason, @Nullable Throwable cause) {
     if (!ending.compareAndSet(false, true)) {
       return;
     }
     SimulatedTask task = holder;
     String message =
         "%s (running task: %s, virtual time %.6f s, seed %d)"
-            .formatted(words, task == null ? "none" : task, now / 1e9, seed);
-    failure = cause == null ? new SimulationFailed(message) : new SimulationFailed(message, cause);
+            .formatted(reason, task == null ? "none" : task, now / 1e9, seed);
+    failure = new SimulationFailed(message, cause);
     over.countDown();
   }
 
@@ -364,7 +369,7 @@ final class Scheduler {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      fail("interrupted from outside", e);
+      fail("the simulation was interrupted", e);
     }
     SimulationFailed broken = failure;
     if (broken != null) {
@@ -379,9 +384,9 @@ final class Scheduler {
       stack.setStackTrace(task.thread().getStackTrace());
     }
     fail(
-        "no progress for "
+        "the simulation made no progress for "
             + DurationText.of(limits.wallTime())
-            + " of wall time; a task computes or blocks outside the simulated world",
+            + " of wall time; a task is looping or is blocked outside the simulated world",
         stack);
     if (task != null) {
       task.thread().interrupt();

@@ -16,7 +16,7 @@ final class SimulatedTask implements Task {
   /** Whether the scheduler lists it among the tasks without a timeout. */
   boolean waitsWithoutTimeout;
 
-  /** What the task waits for, in words. */
+  /** What the task waits for, for messages. */
   String waitsFor = "its first turn";
 
   private final Scheduler scheduler;

@@ -94,8 +94,8 @@ public final class SimulatedWorld implements World {
   }
 
   /**
-   * Suspends the machine of {@code group}: its tasks and the monotonic clock that they see stand
-   * still, while the wall clock goes on.
+   * Suspends the machine of {@code group}: its tasks and the monotonic clock that they see stop,
+   * while the wall clock keeps running.
    */
   public void suspend(TaskGroup group) {
     ownGroup(group).suspend();
@@ -108,7 +108,7 @@ public final class SimulatedWorld implements World {
 
   private static SimulatedTaskGroup ownGroup(TaskGroup group) {
     if (!(group instanceof SimulatedTaskGroup ownGroup)) {
-      throw new IllegalArgumentException("group '" + group.name() + "' is not of this world");
+      throw new IllegalArgumentException("group '" + group.name() + "' belongs to another world");
     }
     return ownGroup;
   }

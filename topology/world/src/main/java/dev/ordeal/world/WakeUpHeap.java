@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A binary heap of actions and timeouts, by (time, sequence). The keys are in arrays of their own,
  * so that comparing entries reads no object.
  *
- * <p>Two of {@link java.util.PriorityQueue} instead cost about 3 % more processor time in the
- * scenario of {@code ./ordeal doctor --simulation}.
+ * <p>Two of {@link java.util.PriorityQueue} instead cost about 3 % more CPU time in the scenario of
+ * {@code ./ordeal doctor --simulation}.
  */
 final class WakeUpHeap {
   private @Nullable Object[] entries = new @Nullable Object[16];
@@ -128,7 +128,7 @@ final class WakeUpHeap {
   private Object get(int index) {
     Object found = entries[index];
     if (found == null) {
-      throw new IllegalStateException("a hole in the heap");
+      throw new IllegalStateException("the wake-up heap has no entry at index " + index);
     }
     return found;
   }

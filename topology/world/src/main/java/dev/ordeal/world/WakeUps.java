@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * the first at its end: polling is free, and adding moves few entries. Further actions are in a
  * heap. Timeouts have a heap of their own, since most are removed before they are due.
  *
- * <p>One {@link java.util.PriorityQueue} for everything costs at least 10 % more processor time in
- * the scenario of {@code ./ordeal doctor --simulation}.
+ * <p>One {@link java.util.PriorityQueue} for everything costs at least 10 % more CPU time in the
+ * scenario of {@code ./ordeal doctor --simulation}.
  */
 final class WakeUps {
   private static final int NEAR = 256;

@@ -48,8 +48,8 @@ public interface World {
   <T> Mailbox<T> mailbox();
 
   /**
-   * A stream of random numbers derived from the world's seed and {@code name} alone: drawing from
-   * one stream does not change the others. The same name gives the same stream from its beginning.
+   * A stream of random numbers derived from the world's seed and {@code name} alone: using one
+   * stream does not change the others. The same name gives the same stream from its beginning.
    */
   RandomGenerator random(String name);
 }

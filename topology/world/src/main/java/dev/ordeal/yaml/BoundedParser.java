@@ -24,7 +24,11 @@ public final class BoundedParser implements Parser {
     private static final long serialVersionUID = 1L;
 
     TooDeep(Optional<Mark> place) {
-      super("at most " + DEEPEST + " levels", Optional.empty(), "nested too deeply", place);
+      super(
+          "use at most " + DEEPEST + " levels",
+          Optional.empty(),
+          "lists and mappings are nested too deeply",
+          place);
     }
   }
 

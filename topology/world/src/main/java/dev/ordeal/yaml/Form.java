@@ -34,7 +34,7 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
 
   /**
    * The valid values, so that they can be checked further although others are wrong; empty if the
-   * node is no mapping.
+   * node is not a mapping.
    */
   public Optional<Values> readPartly(LocatedNode node, Problems problems) {
     if (!(node instanceof LocatedNode.Mapping mapping)) {
@@ -49,7 +49,7 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
       if (field.isEmpty()) {
         problems.add(
             entry.key().position(),
-            what + " has no key `" + entry.key().text() + "`",
+            "unknown key `" + entry.key().text() + "` in " + what,
             Suggestion.words(entry.key().text(), names()));
         continue;
       }
@@ -76,17 +76,16 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
     String text = node instanceof LocatedNode.Scalar scalar ? scalar.text().strip() : "";
     for (String name : names()) {
       if (text.equals(name)) {
-        return "`" + name + ": ` and a value";
+        return "write `" + name + ": ` and a value";
       }
       if (text.matches(Pattern.quote(name) + "[: ].+")) {
-        return "`" + name + ": " + text.substring(name.length() + 1).strip() + "`";
+        return "did you mean `" + name + ": " + text.substring(name.length() + 1).strip() + "`?";
       }
     }
-    return text.isEmpty()
-        ? "keys are " + String.join(", ", names())
-        : onlyCandidate(node)
-            .map(field -> "`{ " + field.name() + ": " + text + " }`")
-            .orElseGet(() -> "keys are " + String.join(", ", names()));
+    return onlyCandidate(node)
+        .filter(_ -> !text.isEmpty())
+        .map(field -> "did you mean `{ " + field.name() + ": " + text + " }`?")
+        .orElseGet(() -> "valid keys are " + String.join(", ", names()));
   }
 
   /**
@@ -111,22 +110,14 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
    * A shape that reads as {@link #readPartly}, but is empty if a required key could not be read.
    */
   public Shape<Values> partly() {
-    Form self = this;
-    return new Shape<>() {
-      @Override
-      public Optional<Values> read(LocatedNode node, Problems problems) {
-        return readPartly(node, problems)
-            .filter(values ->
-                fields.stream()
-                    .filter(Field::required)
-                    .allMatch(field -> values.get(field).isPresent()));
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        return self.schema();
-      }
-    };
+    return Shape.of(
+        this::schema,
+        (node, problems) ->
+            readPartly(node, problems)
+                .filter(values ->
+                    fields.stream()
+                        .filter(Field::required)
+                        .allMatch(field -> values.get(field).isPresent())));
   }
 
   @Override

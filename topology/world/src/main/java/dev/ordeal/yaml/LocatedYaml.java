@@ -32,7 +32,7 @@ public final class LocatedYaml {
       return problems.none(
           start,
           "the file is too large: " + text.length() + " characters",
-          "at most " + LARGEST_FILE_IN_CHARACTERS);
+          "the limit is " + LARGEST_FILE_IN_CHARACTERS);
     }
     try {
       var events = new BoundedParser(LoadSettings.builder().setLabel(file).build(), text);
@@ -47,7 +47,7 @@ public final class LocatedYaml {
         return problems.none(
             events.peekEvent().getStartMark().map(mark -> position(file, mark)).orElse(start),
             "a second YAML document begins here",
-            "one document per file");
+            "put each document in its own file");
       }
       return root;
     } catch (BoundedParser.TooDeep deep) {
@@ -58,20 +58,21 @@ public final class LocatedYaml {
       if (space.isPresent()) {
         return problems.none(
             space.get(),
-            "a no-break space where YAML needs an ordinary one",
-            "copied text may contain it");
+            "invalid YAML: no-break space (U+00A0)",
+            "replace it with an ordinary space");
       }
       return problems.none(
           place,
-          "not YAML: " + oneLine(broken.getProblem() == null ? "" : broken.getProblem()),
+          "invalid YAML: " + oneLine(broken.getProblem() == null ? "" : broken.getProblem()),
           broken.getContext() == null ? "" : oneLine(broken.getContext()));
     } catch (ReaderException control) {
       return problems.none(
           Position.of(file, text, control.getPosition()),
           "the control character U+%04X is not allowed".formatted(control.getCodePoint()),
-          "its escape sequence, in double quotes");
+          "remove it, or write its escape sequence in double quotes");
     } catch (YamlEngineException broken) {
-      return problems.none(start, "not YAML: " + oneLine(String.valueOf(broken.getMessage())), "");
+      return problems.none(
+          start, "invalid YAML: " + oneLine(String.valueOf(broken.getMessage())), "");
     }
   }
 

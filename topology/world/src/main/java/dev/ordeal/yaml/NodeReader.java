@@ -91,7 +91,7 @@ final class NodeReader {
       LocatedNode key = read(depth + 1);
       LocatedNode value = read(depth + 1);
       if (!(key instanceof LocatedNode.Scalar word)) {
-        problems.add(key.position(), "a key must be a scalar", "");
+        problems.add(key.position(), "a key must be a scalar, not a list or mapping", "");
       } else if (word.text().equals("<<") && !word.quoted()) {
         merge(value, merged);
       } else {
@@ -99,8 +99,8 @@ final class NodeReader {
         if (before != null) {
           problems.add(
               word.position(),
-              "the key `" + word.text() + "` is a duplicate",
-              "the first is on line " + before.key().position().line());
+              "duplicate key `" + word.text() + "`",
+              "it is already set on line " + before.key().position().line());
         }
       }
     }
@@ -120,13 +120,15 @@ final class NodeReader {
         mapping.entries().forEach(entry -> merged.putIfAbsent(entry.key().text(), entry));
       } else if (complete) {
         problems.add(
-            each.position(), "`<<` takes a mapping, not " + Scalars.kind(each), "such as *usual");
+            each.position(),
+            "`<<` takes a mapping, not " + Scalars.kind(each),
+            "use an alias of a mapping, such as *defaults");
       }
     }
   }
 
-  private void addFatal(Position position, String wrong, String meant) {
-    problems.add(position, wrong, meant);
+  private void addFatal(Position position, String message, String hint) {
+    problems.add(position, message, hint);
     complete = false;
   }
 
@@ -136,7 +138,7 @@ final class NodeReader {
       addFatal(
           position,
           "the alias `*" + anchor + "` has no anchor",
-          "`&" + anchor + "` at a value that ends before the alias");
+          "put `&" + anchor + "` on a value that ends before the alias");
       return new LocatedNode.Scalar(position, "", true);
     }
     return expand(node, position, depth);
@@ -145,7 +147,7 @@ final class NodeReader {
   private LocatedNode expand(LocatedNode node, Position position, int depth) {
     if (++expandedNodes > MOST_EXPANDED_NODES || depth > BoundedParser.DEEPEST) {
       if (complete) {
-        addFatal(position, "the aliases up to here expand to too many values", "fewer aliases");
+        addFatal(position, "the aliases up to here expand to too many values", "use fewer aliases");
       }
       return new LocatedNode.Scalar(position, "", true);
     }
@@ -176,6 +178,6 @@ final class NodeReader {
             addFatal(
                 position,
                 "`" + name + "` is a YAML tag, which is not supported",
-                "quotes around a value that begins with `!`"));
+                "put quotes around a value that begins with `!`"));
   }
 }

@@ -3,17 +3,17 @@ package dev.ordeal.yaml;
 import java.util.regex.Pattern;
 
 /**
- * A mistake in a file, and what its author probably meant.
+ * An error in a file, with a hint on how to fix it.
  *
- * @param wrong what is wrong, in words, without a full stop
- * @param meant what would be right; may be empty
+ * @param wrong what is wrong, without a full stop
+ * @param meant what to do about it; may be empty
  */
 public record Problem(Position position, String wrong, String meant) {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
   /**
-   * {@code file:line:column: what is wrong; what was meant}, on one line. Control characters are
-   * escaped, since text of the file could otherwise control the terminal.
+   * {@code file:line:column: message; hint}, on one line. Control characters are escaped, since
+   * text of the file could otherwise control the terminal.
    */
   @Override
   public String toString() {

@@ -18,15 +18,15 @@ public final class Problems {
   /**
    * Notes a problem.
    *
-   * @param meant what would be right; may be empty
+   * @param hint what to do about it; may be empty
    */
-  public void add(Position position, String wrong, String meant) {
-    found.add(new Problem(position, wrong, meant));
+  public void add(Position position, String message, String hint) {
+    found.add(new Problem(position, message, hint));
   }
 
   /** Notes a problem and returns empty, for readers that return an optional. */
-  public <T> Optional<T> none(Position position, String wrong, String meant) {
-    add(position, wrong, meant);
+  public <T> Optional<T> none(Position position, String message, String hint) {
+    add(position, message, hint);
     return Optional.empty();
   }
 
@@ -35,7 +35,7 @@ public final class Problems {
     found.addAll(others.found);
   }
 
-  /** Notes something that is no problem, but that the file's author should know. */
+  /** Notes something that is not an error, but that the file's author should know. */
   public void note(String text) {
     notes.add(text);
   }

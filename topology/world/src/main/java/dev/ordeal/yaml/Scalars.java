@@ -13,9 +13,9 @@ public final class Scalars {
   /** A string that is not blank. */
   public static final Shape<String> TEXT =
       scalar(
-          "a text",
-          text("string", ".*\\S.*|[\\s\\S]*\\S[\\s\\S]*"),
-          "at least one character",
+          "a string",
+          text(".*\\S.*|[\\s\\S]*\\S[\\s\\S]*"),
+          "write at least one character",
           text -> text.isBlank() ? Optional.empty() : Optional.of(text.strip()));
 
   private static final Duration LONGEST = Duration.ofDays(365);
@@ -24,19 +24,25 @@ public final class Scalars {
   /** A duration longer than zero. */
   public static final Shape<Duration> DURATION =
       duration()
-          .that(time -> time.isPositive(), "a time must be longer than zero", "such as 5s or 250ms")
+          .that(
+              time -> time.isPositive(),
+              "a duration must be greater than zero",
+              "use a value such as 5s or 250ms")
           .that(
               time -> time.compareTo(LONGEST) <= 0,
-              "a time is at most " + Quantity.words(LONGEST),
+              "a duration must not exceed " + Quantity.words(LONGEST),
               "");
 
   /** A duration of either sign, but not zero. */
   public static final Shape<Duration> OFFSET =
       duration()
-          .that(time -> !time.isZero(), "an offset must not be zero", "such as 10m or -2h")
+          .that(
+              time -> !time.isZero(),
+              "an offset must not be zero",
+              "use a value such as 10m or -2h")
           .that(
               time -> time.abs().compareTo(LONGEST.multipliedBy(10)) <= 0,
-              "an offset is at most " + Quantity.words(LONGEST.multipliedBy(10)),
+              "an offset must not exceed " + Quantity.words(LONGEST.multipliedBy(10)),
               "");
 
   public static final Shape<Double> RATE =
@@ -52,13 +58,13 @@ public final class Scalars {
               Quantity.SIZE,
               "a number with its unit (B, KB, MB, GB, TB), such as 64KB or 1MB",
               Quantity::size)
-          .that(bytes -> bytes <= LARGEST, "a size is at most 1024TB", "");
+          .that(bytes -> bytes <= LARGEST, "a size must not exceed 1024TB", "");
 
   /** A share as a fraction between 0 and 1. */
   public static final Shape<Double> PERCENT =
       quantity(
               "a percentage", Quantity.PERCENT, "a number with %, such as 99.5%", Quantity::percent)
-          .that(share -> share <= 1, "a percentage is at most 100%", "");
+          .that(share -> share <= 1, "a percentage must not exceed 100%", "");
 
   /** Bytes per second. */
   public static final Shape<Long> BANDWIDTH =
@@ -67,8 +73,11 @@ public final class Scalars {
               Quantity.BANDWIDTH,
               "bytes per second with their unit (B, KB, MB, GB), such as 64KB/s",
               Quantity::bandwidth)
-          .that(bytes -> bytes > 0, "a bandwidth must be above zero", "`cut` with `by: stall`")
-          .that(bytes -> bytes <= LARGEST, "a bandwidth is at most 1024TB/s", "");
+          .that(
+              bytes -> bytes > 0,
+              "a bandwidth must be greater than zero",
+              "to stop all traffic, use `cut` with `by: stall`")
+          .that(bytes -> bytes <= LARGEST, "a bandwidth must not exceed 1024TB/s", "");
 
   /** A boolean. YAML 1.2 knows only true and false; on and off are accepted too, in any case. */
   public static final Shape<Boolean> SWITCH =
@@ -97,7 +106,7 @@ public final class Scalars {
                 && time.compareTo(most) <= 0
                 && time.toNanos() % 1_000_000 == 0,
         component
-            + " takes whole milliseconds from "
+            + " accepts only whole milliseconds from "
             + Quantity.words(least)
             + " to "
             + Quantity.words(most),
@@ -112,7 +121,9 @@ public final class Scalars {
     return scalar(
         "a whole number",
         schema,
-        least == most ? "only " + least : "from " + least + " to " + most,
+        least == most
+            ? "the only valid value is " + least
+            : "valid values are from " + least + " to " + most,
         text -> {
           if (!text.matches("-?[0-9]{1,9}")) {
             return Optional.empty();
@@ -122,34 +133,23 @@ public final class Scalars {
         });
   }
 
-  /** One of several words, each of which stands for a value. */
-  public static <T> Shape<T> oneOf(String what, SequencedMap<String, T> words) {
-    List<String> known = List.copyOf(words.sequencedKeySet());
-    return new Shape<>() {
-      @Override
-      public Optional<T> read(LocatedNode node, Problems problems) {
-        if (!(node instanceof LocatedNode.Scalar scalar)) {
-          return problems.none(
-              node.position(),
-              "expected " + what + ", not " + kind(node),
-              "one of " + String.join(", ", known));
-        }
-        T value = words.get(scalar.text());
-        if (value == null) {
-          return problems.none(
-              node.position(),
-              "`" + scalar.text() + "` is not " + what,
-              Suggestion.words(scalar.text(), known));
-        }
-        return Optional.of(value);
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
+  /** One of several keywords, each with its value. */
+  public static <T> Shape<T> oneOf(String what, SequencedMap<String, T> keywords) {
+    List<String> known = List.copyOf(keywords.sequencedKeySet());
+    return Shape.of(
         // Plain `none` and `off` are strings in YAML 1.2.
-        return Shape.schema("enum", known);
-      }
-    };
+        () -> Shape.schema("enum", known),
+        (node, problems) -> {
+          if (!(node instanceof LocatedNode.Scalar scalar)) {
+            return unexpected(node, what, "use one of " + String.join(", ", known), problems);
+          }
+          return Optional.ofNullable(keywords.get(scalar.text()))
+              .or(() ->
+                  problems.none(
+                      node.position(),
+                      "`" + scalar.text() + "` is not " + what,
+                      Suggestion.words(scalar.text(), known)));
+        });
   }
 
   /** The constants of an enum, written in lower case with hyphens. */
@@ -159,36 +159,36 @@ public final class Scalars {
 
   /** Some constants of an enum, written in lower case with hyphens. */
   public static <E extends Enum<E>> Shape<E> oneOf(String what, List<E> constants) {
-    SequencedMap<String, E> words = new LinkedHashMap<>();
+    SequencedMap<String, E> keywords = new LinkedHashMap<>();
     for (E constant : constants) {
-      words.put(word(constant), constant);
+      keywords.put(word(constant), constant);
     }
-    return oneOf(what, words);
+    return oneOf(what, keywords);
   }
 
   /** How a constant is written in files: {@code ANY_REPLICA} as {@code any-replica}. */
   public static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static Shape<Duration> duration() {
     return quantity(
-        "a time",
+        "a duration",
         Quantity.DURATION,
         "a number with its unit (ms, s, m, h, d), such as 250ms, 5s or 1m30s",
         Quantity::duration);
   }
 
   private static <T> Shape<T> quantity(
-      String what, String form, String meant, Function<String, Optional<T>> parse) {
-    SequencedMap<String, Object> schema = text("string", "^" + form + "$");
+      String what, String form, String hint, Function<String, Optional<T>> parse) {
+    SequencedMap<String, Object> schema = text("^" + form + "$");
     // Editors show this instead of the expression.
-    schema.put("patternErrorMessage", "expected " + what + ": " + meant);
-    return scalar(what, schema, meant, parse);
+    schema.put("patternErrorMessage", "expected " + what + ": " + hint);
+    return scalar(what, schema, "use " + hint, parse);
   }
 
-  private static SequencedMap<String, Object> text(String type, String pattern) {
-    SequencedMap<String, Object> schema = Shape.schema("type", type);
+  private static SequencedMap<String, Object> text(String pattern) {
+    SequencedMap<String, Object> schema = Shape.schema("type", "string");
     schema.put("pattern", pattern);
     return schema;
   }
@@ -197,35 +197,34 @@ public final class Scalars {
    * A single value.
    *
    * @param what what it is, with its article
-   * @param meant how it is written; may be empty
+   * @param hint how to write it; may be empty
    */
   public static <T> Shape<T> scalar(
       String what,
       SequencedMap<String, Object> schema,
-      String meant,
+      String hint,
       Function<String, Optional<T>> parse) {
-    return new Shape<>() {
-      @Override
-      public Optional<T> read(LocatedNode node, Problems problems) {
-        if (!(node instanceof LocatedNode.Scalar scalar)) {
-          return problems.none(node.position(), "expected " + what + ", not " + kind(node), meant);
-        }
-        Optional<T> value = parse.apply(scalar.text());
-        if (value.isEmpty()) {
-          String shown = scalar.text().isBlank() ? "nothing" : "`" + scalar.text().strip() + "`";
-          return problems.none(node.position(), "expected " + what + ", not " + shown, meant);
-        }
-        return value;
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        return new LinkedHashMap<>(schema);
-      }
-    };
+    return Shape.of(
+        () -> new LinkedHashMap<>(schema),
+        (node, problems) -> {
+          if (!(node instanceof LocatedNode.Scalar scalar)) {
+            return unexpected(node, what, hint, problems);
+          }
+          String shown =
+              scalar.text().isBlank() ? "an empty value" : "`" + scalar.text().strip() + "`";
+          return parse
+              .apply(scalar.text())
+              .or(() ->
+                  problems.none(node.position(), "expected " + what + ", not " + shown, hint));
+        });
   }
 
-  /** What a node is, in words. */
+  /** Reports a node of the wrong kind, such as a list in place of a scalar. */
+  static <T> Optional<T> unexpected(LocatedNode node, String what, String hint, Problems problems) {
+    return problems.none(node.position(), "expected " + what + ", not " + kind(node), hint);
+  }
+
+  /** Describes a node for a message. */
   static String kind(LocatedNode node) {
     return switch (node) {
       case LocatedNode.Scalar scalar -> "the value `" + scalar.text() + "`";

@@ -3,8 +3,10 @@ package dev.ordeal.yaml;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The permitted form of a value in a file; both the reader and the JSON Schema derive from it.
@@ -18,56 +20,46 @@ public interface Shape<T> {
   /** The JSON Schema of this shape, as maps, lists, strings, numbers and booleans. */
   SequencedMap<String, Object> schema();
 
-  /** The same shape with its value converted; {@code change} must not fail. */
-  default <U> Shape<U> map(Function<? super T, ? extends U> change) {
-    Shape<T> self = this;
+  /** A shape of a reader and its schema; {@code schema} must return a new map for each call. */
+  static <T> Shape<T> of(
+      Supplier<SequencedMap<String, Object>> schema,
+      BiFunction<LocatedNode, Problems, Optional<T>> reader) {
     return new Shape<>() {
       @Override
-      public Optional<U> read(LocatedNode node, Problems problems) {
-        return self.read(node, problems).map(change);
+      public Optional<T> read(LocatedNode node, Problems problems) {
+        return reader.apply(node, problems);
       }
 
       @Override
       public SequencedMap<String, Object> schema() {
-        return self.schema();
+        return schema.get();
       }
     };
   }
 
-  /** The same shape, restricted to the values that {@code holds} accepts. */
-  default Shape<T> that(Predicate<? super T> holds, String wrong, String meant) {
-    Shape<T> self = this;
-    return new Shape<>() {
-      @Override
-      public Optional<T> read(LocatedNode node, Problems problems) {
-        Optional<T> value = self.read(node, problems);
-        if (value.isPresent() && !holds.test(value.get())) {
-          return problems.none(node.position(), wrong, meant);
-        }
-        return value;
-      }
+  /** The same shape with its value converted; {@code change} must not fail. */
+  default <U> Shape<U> map(Function<? super T, ? extends U> change) {
+    return of(this::schema, (node, problems) -> read(node, problems).map(change));
+  }
 
-      @Override
-      public SequencedMap<String, Object> schema() {
-        return self.schema();
-      }
-    };
+  /** The same shape, restricted to the values that {@code holds} accepts. */
+  default Shape<T> that(Predicate<? super T> holds, String message, String hint) {
+    return of(
+        this::schema,
+        (node, problems) -> {
+          Optional<T> value = read(node, problems);
+          return value.isPresent() && !holds.test(value.get())
+              ? problems.none(node.position(), message, hint)
+              : value;
+        });
   }
 
   /** The same shape with the position of its value. */
   default Shape<Located<T>> located() {
-    Shape<T> self = this;
-    return new Shape<>() {
-      @Override
-      public Optional<Located<T>> read(LocatedNode node, Problems problems) {
-        return self.read(node, problems).map(value -> new Located<>(node.position(), value));
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        return self.schema();
-      }
-    };
+    return of(
+        this::schema,
+        (node, problems) ->
+            read(node, problems).map(value -> new Located<>(node.position(), value)));
   }
 
   /** A schema with one key, to which others can be added. */

@@ -13,17 +13,7 @@ import java.util.function.Predicate;
 public final class Shapes {
   /** Any value, as JSON text, to be passed on unchanged. */
   public static final Shape<String> ANYTHING =
-      new Shape<>() {
-        @Override
-        public Optional<String> read(LocatedNode node, Problems problems) {
-          return Optional.of(JsonWriter.of(node));
-        }
-
-        @Override
-        public SequencedMap<String, Object> schema() {
-          return new LinkedHashMap<>();
-        }
-      };
+      Shape.of(LinkedHashMap::new, (node, _) -> Optional.of(JsonWriter.of(node)));
 
   private Shapes() {}
 
@@ -34,34 +24,27 @@ public final class Shapes {
 
   /**
    * The valid items of a list, so that they can be checked further although others are wrong; empty
-   * if the node is no list or has no valid item.
+   * if the node is not a list or has no valid item.
    */
   public static <T> Shape<List<T>> partlyListOf(String what, Shape<T> item) {
-    return new Shape<>() {
-      @Override
-      public Optional<List<T>> read(LocatedNode node, Problems problems) {
-        if (!(node instanceof LocatedNode.Sequence sequence)) {
-          return problems.none(
-              node.position(),
-              "expected " + what + ", not " + Scalars.kind(node),
-              "a list, as [a, b]");
-        }
-        if (sequence.items().isEmpty()) {
-          return problems.none(node.position(), what + " must not be empty", "");
-        }
-        List<T> read = new ArrayList<>();
-        sequence.items().forEach(each -> item.read(each, problems).ifPresent(read::add));
-        return read.isEmpty() ? Optional.empty() : Optional.of(read);
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        SequencedMap<String, Object> schema = Shape.schema("type", "array");
-        schema.put("minItems", 1);
-        schema.put("items", item.schema());
-        return schema;
-      }
-    };
+    return Shape.of(
+        () -> {
+          SequencedMap<String, Object> schema = Shape.schema("type", "array");
+          schema.put("minItems", 1);
+          schema.put("items", item.schema());
+          return schema;
+        },
+        (node, problems) -> {
+          if (!(node instanceof LocatedNode.Sequence sequence)) {
+            return Scalars.unexpected(node, what, "write a list, such as [a, b]", problems);
+          }
+          if (sequence.items().isEmpty()) {
+            return problems.none(node.position(), what + " must not be empty", "");
+          }
+          List<T> read = new ArrayList<>();
+          sequence.items().forEach(each -> item.read(each, problems).ifPresent(read::add));
+          return read.isEmpty() ? Optional.empty() : Optional.of(read);
+        });
   }
 
   /** One item or a list of them. */
@@ -73,17 +56,10 @@ public final class Shapes {
   /** Shape {@code one} if {@code first} accepts the node, otherwise {@code other}. */
   public static <T> Shape<T> either(
       Predicate<LocatedNode> first, Shape<? extends T> one, Shape<? extends T> other) {
-    return new Shape<>() {
-      @Override
-      public Optional<T> read(LocatedNode node, Problems problems) {
-        return (first.test(node) ? one : other).read(node, problems).map(value -> value);
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        return Shape.schema("anyOf", List.of(one.schema(), other.schema()));
-      }
-    };
+    return Shape.of(
+        () -> Shape.schema("anyOf", List.of(one.schema(), other.schema())),
+        (node, problems) ->
+            (first.test(node) ? one : other).read(node, problems).map(value -> value));
   }
 
   /** Arbitrary keys with values of one shape, sorted by key; empty if a value is wrong. */
@@ -91,45 +67,37 @@ public final class Shapes {
     return whole(partlyMapOf(what, value));
   }
 
-  /** Arbitrary keys, without those whose values are wrong; empty if the node is no mapping. */
+  /** Arbitrary keys, without those whose values are wrong; empty if the node is not a mapping. */
   public static <T> Shape<SortedMap<String, T>> partlyMapOf(String what, Shape<T> value) {
-    return new Shape<>() {
-      @Override
-      public Optional<SortedMap<String, T>> read(LocatedNode node, Problems problems) {
-        if (!(node instanceof LocatedNode.Mapping mapping)) {
-          return problems.none(
-              node.position(), "expected " + what + ", not " + Scalars.kind(node), "a mapping");
-        }
-        SortedMap<String, T> read = new TreeMap<>();
-        for (LocatedNode.Entry entry : mapping.entries()) {
-          value.read(entry.value(), problems).ifPresent(each -> read.put(entry.key().text(), each));
-        }
-        return Optional.of(read);
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        SequencedMap<String, Object> schema = Shape.schema("type", "object");
-        schema.put("additionalProperties", value.schema());
-        return schema;
-      }
-    };
+    return Shape.of(
+        () -> {
+          SequencedMap<String, Object> schema = Shape.schema("type", "object");
+          schema.put("additionalProperties", value.schema());
+          return schema;
+        },
+        (node, problems) -> {
+          if (!(node instanceof LocatedNode.Mapping mapping)) {
+            return Scalars.unexpected(
+                node, what, "write a mapping, such as { key: value }", problems);
+          }
+          SortedMap<String, T> read = new TreeMap<>();
+          for (LocatedNode.Entry entry : mapping.entries()) {
+            value
+                .read(entry.value(), problems)
+                .ifPresent(each -> read.put(entry.key().text(), each));
+          }
+          return Optional.of(read);
+        });
   }
 
   /** The same shape, but empty if the node has any problem. */
   private static <T> Shape<T> whole(Shape<T> partly) {
-    return new Shape<>() {
-      @Override
-      public Optional<T> read(LocatedNode node, Problems problems) {
-        int before = problems.size();
-        Optional<T> value = partly.read(node, problems);
-        return problems.size() == before ? value : Optional.empty();
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        return partly.schema();
-      }
-    };
+    return Shape.of(
+        partly::schema,
+        (node, problems) -> {
+          int before = problems.size();
+          Optional<T> value = partly.read(node, problems);
+          return problems.size() == before ? value : Optional.empty();
+        });
   }
 }

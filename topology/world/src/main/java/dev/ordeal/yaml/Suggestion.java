@@ -26,11 +26,11 @@ public final class Suggestion {
     return word.toLowerCase(Locale.ROOT).replaceAll("[-_ ]+", "-");
   }
 
-  /** {@code meant `x`?}, or all known words if none is similar. */
+  /** {@code did you mean `x`?}, or all known words if none is similar. */
   public static String words(String word, Collection<String> known) {
     return nearest(word, known)
-        .map(candidate -> "meant `" + candidate + "`?")
-        .orElseGet(() -> "one of " + String.join(", ", known));
+        .map(candidate -> "did you mean `" + candidate + "`?")
+        .orElseGet(() -> "use one of " + String.join(", ", known));
   }
 
   /** The edit distance with exchanges of neighbours (optimal string alignment). */

@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
 public final class TextFile {
   private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
   private static final Pattern PRINTABLE = Pattern.compile("[\\p{L}\\p{P}\\p{S}]");
-  private static final String SAVE_AS_UTF_8 = "a file saved as UTF-8";
+  private static final String SAVE_AS_UTF_8 = "save the file as UTF-8";
 
   private TextFile() {}
 
@@ -30,7 +31,7 @@ public final class TextFile {
   public static Optional<String> read(Path file, Problems problems) {
     Position start = new Position(file.toString(), 1, 1);
     if (Files.isDirectory(file)) {
-      return problems.none(start, "the file cannot be read as text: it is a folder", "a file");
+      return problems.none(start, "could not read the file: it is a folder", "specify a file");
     }
     if (!Files.exists(file)) {
       return problems.none(start, "there is no such file", "");
@@ -38,8 +39,9 @@ public final class TextFile {
     try {
       return text(file.toString(), Files.readAllBytes(file), problems);
     } catch (IOException unreadable) {
-      return problems.none(
-          start, "the file cannot be read: " + unreadable.getClass().getSimpleName(), "");
+      String reason =
+          unreadable instanceof AccessDeniedException ? "permission denied" : unreadable.toString();
+      return problems.none(start, "could not read the file: " + reason, "");
     }
   }
 
@@ -64,7 +66,7 @@ public final class TextFile {
     }
     if (looksLikeUtf16(bytes)) {
       return problems.none(
-          start, "this looks like UTF-16 without a byte order mark", SAVE_AS_UTF_8);
+          start, "the file looks like UTF-16 without a byte order mark", SAVE_AS_UTF_8);
     }
     return utf8(file, bytes, problems);
   }

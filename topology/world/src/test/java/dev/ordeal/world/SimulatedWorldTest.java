@@ -200,7 +200,7 @@ class SimulatedWorldTest extends WorldContract {
                   world.sleep(Duration.ofSeconds(1));
                 }))
         .hasMessageContaining("running task: 'node2/stray'")
-        .hasMessageContaining("blocks outside the simulated world")
+        .hasMessageContaining("is blocked outside the simulated world")
         .cause()
         .extracting(
             Throwable::getStackTrace, InstanceOfAssertFactories.array(StackTraceElement[].class))
@@ -305,7 +305,7 @@ class SimulatedWorldTest extends WorldContract {
                   world.sleep(Duration.ofSeconds(2));
                 }))
         .isInstanceOf(SimulationFailed.class)
-        .hasMessageContaining("an action failed")
+        .hasMessageContaining("a scheduled action failed")
         .hasMessageContaining("only tasks may wait")
         .hasMessageContaining("seed 5");
   }

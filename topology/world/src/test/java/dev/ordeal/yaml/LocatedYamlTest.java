@@ -24,12 +24,15 @@ class LocatedYamlTest {
   void thousands_of_brackets_are_refused_at_the_deepest_level() {
     for (int depth : List.of(1_500, 400_000)) {
       assertThat(problemsOf("a:\n  " + "[".repeat(depth)))
-          .containsExactly("f:2:52: nested too deeply; at most 50 levels");
+          .containsExactly(
+              "f:2:52: lists and mappings are nested too deeply; use at most 50 levels");
     }
     assertThat(problemsOf("{a: ".repeat(1_500))).hasSize(1);
     String steps =
         IntStream.range(0, 1_000).mapToObj(i -> " ".repeat(i) + "a:\n").reduce("", String::concat);
-    assertThat(problemsOf(steps)).containsExactly("f:51:51: nested too deeply; at most 50 levels");
+    assertThat(problemsOf(steps))
+        .containsExactly(
+            "f:51:51: lists and mappings are nested too deeply; use at most 50 levels");
   }
 
   @Test
@@ -51,14 +54,16 @@ class LocatedYamlTest {
         .endsWith("\"d\": {\"b\": 1, \"c\": 3}}");
     assertThat(json("{\"<<\": 1}")).isEqualTo("{\"<<\": 1}");
     assertThat(problemsOf("a: {<<: 5}"))
-        .containsExactly("f:1:9: `<<` takes a mapping, not the value `5`; such as *usual");
+        .containsExactly(
+            "f:1:9: `<<` takes a mapping, not the value `5`; use an alias of a mapping, such as"
+                + " *defaults");
   }
 
   @Test
   void an_alias_without_its_anchor_is_refused_and_so_is_one_within_it() {
     assertThat(problemsOf("a: *x"))
         .containsExactly(
-            "f:1:4: the alias `*x` has no anchor; `&x` at a value that ends before the alias");
+            "f:1:4: the alias `*x` has no anchor; put `&x` on a value that ends before the alias");
     assertThat(problemsOf("a: &x [*x]")).hasSize(1).first().asString().startsWith("f:1:8");
   }
 
@@ -86,7 +91,7 @@ class LocatedYamlTest {
         .hasSize(1)
         .first()
         .asString()
-        .startsWith("f:2:3: a no-break space where");
+        .startsWith("f:2:3: invalid YAML: no-break space");
     assertThat(json("a: 5\u00A0s")).isEqualTo("{\"a\": \"5\u00A0s\"}");
   }
 
@@ -94,15 +99,16 @@ class LocatedYamlTest {
   void a_tag_is_refused_since_its_value_would_be_lost() {
     assertThat(problemsOf("password: !secret"))
         .containsExactly(
-            "f:1:11: `!secret` is a YAML tag, which is not supported; quotes around a value that"
-                + " begins with `!`");
+            "f:1:11: `!secret` is a YAML tag, which is not supported; put quotes around a value"
+                + " that begins with `!`");
     assertThat(json("a: !!str 5")).isEqualTo("{\"a\": 5}");
   }
 
   @Test
   void a_second_document_and_a_control_character_are_reported_with_their_positions() {
     assertThat(problemsOf("a: 1\n---\nb: 2"))
-        .containsExactly("f:2:1: a second YAML document begins here; one document per file");
+        .containsExactly(
+            "f:2:1: a second YAML document begins here; put each document in its own file");
     assertThat(problemsOf("a: 1\nb: \u0007"))
         .hasSize(1)
         .first()

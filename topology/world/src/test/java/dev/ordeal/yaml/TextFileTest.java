@@ -39,7 +39,7 @@ class TextFileTest {
     assertThat(problem(TEXT.getBytes(ISO_8859_1)))
         .isEqualTo(
             "f:2:6: the byte FC is not valid UTF-8; this looks like Windows-1252, where it is"
-                + " `ü`; a file saved as UTF-8");
+                + " `ü`; save the file as UTF-8");
   }
 
   @Test
@@ -52,7 +52,7 @@ class TextFileTest {
   void utf_16_without_a_byte_order_mark_is_recognized() {
     assertThat(problem(TEXT.getBytes(UTF_16LE)))
         .isEqualTo(
-            "f:1:1: this looks like UTF-16 without a byte order mark; a file saved as" + " UTF-8");
+            "f:1:1: the file looks like UTF-16 without a byte order mark; save the file as UTF-8");
   }
 
   @Test
@@ -68,8 +68,7 @@ class TextFileTest {
     assertThat(TextFile.read(folder.resolve("none"), problems)).isEmpty();
     assertThat(problems.inOrder())
         .extracting(Problem::wrong)
-        .containsExactly(
-            "the file cannot be read as text: it is a folder", "there is no such file");
+        .containsExactly("could not read the file: it is a folder", "there is no such file");
     Path file = Files.writeString(folder.resolve("a.yaml"), TEXT);
     assertThat(TextFile.read(file, problems)).contains(TEXT);
   }
