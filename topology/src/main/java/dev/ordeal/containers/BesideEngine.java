@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.environment.EnvironmentFailed;
 import java.io.IOException;

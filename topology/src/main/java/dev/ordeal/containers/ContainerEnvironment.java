@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.engine.ContainerEngine;
@@ -56,7 +57,7 @@ public final class ContainerEnvironment implements Environment {
 
   private final EnvironmentPlan plan;
   private final World world;
-  private final Images images = Images.configured();
+  private final Images images;
   private volatile @Nullable RunningContainers running;
   private volatile Instant preparedAt = Instant.EPOCH;
   private volatile boolean closed;
@@ -64,6 +65,7 @@ public final class ContainerEnvironment implements Environment {
 
   public ContainerEnvironment(EnvironmentPlan plan, World world) {
     this.plan = plan;
+    this.images = plan.images();
     this.world = world;
   }
 
@@ -88,7 +90,7 @@ public final class ContainerEnvironment implements Environment {
             plan,
             world,
             engine,
-            new EnvironmentContainers(engine, images, plan, id),
+            new EnvironmentContainers(engine, plan, id),
             () -> abandoned || closed);
     running = current;
     MemberReach.confirm(current.containers().network(), images.toxiproxy());
@@ -176,7 +178,7 @@ public final class ContainerEnvironment implements Environment {
   private SortedMap<String, String> versions(ContainerEngine engine) {
     SortedMap<String, String> versions = new TreeMap<>();
     List<String> names =
-        new ArrayList<>(List.of(images.toxiproxy(), images.etcd(), images.haproxy()));
+        new ArrayList<>(List.of(images.toxiproxy(), images.store(plan.store().kind()), images.haproxy()));
     plan.agent().kinds().forEach(kind -> names.add(images.node(kind)));
     names.forEach(image -> versions.putAll(engine.versions(image)));
     return versions;

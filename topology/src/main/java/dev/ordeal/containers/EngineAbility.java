@@ -1,5 +1,7 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.Images;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Info;
@@ -55,7 +57,7 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
                 Map.of(VOLUME, volume.name()),
                 true)
             .on(engine, network, id);
-    MemberContainer store = idle("store", images.etcd(), 3, engine, network, id);
+    MemberContainer store = idle("store", images.store(StoreKind.DEFAULT), 3, engine, network, id);
     MemberContainer node = idle("node", images.postgres(), 4, engine, network, id);
     List<MemberContainer> all = List.of(toxiproxy, store, node);
     try {

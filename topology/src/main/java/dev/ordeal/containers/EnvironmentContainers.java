@@ -1,7 +1,10 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.addresses.AddressPlan;
-import dev.ordeal.containers.configuration.EtcdArguments;
+
 import dev.ordeal.containers.configuration.HaproxyConfiguration;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
@@ -31,7 +34,7 @@ final class EnvironmentContainers {
   private final MemberContainer toxiproxy;
 
   /** Creates the network and the volumes; the containers are created when they start. */
-  EnvironmentContainers(ContainerEngine engine, Images images, EnvironmentPlan plan, String id) {
+  EnvironmentContainers(ContainerEngine engine, EnvironmentPlan plan, String id) {
     Map<String, String> labels = ContainerEngine.labels(id);
     network = OwnNetwork.create(engine, id, labels);
     addresses = new AddressPlan(network.subnet(), plan);
@@ -39,14 +42,13 @@ final class EnvironmentContainers {
       String name = id + "-" + node;
       volumes.put(node, DataVolume.create(engine, name, plan.diskMegabytes(), labels));
     }
-    toxiproxy = toxiproxyPlan(images).on(engine, network, id);
+    toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
     for (NodeName member : plan.store().members()) {
-      members.put(member, storePlan(images, plan, member).on(engine, network, id));
+      members.put(member, storePlan(plan,  member).on(engine, network, id));
     }
-    NodeName proxy = plan.proxy().name();
-    members.put(proxy, proxyPlan(images, plan).on(engine, network, id));
+    for (ProxyPlan proxy : plan.route().proxies()) { members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id)); }
     for (NodeName node : plan.nodes()) {
-      members.put(node, nodePlan(images, plan, node).on(engine, network, id));
+      members.put(node, nodePlan(plan,  node).on(engine, network, id));
     }
   }
 
@@ -72,27 +74,23 @@ final class EnvironmentContainers {
     return "/volumes/" + node;
   }
 
-  private MemberContainerPlan storePlan(Images images, EnvironmentPlan plan, NodeName member) {
+  private MemberContainerPlan storePlan(EnvironmentPlan plan, NodeName member) {
     return new MemberContainerPlan(
         member,
-        images.etcd(),
+        plan.images().store(plan.store().kind()),
         addresses.of(member),
         addresses.hostsOf(member),
         Map.of(),
-        EtcdArguments.of(plan.store(), member),
+        ContainerStore.of(plan.store().kind()).arguments(plan.store(), member, plan.security()),
         Map.of(),
         Map.of(),
         false);
   }
 
-  private MemberContainerPlan proxyPlan(Images images, EnvironmentPlan plan) {
-    NodeName proxy = plan.proxy().name();
-    String configuration = HaproxyConfiguration.of(Home.haproxyTemplate(), plan);
+  private MemberContainerPlan proxyPlan(EnvironmentPlan plan, ProxyPlan proxy) {
+    String configuration = HaproxyConfiguration.of(Home.haproxyTemplate(), plan, proxy);
     return new MemberContainerPlan(
-        proxy,
-        images.haproxy(),
-        addresses.of(proxy),
-        addresses.hostsOf(proxy),
+        proxy.name(), plan.images().haproxy(), addresses.of(proxy.name()), addresses.hostsOf(proxy.name()),
         Map.of(),
         List.of(),
         Map.of("/etc/haproxy/haproxy.cfg", configuration),
@@ -100,7 +98,7 @@ final class EnvironmentContainers {
         false);
   }
 
-  private MemberContainerPlan nodePlan(Images images, EnvironmentPlan plan, NodeName node) {
+  private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node) {
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put(
         "PATRONI_CONFIGURATION", PatroniConfiguration.of(plan, node, addresses.subnet()));
@@ -113,7 +111,7 @@ final class EnvironmentContainers {
     DataVolume volume = volumes.get(node);
     return new MemberContainerPlan(
         node,
-        images.node(plan.agent().imageOf(node)),
+        plan.images().node(plan.agent().imageOf(node)),
         addresses.of(node),
         addresses.hostsOf(node),
         environment,

@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.compose.ComposeEnvironment;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.environment.Environment;
@@ -16,10 +17,9 @@ public final class Environments {
    *
    * @throws EnvironmentFailed when no engine answers, or when its containers cannot be reached
    */
-  public static Environment of(EnvironmentPlan plan, World world) {
-    requireReach();
+  public static Environment of(EnvironmentPlan plan, World world) { MemberReach.require(plan.images().toxiproxy());
     return plan.compose().isPresent()
-        ? new ComposeEnvironment(plan, world, Images.configured().toxiproxy())
+        ? new ComposeEnvironment(plan, world, plan.images().toxiproxy())
         : new ContainerEnvironment(plan, world);
   }
 

@@ -1,5 +1,7 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.configuration.Home;
 
 /**
@@ -19,7 +21,7 @@ public final class ImageSetup {
    * @throws dev.ordeal.environment.EnvironmentFailed when the script fails, with the reason
    */
   public static synchronized void ifNeeded() {
-    if (!done && Home.isLaidOut() && Images.someAreOurs()) {
+    if (!done && Home.isLaidOut() && Images.configured().needSetup(StoreKind.DEFAULT)) {
       SCRIPT.run("the images of the containers");
     }
     done = true;

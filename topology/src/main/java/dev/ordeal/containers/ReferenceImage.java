@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.AgentPlan;
 import java.util.Set;
 
@@ -19,8 +20,7 @@ public final class ReferenceImage {
    * Whether runs build a missing or stale image: the user has not configured another one, and the
    * installation has the script.
    */
-  public static boolean isBuiltByRuns() {
-    return Images.isOurs("reference") && SCRIPT.exists();
+  public static boolean isBuiltByRuns(Images images) { return !images.hasCustomReference() && SCRIPT.exists();
   }
 
   /**
@@ -29,7 +29,7 @@ public final class ReferenceImage {
    * @throws dev.ordeal.environment.EnvironmentFailed when it cannot be built, with the reason
    */
   static synchronized void buildIfNeeded(Set<AgentPlan.Kind> agents, Images images) {
-    if (agents.contains(AgentPlan.Kind.REFERENCE) && !built && isBuiltByRuns()) {
+    if (agents.contains(AgentPlan.Kind.REFERENCE) && !built && isBuiltByRuns(images)) {
       SCRIPT.run("the image " + images.reference());
       built = true;
     }

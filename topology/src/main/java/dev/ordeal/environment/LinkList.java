@@ -1,5 +1,8 @@
 package dev.ordeal.environment;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.util.ArrayList;
@@ -11,34 +14,21 @@ public final class LinkList {
 
   /** Every link of {@code plan}, always in the same order. */
   public static List<Link> of(EnvironmentPlan plan) {
-    List<Link> links = new ArrayList<>();
-    for (NodeName source : plan.nodes()) {
-      addLinks(links, source, plan.nodes(), ServicePorts.POSTGRESQL, ServicePorts.REST);
-      addLinks(links, source, plan.store().members(), ServicePorts.ETCD_CLIENTS);
+    List<NodeName> nodes = plan.nodes();
+    List<NodeName> store = plan.store().members();
+    StoreKind kind = plan.store().kind();
+    Set<Link> links = new LinkedHashSet<>();
+    for (NodeName node : nodes) {
+      links.addAll(Link.between(node.value(), nodes, ServicePorts.OF_NODE));
+      links.addAll(Link.between(node.value(), store, List.of(kind.clientPort())));
     }
-    for (NodeName source : plan.store().members()) {
-      addLinks(links, source, plan.store().members(), ServicePorts.ETCD_PEERS);
+    for (NodeName member : store) {
+      links.addAll(Link.between(member.value(), store, kind.peerPorts()));
     }
-    NodeName proxy = plan.proxy().name();
-    addLinks(links, proxy, plan.nodes(), ServicePorts.POSTGRESQL, ServicePorts.REST);
-    links.add(new Link(Link.CLIENTS, proxy.value(), ServicePorts.PROXY_PRIMARY));
-    links.add(new Link(Link.CLIENTS, proxy.value(), ServicePorts.PROXY_REPLICAS));
-    for (NodeName node : plan.nodes()) {
-      links.add(new Link(Link.CLIENTS, node.value(), ServicePorts.POSTGRESQL));
-    }
-    return links.stream()
-        .filter(link -> ServicePorts.isServed(plan, new NodeName(link.destination()), link.port()))
-        .toList();
-  }
-
-  private static void addLinks(
-      List<Link> links, NodeName source, List<NodeName> destinations, int... ports) {
-    for (NodeName destination : destinations) {
-      if (!destination.equals(source)) {
-        for (int port : ports) {
-          links.add(new Link(source.value(), destination.value(), port));
-        }
-      }
-    }
+    links.addAll(plan.route().links(nodes));
+    links.addAll(plan.route().writes(nodes));
+    links.addAll(plan.route().reads(nodes));
+    links.addAll(Link.between(Link.CLIENTS, nodes, List.of(ServicePorts.POSTGRESQL)));
+    return ServicePorts.served(plan, links);
   }
 }

@@ -1,5 +1,7 @@
 package dev.ordeal.environment;
 
+import java.util.Collection;
+import java.util.List;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 
@@ -15,7 +17,15 @@ public final class ServicePorts {
   /** HAProxy's page of statistics; no link carries it. */
   public static final int PROXY_STATISTICS = 7000;
 
+  /** The ports of a node: PostgreSQL and its agent. */
+  public static final List<Integer> OF_NODE = List.of(POSTGRESQL, REST);
+
   private ServicePorts() {}
+
+  /** Those of {@code links} whose destination offers the service. */
+  public static List<Link> served(EnvironmentPlan plan, Collection<Link> links) {
+    return links.stream().filter(link -> isServed(plan, new NodeName(link.destination()), link.port())).toList();
+  }
 
   /**
    * Whether {@code member} offers the service that has {@code port} here; all do in an environment

@@ -1,5 +1,7 @@
 package dev.ordeal.environment;
 
+import dev.ordeal.environment.plan.ClientRoute;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 
@@ -16,6 +18,22 @@ public interface Sessions {
   sealed interface Entry {
     /** The word for {@code ClientOperation.path}. */
     String path();
+
+    /**
+     * The link on which a client connects. Of several proxies it uses the first.
+     *
+     * @throws EnvironmentFailed if the route has no proxy that selects the node
+     */
+    default Link link(EnvironmentPlan plan) {
+      if (this instanceof Beside(NodeName node)) {
+        return new Link(Link.CLIENTS, node.value(), ServicePorts.POSTGRESQL);
+      }
+      ClientRoute route = plan.route();
+      if (route.proxies().isEmpty()) {
+        throw new EnvironmentFailed("cannot connect to the " + path() + " without a proxy; add one to the route");
+      }
+      return (this instanceof Primary ? route.writes(plan.nodes()) : route.reads(plan.nodes())).getFirst();
+    }
 
     /** The proxy port for the leader. */
     record Primary() implements Entry {

@@ -62,7 +62,7 @@ public final class Sensors {
     schedule(Sensor.STORE, plan.store().members(), intervals.store(), sensorProbes::store);
     schedule(
         Sensor.PROXY,
-        serving(plan, List.of(plan.proxy().name()), ServicePorts.PROXY_STATISTICS),
+        serving(plan, plan.proxyNames(), ServicePorts.PROXY_STATISTICS),
         intervals.proxy(),
         sensorProbes::proxy);
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
 import dev.ordeal.containers.engine.ExecAnswer;

@@ -1,6 +1,10 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.containers.configuration.EtcdArguments;
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.Images;
+
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
 import dev.ordeal.containers.engine.ExecAnswer;
@@ -64,11 +68,11 @@ final class ConfiguredNode implements AutoCloseable {
     store =
         new MemberContainerPlan(
                 STORE,
-                images.etcd(),
+                images.store(StoreKind.DEFAULT),
                 storeAddress,
                 Map.of(),
                 Map.of(),
-                EtcdArguments.of(plan, STORE),
+                ContainerStore.of(plan.kind()).arguments(plan, STORE, ConnectionSecurity.NONE),
                 Map.of(),
                 Map.of(),
                 false)

@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.LifeIT.Stopwatch;
@@ -32,7 +33,7 @@ class NoNetworkIsLeftIT {
 
   private void startAndEnd(String id) {
     EnvironmentContainers containers =
-        new EnvironmentContainers(engine, Images.configured(), Plans.named("left"), id);
+        new EnvironmentContainers(engine, Plans.named("left"), id);
     Stopwatch watch = new Stopwatch();
     try {
       Parallel.forEach(containers.all(), member -> member.container().start());

@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

@@ -1,7 +1,11 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.addresses.Subnet;
-import dev.ordeal.containers.configuration.EtcdArguments;
+
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
@@ -49,11 +53,11 @@ public final class StoreContainers implements AutoCloseable {
     plan.members().forEach(each -> hosts.put(each.value(), address(each)));
     return new MemberContainerPlan(
         member,
-        Images.configured().etcd(),
+        Images.configured().store(StoreKind.DEFAULT),
         address(member),
         hosts,
         Map.of(),
-        EtcdArguments.of(plan, member),
+        ContainerStore.of(plan.kind()).arguments(plan, member, ConnectionSecurity.NONE),
         Map.of(),
         Map.of(),
         false);

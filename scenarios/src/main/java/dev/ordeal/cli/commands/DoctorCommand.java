@@ -10,9 +10,9 @@ import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.output.EngineCheck;
 import dev.ordeal.cli.output.ImageCheck;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.EngineAbility;
 import dev.ordeal.containers.Environments;
-import dev.ordeal.containers.Images;
 import dev.ordeal.containers.ReferenceImage;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.terminal.ExitCode;
@@ -150,7 +150,7 @@ public final class DoctorCommand implements Callable<Integer> {
     ContainerEngine engine = ContainerEngine.connect();
     EngineCheck.printEngine(engine, out);
     boolean ready =
-        new ImageCheck(engine::versions, ReferenceImage.isBuiltByRuns())
+        new ImageCheck(engine::versions, ReferenceImage.isBuiltByRuns(Images.configured()))
             .check(Images.configured(), ContainerEngine.reaperImage(), out);
     if (ready) {
       EngineCheck.printAbilities(EngineAbility.of(engine, Images.configured()), out);

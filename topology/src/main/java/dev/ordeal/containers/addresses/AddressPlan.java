@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public final class AddressPlan implements Addresses {
   private static final int TOXIPROXY = 2;
-  private static final int PROXY = 10;
+  private static final int FIRST_OF_ROUTE = 10;
   private static final int FIRST_STORE_MEMBER = 20;
   private static final int FIRST_NODE = 40;
 
@@ -29,20 +29,20 @@ public final class AddressPlan implements Addresses {
   public AddressPlan(Subnet subnet, EnvironmentPlan plan) {
     this.subnet = subnet;
     this.links = LinkList.of(plan);
-    members.put(plan.proxy().name().value(), subnet.container(PROXY));
-    for (int i = 0; i < plan.store().members().size(); i++) {
-      String name = plan.store().members().get(i).value();
-      members.put(name, subnet.container(FIRST_STORE_MEMBER + i));
-    }
-    for (int i = 0; i < plan.nodes().size(); i++) {
-      members.put(plan.nodes().get(i).value(), subnet.container(FIRST_NODE + i));
-    }
-    for (Link link : links) {
+    if (plan.route().members().size() > FIRST_STORE_MEMBER - FIRST_OF_ROUTE) {
+ throw new IllegalArgumentException("too many members on the route; at most " + (FIRST_STORE_MEMBER - FIRST_OF_ROUTE) + " are supported"); }
+ assign(plan.route().members(), FIRST_OF_ROUTE);
+ assign(plan.store().members(), FIRST_STORE_MEMBER);
+ assign(plan.nodes(), FIRST_NODE);
+for (Link link : links) {
       pairs.computeIfAbsent(pairOf(link), pair -> subnet.link(pairs.size() + 1));
     }
   }
 
-  public Subnet subnet() {
+  private void assign(List<NodeName> names, int first) {
+ for (int i = 0; i < names.size(); i++) { members.put(names.get(i).value(), subnet.container(first + i)); } }
+
+ public Subnet subnet() {
     return subnet;
   }
 

@@ -16,8 +16,7 @@ public final class HaproxyConfiguration {
   /**
    * @throws IllegalArgumentException when the template has an unknown placeholder
    */
-  public static String of(String template, EnvironmentPlan plan) {
-    ProxyPlan proxy = plan.proxy();
+  public static String of(String template, EnvironmentPlan plan, ProxyPlan proxy) {
     boolean http = proxy.check() == ProxyPlan.Check.HTTP;
     String filled =
         withoutLines(template, "#")
@@ -37,8 +36,8 @@ public final class HaproxyConfiguration {
             .replace("${RISE}", Integer.toString(proxy.rise()))
             .replace("${BALANCE}", balance(proxy.balance()))
             .replace("${LAG_QUERY}", lagQuery(proxy))
-            .replace("${PRIMARY_SERVERS}", servers(plan, http))
-            .replace("${REPLICA_SERVERS}", servers(plan, http));
+            .replace("${PRIMARY_SERVERS}", servers(plan, proxy, http))
+            .replace("${REPLICA_SERVERS}", servers(plan, proxy, http));
     if (!proxy.shutdownSessions()) {
       filled = filled.replace(" on-marked-down shutdown-sessions", "");
     }
@@ -74,7 +73,7 @@ public final class HaproxyConfiguration {
   }
 
   /** An HTTP check asks the agent; a TCP check only sees whether PostgreSQL's port is open. */
-  private static String servers(EnvironmentPlan plan, boolean http) {
+  private static String servers(EnvironmentPlan plan, ProxyPlan proxy, boolean http) {
     return plan.nodes().stream()
         .map(node ->
             "    server "
@@ -83,14 +82,14 @@ public final class HaproxyConfiguration {
                 + node
                 + ":"
                 + ServicePorts.POSTGRESQL
-                + (http ? agentCheck(plan, node) : " check"))
+                + (http ? agentCheck(plan, proxy, node) : " check"))
         .collect(Collectors.joining("\n"));
   }
 
-  private static String agentCheck(EnvironmentPlan plan, NodeName node) {
+  private static String agentCheck(EnvironmentPlan plan, ProxyPlan proxy, NodeName node) {
     String check = " check port " + ServicePorts.REST;
-    return plan.proxy().letsAgentsWait() && plan.agent().kindOf(node) == AgentPlan.Kind.REFERENCE
-        ? check + " downinter " + milliseconds(plan.proxy().pauseBetweenWaitingChecks())
+    return proxy.letsAgentsWait() && plan.agent().kindOf(node) == AgentPlan.Kind.REFERENCE
+        ? check + " downinter " + milliseconds(proxy.pauseBetweenWaitingChecks())
         : check;
   }
 

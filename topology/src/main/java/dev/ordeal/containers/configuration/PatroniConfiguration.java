@@ -42,14 +42,8 @@ public final class PatroniConfiguration {
             "0.0.0.0:" + ServicePorts.REST,
             "connect_address",
             node + ":" + ServicePorts.REST));
-    root.put(
-        "etcd3",
-        Map.of(
-            "hosts",
-            plan.store().members().stream()
-                .map(member -> member + ":" + ServicePorts.ETCD_CLIENTS)
-                .toList()));
-    root.put("postgresql", postgresql(node, subnet));
+    root.putAll(plan.store().kind().agentConfiguration(plan.store().members()));
+root.put("postgresql", postgresql(node, subnet));
     Map<String, Object> tags = new LinkedHashMap<>();
     plan.agent()
         .tagsOf(node)

@@ -1,5 +1,6 @@
 package dev.ordeal.containers.faults;
 
+import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.AppliedFault;
@@ -10,12 +11,12 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Slows fsync of an etcd member. A preloaded library does not reach a Go program, so its container
+ * Slows fsync of a store member. A preloaded library does not reach a Go program, so its container
  * runs it behind a gate, which holds each such call back for the time in a control file.
  */
 final class StoreDiskSlowing {
   private static final String CONTROL = "/var/lib/ordeal/fsync-delay-ms";
-  private static final String USER = "etcd";
+  
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private StoreDiskSlowing() {}
@@ -23,15 +24,17 @@ final class StoreDiskSlowing {
   static AppliedFault apply(FaultContext context, SlowDisk fault, NodeName host)
       throws IOException, FaultUnavailable {
     MemberContainer member = context.container(host);
-    if (!member.exec(USER, LIMIT, "test", "-e", CONTROL + ".ready").ok()) {
+ContainerStore store = ContainerStore.of(context.plan().store().kind());
+    if (!member.exec(store.user(), LIMIT, "test", "-e", CONTROL + ".ready").ok()) {
       throw new FaultUnavailable(
           host
               + " runs without a gate to slow its disk: its image has none, or the engine allows"
               + " none, as the container's log then says");
     }
     long millis = fault.fsync().toMillis();
-    SlowFsyncs check = new SlowFsyncs(SlowFsyncs.at(context.addresses().of(host)), millis);
-    control(member, millis);
+    String address = context.addresses().of(host);
+var check = new SlowFsyncs(() -> store.fsyncs(address, context.plan().security()), millis);
+    control(member, store.user(), millis);
     return ContainerFault.lasting(
         fault,
         fault.targets(),
@@ -42,16 +45,16 @@ final class StoreDiskSlowing {
             member.write(CONTROL, "0\n");
             return "the member is down; fsync is not slowed after the next start";
           }
-          control(member, 0);
+          control(member, store.user(), 0);
           return "fsync not slowed any more";
         });
   }
 
   /** Renames the file into place: the gate must never read half of it. */
-  private static void control(MemberContainer member, long millis) throws IOException {
+  private static void control(MemberContainer member, String user, long millis) throws IOException {
     String script = "echo \"$2\" >\"$1.new\" && mv \"$1.new\" \"$1\"";
     ExecAnswer answer =
-        member.exec(USER, LIMIT, "bash", "-c", script, "control", CONTROL, Long.toString(millis));
+        member.exec(user, LIMIT, "bash", "-c", script, "control", CONTROL, Long.toString(millis));
     if (!answer.ok()) {
       throw new IOException(answer.words());
     }

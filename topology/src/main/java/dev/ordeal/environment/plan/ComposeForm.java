@@ -38,9 +38,9 @@ final class ComposeForm {
   static final Field<Optional<Integer>> REST_PORT =
       Field.optional(
           "rest-api", portOrNone(), "The port of the agents' REST API, or none; usually 8008.");
-  static final Field<Integer> ETCD_PORT =
+  static final Field<Integer> STORE_PORT =
       Field.optional("etcd", port(), "The port of etcd for clients; 2379 without it.");
-  static final Field<Integer> ETCD_PEER_PORT =
+  static final Field<Integer> STORE_PEER_PORT =
       Field.optional("etcd-peers", port(), "The port of etcd for its members; 2380 without it.");
   static final Field<Integer> WRITES_PORT =
       Field.optional(
@@ -58,8 +58,8 @@ final class ComposeForm {
               "`ports`",
               POSTGRESQL_PORT,
               REST_PORT,
-              ETCD_PORT,
-              ETCD_PEER_PORT,
+              STORE_PORT,
+              STORE_PEER_PORT,
               WRITES_PORT,
               READS_PORT,
               STATISTICS_PORT),

@@ -120,8 +120,7 @@ final class ComposeReader {
     plan.store()
         .members()
         .forEach(member -> members.put(member.value(), member(member, storePorts())));
-    NodeName proxy = plan.proxy().name();
-    members.put(proxy.value(), member(proxy, proxyPorts()));
+    plan.proxyNames().forEach(proxy -> members.put(proxy.value(), member(proxy, proxyPorts())));
     SortedMap<String, Located<String>> services = values.get(SERVICES, new TreeMap<>());
     services.forEach((name, service) -> {
       if (!members.containsKey(name)) {
@@ -160,8 +159,9 @@ final class ComposeReader {
 
   private SortedMap<Integer, Integer> storePorts() {
     SortedMap<Integer, Integer> ports = new TreeMap<>();
-    ports.put(ServicePorts.ETCD_CLIENTS, port(ETCD_PORT, ServicePorts.ETCD_CLIENTS));
-    ports.put(ServicePorts.ETCD_PEERS, port(ETCD_PEER_PORT, ServicePorts.ETCD_PEERS));
+    StoreKind kind = plan.store().kind();
+    ports.put(kind.clientPort(), port(STORE_PORT, kind.clientPort()));
+    kind.peerPorts().forEach(peers -> ports.put(peers, port(STORE_PEER_PORT, peers)));
     return ports;
   }
 

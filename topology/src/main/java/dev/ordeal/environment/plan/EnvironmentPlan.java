@@ -1,5 +1,7 @@
 package dev.ordeal.environment.plan;
 
+import java.util.stream.Stream;
+import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
 import java.util.List;
@@ -17,87 +19,103 @@ import java.util.TreeMap;
  * @param parameters PostgreSQL parameters beyond the defaults, as text
  * @param diskMegabytes the size of each data volume, so that {@code fill-disk} can fill it
  * @param skewableClocks whether the nodes run under libfaketime, which {@code skew} needs
- * @param compose the compose file of which this is a copy; empty for an environment that Ordeal
+ * @param compose the Compose project of which this is a copy; empty for an environment that Ordeal
  *     builds itself
  */
-public record EnvironmentPlan(
-    String name,
-    List<NodeName> nodes,
-    Replication replication,
-    StorePlan store,
-    ProxyPlan proxy,
-    AgentPlan agent,
-    SortedMap<String, String> parameters,
-    int diskMegabytes,
-    boolean skewableClocks,
-    Optional<ComposePlan> compose) {
+public record EnvironmentPlan(String name, List<NodeName> nodes, Replication replication, StorePlan store,
+    ClientRoute route, AgentPlan agent, SortedMap<String, String> parameters, int diskMegabytes,
+    boolean skewableClocks, Optional<ComposePlan> compose, Images images, ConnectionSecurity security) {
   public EnvironmentPlan {
     nodes = List.copyOf(nodes);
     parameters = new TreeMap<>(parameters);
   }
 
-  /** An environment that Ordeal builds itself. */
-  public EnvironmentPlan(
-      String name,
-      List<NodeName> nodes,
-      Replication replication,
-      StorePlan store,
-      ProxyPlan proxy,
-      AgentPlan agent,
-      SortedMap<String, String> parameters,
-      int diskMegabytes,
-      boolean skewableClocks) {
-    this(
-        name,
-        nodes,
-        replication,
-        store,
-        proxy,
-        agent,
-        parameters,
-        diskMegabytes,
-        skewableClocks,
-        Optional.empty());
+  /**
+   * @deprecated use the canonical constructor, which takes a route, images and security settings
+   */
+  @Deprecated
+  public EnvironmentPlan(String name, List<NodeName> nodes, Replication replication, StorePlan store,
+    ProxyPlan proxy, AgentPlan agent, SortedMap<String, String> parameters, int diskMegabytes,
+    boolean skewableClocks, Optional<ComposePlan> compose) {
+    this(name, nodes, replication, store, ClientRoute.through(List.of(proxy)), agent, parameters, diskMegabytes, skewableClocks, compose, Images.configured(), ConnectionSecurity.NONE);
   }
 
-  /** Whether the proxy leads clients to replicas; that of a user may have no port for it. */
+  /**
+   * @deprecated use the canonical constructor, which takes a route, images and security settings
+   */
+  @Deprecated
+  public EnvironmentPlan(String name, List<NodeName> nodes, Replication replication, StorePlan store,
+    ProxyPlan proxy, AgentPlan agent, SortedMap<String, String> parameters, int diskMegabytes,
+    boolean skewableClocks) {
+    this(name, nodes, replication, store, proxy, agent, parameters, diskMegabytes, skewableClocks, Optional.empty());
+  }
+
+  /**
+   * The first proxy.
+   *
+   * @throws java.util.NoSuchElementException if the route has none
+   * @deprecated a {@link #route} has any number of proxies
+   */
+  @Deprecated
+  public ProxyPlan proxy() {
+    return route.proxies().getFirst();
+  }
+
+  /** The names of the route's proxies. */
+  public List<NodeName> proxyNames() {
+    return route.proxies().stream().map(ProxyPlan::name).toList();
+  }
+
+  /** The nodes, then the members of the store, then those of the route. */
+  public List<NodeName> members() {
+    return Stream.of(nodes, store.members(), route.members()).flatMap(List::stream).toList();
+  }
+
+  /** The links on which clients can connect for writes, in order of preference. */
+  public List<Link> writeLinks() {
+    return ServicePorts.served(this, route.writes(nodes));
+  }
+
+  /** The links on which clients can connect for reads from replicas, in order of preference. */
+  public List<Link> readLinks() {
+    return ServicePorts.served(this, route.reads(nodes));
+  }
+
+  /** Whether clients can reach replicas; a user's own proxy may have no port for that. */
   public boolean takesReads() {
-    return ServicePorts.isServed(this, proxy.name(), ServicePorts.PROXY_REPLICAS);
+    return !readLinks().isEmpty();
   }
 
   /** The same plan as a copy of {@code file}. */
   EnvironmentPlan copyOf(ComposePlan file) {
-    return new EnvironmentPlan(
-        name,
-        nodes,
-        replication,
-        store,
-        proxy,
-        agent,
-        parameters,
-        diskMegabytes,
-        skewableClocks,
-        Optional.of(file));
+    return with(route, agent, skewableClocks, Optional.of(file), images);
   }
 
   /** The same plan with clocks that {@code skew} can change. */
   public EnvironmentPlan withSkewableClocks() {
-    return new EnvironmentPlan(
-        name, nodes, replication, store, proxy, agent, parameters, diskMegabytes, true, compose);
+    return with(route, agent, true, compose, images);
   }
 
   /** The same plan for nodes whose agent may be replaced by one of {@code kinds}. */
   public EnvironmentPlan withAgentsReplaceableBy(Set<AgentPlan.Kind> kinds) {
-    return new EnvironmentPlan(
-        name,
-        nodes,
-        replication,
-        store,
-        proxy,
-        agent.replaceableBy(kinds),
-        parameters,
-        diskMegabytes,
-        skewableClocks,
-        compose);
+    return withAgent(agent.replaceableBy(kinds));
+  }
+
+  EnvironmentPlan withAgent(AgentPlan other) {
+    return with(route, other, skewableClocks, compose, images);
+  }
+
+  /** The same plan with another route for clients. */
+  public EnvironmentPlan withRoute(ClientRoute other) {
+    return with(other, agent, skewableClocks, compose, images);
+  }
+
+  /** The same plan with other images. */
+  public EnvironmentPlan withImages(Images other) {
+    return with(route, agent, skewableClocks, compose, other);
+  }
+
+  private EnvironmentPlan with(ClientRoute route, AgentPlan agent, boolean skewableClocks, Optional<ComposePlan> compose, Images images) {
+    return new EnvironmentPlan(name, nodes, replication, store, route, agent, parameters, diskMegabytes, skewableClocks, compose, images, security);
   }
 }

@@ -149,29 +149,18 @@ public final class EnvironmentReader {
    * The defaults: the reference agent with its default timing, and short timers everywhere else.
    */
   private static EnvironmentPlan defaults(String name) {
-    return new EnvironmentPlan(
-        name,
-        numbered("node", 3),
+    StoreKind store = StoreKind.DEFAULT;
+    var proxy = new ProxyPlan(new NodeName("proxy"), ProxyPlan.Balance.ROUND_ROBIN, ProxyPlan.Check.HTTP, Duration.ofMillis(200), 2, 1, true, 0);
+    return new EnvironmentPlan(name, numbered("node", 3),
         new Replication(Replication.Mode.ASYNCHRONOUS, 0, 1024 * KILOBYTE),
-        new StorePlan(numbered("etcd", 3), Duration.ofMillis(50), Duration.ofMillis(500), true),
-        new ProxyPlan(
-            new NodeName("proxy"),
-            ProxyPlan.Balance.ROUND_ROBIN,
-            ProxyPlan.Check.HTTP,
-            Duration.ofMillis(200),
-            2,
-            1,
-            true,
-            0),
-        AgentPlan.usual(AgentPlan.Kind.REFERENCE),
-        new TreeMap<>(),
-        512,
-        false);
+        new StorePlan(numbered(store.product(), 3), Duration.ofMillis(50), Duration.ofMillis(500), true, store),
+        ClientRoute.through(List.of(proxy)),
+        AgentPlan.usual(AgentPlan.Kind.REFERENCE), new TreeMap<>(), 512, false, Optional.empty(), Images.configured(), ConnectionSecurity.NONE);
   }
 
   /** Most environments that users bring run Patroni, whose own defaults these times are. */
   private static EnvironmentPlan defaultsOfCopy(String name) {
-    EnvironmentPlan own = defaults(name);
+    
     var agent =
         new AgentPlan(
             AgentPlan.Kind.PATRONI,
@@ -180,16 +169,7 @@ public final class EnvironmentReader {
             Duration.ofSeconds(10),
             new TreeMap<>(),
             new TreeMap<>());
-    return new EnvironmentPlan(
-        name,
-        own.nodes(),
-        own.replication(),
-        own.store(),
-        own.proxy(),
-        agent,
-        own.parameters(),
-        own.diskMegabytes(),
-        false);
+    return defaults(name).withAgent(agent);
   }
 
   private static List<NodeName> numbered(String prefix, int count) {
@@ -208,7 +188,7 @@ public final class EnvironmentReader {
                 .map(part -> replication(base.replication(), part))
                 .orElse(base.replication()),
             values.get(STORE).map(part -> store(base.store(), part)).orElse(base.store()),
-            values.get(PROXY).map(part -> proxy(base.proxy(), part)).orElse(base.proxy()),
+            values.get(PROXY).map(part -> route(base.route(), part)).orElse(base.route()),
             values.get(AGENT).map(part -> agent(base.agent(), part)).orElse(base.agent()),
             values
                 .get(POSTGRESQL)
@@ -217,7 +197,7 @@ public final class EnvironmentReader {
                 .orElse(base.parameters()),
             values.get(DISK).map(size -> (int) (size / MEGABYTE)).orElse(base.diskMegabytes()),
             base.skewableClocks(),
-            base.compose());
+            base.compose(), base.images(), base.security());
     EnvironmentRules.check(plan, values, problems);
     return values
         .get(COMPOSE)
@@ -241,7 +221,12 @@ public final class EnvironmentReader {
         values.get(MEMBERS).map(EnvironmentReader::names).orElse(base.members()),
         values.get(HEARTBEAT, base.heartbeatInterval()),
         values.get(ELECTION_TIMEOUT, base.electionTimeout()),
-        values.get(PRE_VOTE, base.preVote()));
+        values.get(PRE_VOTE, base.preVote()), base.kind());
+  }
+
+  /** The settings of {@code proxy} apply to every proxy of the route. */
+  private static ClientRoute route(ClientRoute base, Values values) {
+    return ClientRoute.through(base.proxies().stream().map(each -> proxy(each, values)).toList());
   }
 
   private static ProxyPlan proxy(ProxyPlan base, Values values) {

@@ -152,7 +152,7 @@ final class EnvironmentRules {
         problems);
     addNames(
         taken,
-        List.of(plan.proxy().name()),
+        plan.route().members(),
         file.get(PROXY).flatMap(proxy -> proxy.get(PROXY_NAME)).map(List::of).orElse(List.of()),
         file.positionOf(PROXY),
         problems);
@@ -230,9 +230,9 @@ final class EnvironmentRules {
           place(file, STORE, MEMBERS),
           "the network of an environment has no addresses for " + members + " store members",
           "at most " + MOST_STORE_MEMBERS);
-    } else if (linkedPairs(nodes, members) > MOST_LINKED_PAIRS) {
+    } else if (linkedPairs(plan, nodes) > MOST_LINKED_PAIRS) {
       int most = nodes;
-      while (most > 1 && linkedPairs(most, members) > MOST_LINKED_PAIRS) {
+      while (most > 1 && linkedPairs(plan, most) > MOST_LINKED_PAIRS) {
         most--;
       }
       problems.add(
@@ -247,11 +247,13 @@ final class EnvironmentRules {
   }
 
   /**
-   * Pairs of nodes, of node and store member, of store members, and those of the proxy and the
+   * Pairs of nodes, of node and store member, of store members, and those of the route and the
    * clients.
    */
-  private static int linkedPairs(int nodes, int members) {
-    return nodes * (nodes - 1) + nodes * members + members * (members - 1) + 2 * nodes + 1;
+  private static int linkedPairs(EnvironmentPlan plan, int nodes) {
+ int members = plan.store().members().size();
+ int ofClients = plan.route().members().size() * (nodes + 1) + nodes;
+ return nodes * (nodes - 1) + nodes * members + members * (members - 1) + ofClients;
   }
 
   private static void checkExceptions(EnvironmentPlan plan, Values file, Problems problems) {

@@ -4,10 +4,20 @@ import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
 
-/** The etcd cluster: an odd number of members, and its timers. */
+/** The configuration store: an odd number of members, and the timers of their elections. */
 public record StorePlan(
-    List<NodeName> members, Duration heartbeatInterval, Duration electionTimeout, boolean preVote) {
+    List<NodeName> members,
+    Duration heartbeatInterval,
+    Duration electionTimeout,
+    boolean preVote,
+    StoreKind kind) {
   public StorePlan {
     members = List.copyOf(members);
+  }
+
+  /** A store of the default kind. */
+  public StorePlan(
+      List<NodeName> members, Duration heartbeatInterval, Duration electionTimeout, boolean preVote) {
+    this(members, heartbeatInterval, electionTimeout, preVote, StoreKind.DEFAULT);
   }
 }

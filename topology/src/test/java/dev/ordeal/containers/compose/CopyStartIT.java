@@ -1,12 +1,12 @@
 package dev.ordeal.containers.compose;
 
+import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.containers.Environments;
-import dev.ordeal.containers.Images;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ExecAnswer;

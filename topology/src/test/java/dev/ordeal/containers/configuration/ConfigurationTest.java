@@ -1,5 +1,6 @@
 package dev.ordeal.containers.configuration;
 
+import dev.ordeal.environment.plan.ClientRoute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,14 +49,14 @@ class ConfigurationTest {
   @Test
   void haproxy_checks_agents_by_http_or_servers_by_tcp() {
     String template = Home.haproxyTemplate();
-    String byHttp = HaproxyConfiguration.of(template, PLAN);
+    String byHttp = haproxy(template, PLAN);
     assertThat(byHttp)
         .contains("server node1 node1:5432 check port 8008")
         .contains("http-check send meth OPTIONS uri /primary hdr Ordeal-Patience 800ms")
         .contains(
             "inter 1000ms fastinter 500ms downinter 500ms fall 2 rise 1 on-marked-down"
                 + " shutdown-sessions");
-    String byTcp = HaproxyConfiguration.of(template, withCheck(ProxyPlan.Check.TCP));
+    String byTcp = haproxy(template, withCheck(ProxyPlan.Check.TCP));
     assertThat(byTcp)
         .contains("server node1 node1:5432 check\n")
         .doesNotContain("httpchk", "http-check")
@@ -66,7 +67,7 @@ class ConfigurationTest {
   void checks_that_the_agent_keeps_open_follow_closely() {
     EnvironmentPlan mixed =
         Plans.read("mixed", "nodes: 2\nagent: { kind: reference, except: { node2: patroni } }\n");
-    assertThat(HaproxyConfiguration.of(Home.haproxyTemplate(), mixed))
+    assertThat(haproxy(Home.haproxyTemplate(), mixed))
         .contains(
             "server node1 node1:5432 check port 8008 downinter 50ms\n",
             "server node2 node2:5432 check port 8008\n");
@@ -74,14 +75,17 @@ class ConfigurationTest {
 
   @Test
   void a_template_with_an_unknown_name_is_refused() {
-    assertThatThrownBy(() -> HaproxyConfiguration.of("bind ${PORT}", PLAN))
+    assertThatThrownBy(() -> haproxy("bind ${PORT}", PLAN))
         .hasMessageContaining("${PORT}");
   }
 
-  private static EnvironmentPlan withCheck(ProxyPlan.Check check) {
+  private static String haproxy(String template, EnvironmentPlan plan) {
+ return HaproxyConfiguration.of(template, plan, plan.route().proxies().getFirst()); }
+
+ private static EnvironmentPlan withCheck(ProxyPlan.Check check) {
     ProxyPlan proxy =
         new ProxyPlan(
-            PLAN.proxy().name(),
+            PLAN.route().proxies().getFirst().name(),
             ProxyPlan.Balance.SOURCE,
             check,
             Duration.ofSeconds(1),
@@ -89,15 +93,6 @@ class ConfigurationTest {
             1,
             false,
             0);
-    return new EnvironmentPlan(
-        PLAN.name(),
-        PLAN.nodes(),
-        PLAN.replication(),
-        PLAN.store(),
-        proxy,
-        PLAN.agent(),
-        PLAN.parameters(),
-        PLAN.diskMegabytes(),
-        false);
-  }
+    return PLAN.withRoute(ClientRoute.through(List.of(proxy)));
+}
 }
