@@ -59,7 +59,7 @@ final class PlantedOutages implements Environment {
     synchronized (this) {
       planted.add(stop.length());
     }
-    return new CompletedOutage(fault, plan().proxy().name().value(), stop.length(), ago);
+    return new CompletedOutage(fault, fault.targets().getFirst(), stop.length(), ago);
   }
 
   /** A completed outage. */

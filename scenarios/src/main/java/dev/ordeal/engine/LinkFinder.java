@@ -1,7 +1,6 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Cut.Flow;
 import dev.ordeal.language.StepAction.Links;
 import dev.ordeal.language.StepAction.Service;
@@ -38,17 +37,7 @@ record LinkFinder(List<Link> all) {
   }
 
   private static boolean serves(Link link, Set<Service> services) {
-    return services.isEmpty() || services.stream().anyMatch(service -> listens(service, link));
-  }
-
-  private static boolean listens(Service service, Link link) {
-    return switch (service) {
-      case POSTGRESQL -> link.port() == ServicePorts.POSTGRESQL;
-      case REST -> link.port() == ServicePorts.REST;
-      case DCS -> link.port() == ServicePorts.ETCD_CLIENTS;
-      case DCS_PEERS -> link.port() == ServicePorts.ETCD_PEERS;
-      case PROXY ->
-          link.port() == ServicePorts.PROXY_PRIMARY || link.port() == ServicePorts.PROXY_REPLICAS;
-    };
+    return services.isEmpty()
+        || services.stream().anyMatch(service -> service.listensOn(link.port()));
   }
 }

@@ -135,7 +135,17 @@ final class Settling {
   }
 
   private StepResult checkRoutes(NodeName leader, List<NodeName> others) {
-    ProxyView view = run.environment().probes().proxy(plan().proxy().name(), LIMIT);
+    for (NodeName proxy : plan().proxyNames()) {
+      StepResult result = checkProxy(proxy, leader, others);
+      if (result instanceof Missed || result instanceof Unknown) {
+        return result;
+      }
+    }
+    return StepResult.met();
+  }
+
+  private StepResult checkProxy(NodeName proxy, NodeName leader, List<NodeName> others) {
+    ProxyView view = run.environment().probes().proxy(proxy, LIMIT);
     if (view.reach() != Reach.ANSWERED) {
       String detail = "the proxy does not answer";
       return view.reach() == Reach.REFUSED ? new Missed(detail) : new Unknown(detail);

@@ -179,7 +179,7 @@ final class TargetResolver {
     if (plan.store().members().contains(name)) {
       return new Component.StoreMember(name);
     }
-    if (plan.proxy().name().equals(name)) {
+    if (plan.proxyNames().contains(name)) {
       return new Component.Proxy(name);
     }
     throw new UnresolvedTarget(member + " is not a node, a store member or the proxy");
@@ -235,7 +235,7 @@ final class TargetResolver {
       case DCS_MAJORITY ->
           names(firstOf(followersFirst().reversed(), plan.store().members().size() / 2 + 1));
       case EVERY_DCS_MEMBER -> names(plan.store().members());
-      case PROXY -> List.of(plan.proxy().name().value());
+      case PROXY -> names(plan.proxyNames());
       case CLIENTS -> List.of(Link.CLIENTS);
       case EVERYTHING_ELSE -> everythingBut(otherEnd);
     };
@@ -287,9 +287,7 @@ final class TargetResolver {
   }
 
   private List<String> everythingBut(List<String> otherEnd) {
-    List<String> all = new ArrayList<>(names(plan.nodes()));
-    all.addAll(names(plan.store().members()));
-    all.add(plan.proxy().name().value());
+    List<String> all = new ArrayList<>(names(plan.members()));
     all.add(Link.CLIENTS);
     all.removeAll(otherEnd);
     return all;

@@ -36,16 +36,14 @@ record PossibleMembers(EnvironmentPlan plan, EarlierFaults before) {
           nodes.size() > 1 ? names(nodes) : List.of();
       case DCS_LEADER, DCS_MAJORITY, EVERY_DCS_MEMBER -> names(store);
       case DCS_FOLLOWER, DCS_MINORITY -> store.size() > 1 ? names(store) : List.of();
-      case PROXY -> List.of(plan.proxy().name().value());
+      case PROXY -> names(plan.proxyNames());
       case CLIENTS -> List.of(Link.CLIENTS);
       case EVERYTHING_ELSE -> everyMember();
     };
   }
 
   private List<String> everyMember() {
-    SequencedSet<String> all = new LinkedHashSet<>(names(plan.nodes()));
-    all.addAll(names(plan.store().members()));
-    all.add(plan.proxy().name().value());
+    SequencedSet<String> all = new LinkedHashSet<>(names(plan.members()));
     all.add(Link.CLIENTS);
     return List.copyOf(all);
   }

@@ -23,7 +23,7 @@ final class SensorOffRule {
     if (off.sensor() == Sensor.STORE || off.sensor() == Sensor.LEADER_KEY) {
       plan.store().members().forEach(member -> targets.add(member.value()));
     } else if (off.sensor() == Sensor.PROXY) {
-      targets.add(plan.proxy().name().value());
+      plan.proxyNames().forEach(proxy -> targets.add(proxy.value()));
     } else {
       plan.nodes().forEach(node -> targets.add(node.value()));
     }

@@ -7,6 +7,7 @@ import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What a step does, with unresolved targets. */
 public sealed interface StepAction {
@@ -128,8 +130,9 @@ public sealed interface StepAction {
       return switch (this) {
         case POSTGRESQL -> port == ServicePorts.POSTGRESQL;
         case REST -> port == ServicePorts.REST;
-        case DCS -> port == ServicePorts.ETCD_CLIENTS;
-        case DCS_PEERS -> port == ServicePorts.ETCD_PEERS;
+        case DCS -> Stream.of(StoreKind.values()).anyMatch(kind -> kind.clientPort() == port);
+        case DCS_PEERS ->
+            Stream.of(StoreKind.values()).anyMatch(kind -> kind.peerPorts().contains(port));
         case PROXY -> port == ServicePorts.PROXY_PRIMARY || port == ServicePorts.PROXY_REPLICAS;
       };
     }

@@ -258,7 +258,9 @@ final class StepRules {
           switch (each) {
             case Target.ByRole role -> role.role() == Target.RoleWord.PROXY;
             case Target.Named named ->
-                plan.filter(found -> found.proxy().name().value().equals(named.name())).isPresent();
+                plan.stream()
+                    .flatMap(found -> found.proxyNames().stream())
+                    .anyMatch(proxy -> proxy.value().equals(named.name()));
             case Target.ByFault _, Target.Group _ -> false;
           };
       if (isProxy) {
@@ -308,10 +310,6 @@ final class StepRules {
   }
 
   private static List<String> members(EnvironmentPlan plan) {
-    List<String> members = new ArrayList<>();
-    plan.nodes().stream().map(NodeName::value).forEach(members::add);
-    plan.store().members().stream().map(NodeName::value).forEach(members::add);
-    members.add(plan.proxy().name().value());
-    return members;
+    return plan.members().stream().map(NodeName::value).toList();
   }
 }

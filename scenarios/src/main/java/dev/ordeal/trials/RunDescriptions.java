@@ -47,9 +47,12 @@ final class RunDescriptions {
         world.wallClock().truncatedTo(ChronoUnit.MILLIS).toString(),
         plain(plan.nodes()),
         plain(plan.store().members()),
-        List.of(plan.proxy().name().value()),
+        plain(plan.proxyNames()),
         plan.replication().synchronousStandbys(),
-        balance(plan.proxy().balance()),
+        plan.route().proxies().stream()
+            .findFirst()
+            .map(proxy -> balance(proxy.balance()))
+            .orElse(""),
         timing(plan),
         OrdealVersion.asEntry(),
         MACHINE,

@@ -86,7 +86,7 @@ class AgentChoiceTest {
     Scenario changed = under("patroni:default");
     assertThat(changed.plan().agent().kind()).isEqualTo(AgentPlan.Kind.PATRONI);
     assertThat(changed.plan().nodes()).isEqualTo(scenario().plan().nodes());
-    assertThat(changed.plan().proxy()).isEqualTo(scenario().plan().proxy());
+    assertThat(changed.plan().route()).isEqualTo(scenario().plan().route());
     assertThat(changed.promises()).isEqualTo(scenario().promises());
     assertThat(AgentChoice.under(Optional.empty(), scenario(), problems)).contains(scenario());
   }

@@ -1,8 +1,8 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.plan.Images;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

@@ -1,6 +1,5 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.engine.ContainerEngine;
@@ -29,6 +28,7 @@ import dev.ordeal.environment.Operations;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -178,7 +178,8 @@ public final class ContainerEnvironment implements Environment {
   private SortedMap<String, String> versions(ContainerEngine engine) {
     SortedMap<String, String> versions = new TreeMap<>();
     List<String> names =
-        new ArrayList<>(List.of(images.toxiproxy(), images.store(plan.store().kind()), images.haproxy()));
+        new ArrayList<>(
+            List.of(images.toxiproxy(), images.store(plan.store().kind()), images.haproxy()));
     plan.agent().kinds().forEach(kind -> names.add(images.node(kind)));
     names.forEach(image -> versions.putAll(engine.versions(image)));
     return versions;

@@ -1,7 +1,5 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.environment.plan.Images;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Info;
@@ -15,6 +13,8 @@ import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.links.PacketFilter;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;

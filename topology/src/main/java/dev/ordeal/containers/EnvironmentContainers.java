@@ -1,10 +1,6 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.ProxyPlan;
-import dev.ordeal.containers.store.ContainerStore;
-import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.addresses.AddressPlan;
-
 import dev.ordeal.containers.configuration.HaproxyConfiguration;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
@@ -14,7 +10,10 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 import java.util.ArrayList;
@@ -44,11 +43,13 @@ final class EnvironmentContainers {
     }
     toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
     for (NodeName member : plan.store().members()) {
-      members.put(member, storePlan(plan,  member).on(engine, network, id));
+      members.put(member, storePlan(plan, member).on(engine, network, id));
     }
-    for (ProxyPlan proxy : plan.route().proxies()) { members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id)); }
+    for (ProxyPlan proxy : plan.route().proxies()) {
+      members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
+    }
     for (NodeName node : plan.nodes()) {
-      members.put(node, nodePlan(plan,  node).on(engine, network, id));
+      members.put(node, nodePlan(plan, node).on(engine, network, id));
     }
   }
 
@@ -90,7 +91,10 @@ final class EnvironmentContainers {
   private MemberContainerPlan proxyPlan(EnvironmentPlan plan, ProxyPlan proxy) {
     String configuration = HaproxyConfiguration.of(Home.haproxyTemplate(), plan, proxy);
     return new MemberContainerPlan(
-        proxy.name(), plan.images().haproxy(), addresses.of(proxy.name()), addresses.hostsOf(proxy.name()),
+        proxy.name(),
+        plan.images().haproxy(),
+        addresses.of(proxy.name()),
+        addresses.hostsOf(proxy.name()),
         Map.of(),
         List.of(),
         Map.of("/etc/haproxy/haproxy.cfg", configuration),

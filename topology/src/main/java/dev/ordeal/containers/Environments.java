@@ -1,11 +1,11 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.compose.ComposeEnvironment;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.world.World;
 
 /** Chooses what runs a plan in containers. */
@@ -17,7 +17,8 @@ public final class Environments {
    *
    * @throws EnvironmentFailed when no engine answers, or when its containers cannot be reached
    */
-  public static Environment of(EnvironmentPlan plan, World world) { MemberReach.require(plan.images().toxiproxy());
+  public static Environment of(EnvironmentPlan plan, World world) {
+    MemberReach.require(plan.images().toxiproxy());
     return plan.compose().isPresent()
         ? new ComposeEnvironment(plan, world, plan.images().toxiproxy())
         : new ContainerEnvironment(plan, world);

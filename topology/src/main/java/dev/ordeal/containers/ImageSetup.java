@@ -1,8 +1,8 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.configuration.Home;
+import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.StoreKind;
 
 /**
  * Runs the {@code docker/setup} that came with the artifacts: it builds the images, and starts a

@@ -1,7 +1,7 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.Images;
 import java.util.Set;
 
 /**
@@ -20,7 +20,8 @@ public final class ReferenceImage {
    * Whether runs build a missing or stale image: the user has not configured another one, and the
    * installation has the script.
    */
-  public static boolean isBuiltByRuns(Images images) { return !images.hasCustomReference() && SCRIPT.exists();
+  public static boolean isBuiltByRuns(Images images) {
+    return !images.hasCustomReference() && SCRIPT.exists();
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.ordeal.environment;
 
-import java.util.List;
 import dev.ordeal.names.NodeName;
+import java.util.List;
 
 /**
  * A directed connection path: it carries exactly the connections from {@code source} to {@code
@@ -12,9 +12,13 @@ public record Link(String source, String destination, int port) {
   public static final String CLIENTS = "clients";
 
   /** The links from {@code source} to each port of each destination other than itself. */
-  public static List<Link> between(String source, List<NodeName> destinations, List<Integer> ports) {
-    return destinations.stream().map(NodeName::value).filter(destination -> !destination.equals(source))
-        .flatMap(destination -> ports.stream().map(port -> new Link(source, destination, port))).toList();
+  public static List<Link> between(
+      String source, List<NodeName> destinations, List<Integer> ports) {
+    return destinations.stream()
+        .map(NodeName::value)
+        .filter(destination -> !destination.equals(source))
+        .flatMap(destination -> ports.stream().map(port -> new Link(source, destination, port)))
+        .toList();
   }
 
   @Override

@@ -1,12 +1,11 @@
 package dev.ordeal.environment;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Lists the links of an environment, the same in containers and in simulation. */
 public final class LinkList {

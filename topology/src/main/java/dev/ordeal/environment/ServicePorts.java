@@ -1,9 +1,9 @@
 package dev.ordeal.environment;
 
-import java.util.Collection;
-import java.util.List;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
+import java.util.Collection;
+import java.util.List;
 
 /** The ports on which the parts of an environment listen; links use the same ones. */
 public final class ServicePorts {
@@ -24,7 +24,9 @@ public final class ServicePorts {
 
   /** Those of {@code links} whose destination offers the service. */
   public static List<Link> served(EnvironmentPlan plan, Collection<Link> links) {
-    return links.stream().filter(link -> isServed(plan, new NodeName(link.destination()), link.port())).toList();
+    return links.stream()
+        .filter(link -> isServed(plan, new NodeName(link.destination()), link.port()))
+        .toList();
   }
 
   /**

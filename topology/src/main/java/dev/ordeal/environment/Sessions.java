@@ -30,9 +30,11 @@ public interface Sessions {
       }
       ClientRoute route = plan.route();
       if (route.proxies().isEmpty()) {
-        throw new EnvironmentFailed("cannot connect to the " + path() + " without a proxy; add one to the route");
+        throw new EnvironmentFailed(
+            "cannot connect to the " + path() + " without a proxy; add one to the route");
       }
-      return (this instanceof Primary ? route.writes(plan.nodes()) : route.reads(plan.nodes())).getFirst();
+      return (this instanceof Primary ? route.writes(plan.nodes()) : route.reads(plan.nodes()))
+          .getFirst();
     }
 
     /** The proxy port for the leader. */

@@ -2,19 +2,23 @@ package dev.ordeal.simulation;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.etcd.SimulatedEtcd;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.simulation.ports.TurningPoints;
 import dev.ordeal.simulation.proxy.SimulatedProxy;
+import dev.ordeal.simulation.store.SimulatedStore;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.TaskGroup;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /** All components of a simulated environment, from one start to the next. */
@@ -25,8 +29,8 @@ final class SimulatedCluster {
   private final Delays delays;
   private final Network network;
   private final List<SimulatedNode> nodes = new ArrayList<>();
-  private final SimulatedEtcd etcd;
-  private final SimulatedProxy proxy;
+  private final SimulatedStore store;
+  private final Map<NodeName, SimulatedProxy> proxies = new LinkedHashMap<>();
   private final OsProcess clients;
   private final OsProcess judge;
   private final TaskGroup operatorTasks;
@@ -44,32 +48,36 @@ final class SimulatedCluster {
     for (NodeName name : plan.nodes()) {
       nodes.add(new SimulatedNode(this, name));
     }
-    this.etcd = new SimulatedEtcd(world, network, plan.store(), delays);
-    this.proxy =
-        new SimulatedProxy(
-            world,
-            network,
-            plan,
-            delays,
-            includes(Misbehaviour.LEAVES_OLD_SESSIONS_OPEN),
-            includes(Misbehaviour.ROUTES_TO_ANY_SERVER));
+    this.store = SimulatedStore.of(plan.store(), world, network, delays);
+    for (ProxyPlan proxy : plan.route().proxies()) {
+      proxies.put(
+          proxy.name(),
+          new SimulatedProxy(
+              world,
+              network,
+              proxy,
+              plan.nodes(),
+              delays,
+              includes(Misbehaviour.LEAVES_OLD_SESSIONS_OPEN),
+              includes(Misbehaviour.ROUTES_TO_ANY_SERVER)));
+    }
     this.clients = new OsProcess(network.host(Link.CLIENTS), "clients");
     this.judge = new OsProcess(network.host(Network.JUDGE), "judge");
     this.operatorTasks = world.group("operator");
   }
 
   void start() {
-    plan.store().members().forEach(etcd::start);
+    plan.store().members().forEach(store::start);
     nodes.forEach(SimulatedNode::boot);
-    proxy.start();
+    proxies.values().forEach(SimulatedProxy::start);
   }
 
   /** Ends all processes and tasks. */
   void end() {
     operatorTasks.kill();
-    proxy.kill();
+    proxies.values().forEach(SimulatedProxy::kill);
     nodes.forEach(SimulatedNode::kill);
-    plan.store().members().forEach(etcd::kill);
+    plan.store().members().forEach(store::kill);
     clients.die();
     judge.die();
   }
@@ -107,12 +115,12 @@ final class SimulatedCluster {
     return network;
   }
 
-  SimulatedEtcd etcd() {
-    return etcd;
+  SimulatedStore store() {
+    return store;
   }
 
-  SimulatedProxy proxy() {
-    return proxy;
+  SimulatedProxy proxy(NodeName name) {
+    return Objects.requireNonNull(proxies.get(name), () -> "no proxy named " + name);
   }
 
   /** The process of the workload's clients. */

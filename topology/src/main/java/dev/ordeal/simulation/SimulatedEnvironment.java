@@ -35,9 +35,9 @@ import java.util.TreeMap;
 
 /**
  * An environment in virtual time. Every node runs the real reference agent, whatever agent the plan
- * names; PostgreSQL, etcd, HAProxy, guardian, network, disks and clocks are simulated. The class
- * comments list what is not simulated ({@code SimulatedServer}, {@code SimulatedEtcd}, {@code
- * SimulatedProxy}, {@code Network}, {@code SimulatedPostgres}).
+ * names; PostgreSQL, the store, HAProxy, guardian, network, disks and clocks are simulated. The
+ * class comments list what is not simulated ({@code SimulatedServer}, each {@code SimulatedStore},
+ * {@code SimulatedProxy}, {@code Network}, {@code SimulatedPostgres}).
  *
  * <p>Nodes start with empty disks: one creates the cluster, the others copy it. Faults, sessions,
  * probes and operations are available before the start, but usable only after it. The environment

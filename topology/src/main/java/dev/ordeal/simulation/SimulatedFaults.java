@@ -253,7 +253,7 @@ final class SimulatedFaults implements Faults {
   private static AppliedFault revoke(SimulatedCluster cluster, RevokeLease fault)
       throws FaultUnavailable {
     String key = SimulatedAgent.memberKey(cluster.plan(), fault.node());
-    OptionalLong lease = cluster.etcd().revokeLeaseOf(key);
+    OptionalLong lease = cluster.store().revokeLeaseOf(key);
     if (lease.isEmpty()) {
       throw new FaultUnavailable(fault.node() + " has no lease, or the store has no leader");
     }
@@ -265,7 +265,7 @@ final class SimulatedFaults implements Faults {
         new Handle(
             () ->
                 observed(
-                    cluster.etcd().hasForgotten(lease.getAsLong()),
+                    cluster.store().hasForgotten(lease.getAsLong()),
                     "the lease of " + fault.node() + " no longer exists"),
             () -> "for the agents to repair",
             () -> false));
@@ -274,7 +274,7 @@ final class SimulatedFaults implements Faults {
   private static AppliedFault delete(SimulatedCluster cluster, DeleteKeys fault)
       throws FaultUnavailable {
     String keys = SimulatedAgent.prefix(cluster.plan()) + fault.keys().path();
-    int deleted = cluster.etcd().deleteBelow(keys);
+    int deleted = cluster.store().deleteBelow(keys);
     if (deleted == 0) {
       throw new NoFaultTarget("there is no key " + keys + ", or the store has no leader");
     }
@@ -317,8 +317,8 @@ final class SimulatedFaults implements Faults {
           slowDisk(
               cluster,
               fault,
-              nanos -> cluster.etcd().slowDisk(host, nanos),
-              () -> cluster.etcd().slowerFsyncNanos(host));
+              nanos -> cluster.store().slowDisk(host, nanos),
+              () -> cluster.store().slowerFsyncNanos(host));
       default -> throw new FaultUnavailable(fault.component() + " has no disk that can be slowed");
     };
   }

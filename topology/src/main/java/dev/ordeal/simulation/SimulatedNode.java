@@ -108,6 +108,7 @@ final class SimulatedNode {
                 cluster.network(),
                 cluster.plan(),
                 cluster.delays(),
+                cluster.store(),
                 host,
                 server,
                 other -> cluster.node(new NodeName(other)).server(),

@@ -7,6 +7,8 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.agent.SimulatedGuardian;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.postgres.SimulatedServer;
+import dev.ordeal.simulation.proxy.SimulatedProxy;
+import dev.ordeal.simulation.store.SimulatedStore;
 
 /** The operations of process faults on any component. */
 interface SimulatedPart {
@@ -36,8 +38,8 @@ interface SimulatedPart {
       case Component.Server(NodeName host) -> new Server(cluster.node(host));
       case Component.Postmaster(NodeName host) -> new Postmaster(cluster.node(host).server());
       case Component.Guardian(NodeName host) -> new Guardian(cluster.node(host).guardian());
-      case Component.StoreMember(NodeName host) -> new Member(cluster, host);
-      case Component.Proxy(NodeName host) -> new Proxy(cluster);
+      case Component.StoreMember(NodeName host) -> new Member(cluster.store(), host);
+      case Component.Proxy(NodeName host) -> new Proxy(cluster.proxy(host));
       case Component.Backend(NodeName host) ->
           throw new FaultUnavailable("a client backend can only be killed: " + host);
     };
@@ -224,71 +226,68 @@ interface SimulatedPart {
     }
   }
 
-  record Member(SimulatedCluster cluster, NodeName name) implements SimulatedPart {
+  record Member(SimulatedStore store, NodeName name) implements SimulatedPart {
     @Override
     public HostPresence presence() {
-      return cluster.etcd().presence(name);
+      return store.presence(name);
     }
 
     @Override
     public void kill() {
-      cluster.etcd().kill(name);
+      store.kill(name);
     }
 
     @Override
     public void stop(Runnable then) {
-      cluster.etcd().stop(name, then);
+      store.stop(name, then);
     }
 
     @Override
     public void start() {
-      cluster.etcd().start(name);
+      store.start(name);
     }
 
     @Override
     public void freeze() {
-      cluster.etcd().freeze(name);
+      store.freeze(name);
     }
 
     @Override
     public void thaw() {
-      cluster.etcd().thaw(name);
+      store.thaw(name);
     }
   }
 
-  record Proxy(SimulatedCluster cluster) implements SimulatedPart {
+  record Proxy(SimulatedProxy proxy) implements SimulatedPart {
     @Override
     public HostPresence presence() {
-      return cluster
-          .network()
-          .host(cluster.proxy().name().value())
-          .presence(ServicePorts.PROXY_PRIMARY);
+      return proxy.presence();
     }
 
     @Override
     public void kill() {
-      cluster.proxy().kill();
+      proxy.kill();
     }
 
     @Override
     public void stop(Runnable then) {
-      cluster.proxy().kill();
+      proxy.kill();
       then.run();
     }
 
     @Override
     public void start() {
-      cluster.proxy().start();
+      proxy.start();
     }
 
     @Override
     public void freeze() {
-      cluster.proxy().process().freeze();
+      proxy.process().freeze();
     }
 
     @Override
     public void thaw() {
-      cluster.proxy().process().thaw();
+      proxy.process().thaw();
     }
   }
 }

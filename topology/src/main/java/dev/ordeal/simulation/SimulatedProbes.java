@@ -16,12 +16,12 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
 import dev.ordeal.simulation.agent.RestCall;
 import dev.ordeal.simulation.agent.SimulatedAgent;
-import dev.ordeal.simulation.etcd.StoreInspection;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.postgres.Query;
 import dev.ordeal.simulation.postgres.QueryResult;
 import dev.ordeal.simulation.proxy.SimulatedProxy;
+import dev.ordeal.simulation.store.StoreInspection;
 import dev.ordeal.world.Mailbox;
 import java.time.Duration;
 import java.util.HashMap;
@@ -225,16 +225,11 @@ final class SimulatedProbes implements Probes {
   public ProxyView proxy(NodeName proxy, Duration limit) {
     SimulatedCluster cluster = cluster();
     Reach reach = reach(cluster, runtimeSocket(cluster, proxy), limit);
-    return new ProxyView(reach, reach == Reach.ANSWERED ? cluster.proxy().lines() : List.of());
+    return new ProxyView(reach, reach == Reach.ANSWERED ? cluster.proxy(proxy).lines() : List.of());
   }
 
   private static StoreInspection store(SimulatedCluster cluster) {
-    return new StoreInspection(
-        cluster.world(),
-        cluster.network(),
-        cluster.etcd(),
-        cluster.judge(),
-        cluster.plan().store().members());
+    return cluster.store().inspect(cluster.judge());
   }
 
   @Override

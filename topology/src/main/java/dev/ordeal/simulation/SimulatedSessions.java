@@ -1,7 +1,6 @@
 package dev.ordeal.simulation;
 
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.Session;
 import dev.ordeal.environment.SessionFailure;
 import dev.ordeal.environment.Sessions;
@@ -28,14 +27,7 @@ final class SimulatedSessions implements Sessions {
 
   static SimulatedSession open(SimulatedCluster cluster, Entry entry, Duration limit)
       throws SessionFailure {
-    String proxy = cluster.proxy().name().value();
-    Link link =
-        switch (entry) {
-          case Entry.Primary() -> new Link(Link.CLIENTS, proxy, ServicePorts.PROXY_PRIMARY);
-          case Entry.Replicas() -> new Link(Link.CLIENTS, proxy, ServicePorts.PROXY_REPLICAS);
-          case Entry.Beside(var node) ->
-              new Link(Link.CLIENTS, node.value(), ServicePorts.POSTGRESQL);
-        };
+    Link link = entry.link(cluster.plan());
     return new SimulatedSession(cluster.world(), cluster.network(), cluster.clients(), link, limit);
   }
 }

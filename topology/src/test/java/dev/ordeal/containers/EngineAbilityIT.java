@@ -1,10 +1,10 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberReach;
+import dev.ordeal.environment.plan.Images;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

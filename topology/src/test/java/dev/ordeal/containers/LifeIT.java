@@ -118,7 +118,7 @@ class LifeIT {
       assertThat(started.clockAhead(node).abs()).isLessThan(Started.LIMIT);
       environment.sessions().open(new Entry.Beside(node), Started.LIMIT).close();
     }
-    NodeName proxy = environment.plan().proxy().name();
+    NodeName proxy = environment.plan().proxyNames().getFirst();
     assertThat(environment.probes().proxy(proxy, Started.LIMIT).lines())
         .filteredOn(line -> line.backend().equals("replicas"))
         .extracting(ProxyLine::totalSessions)

@@ -63,7 +63,8 @@ class MemberFaultsIT {
   /** The agent keeps the checks of servers open that HAProxy has marked as down. */
   @Test
   void the_check_of_a_server_that_is_down_waits_for_a_change() throws IOException {
-    long patience = started.environment.plan().proxy().agentWaitTime().toMillis();
+    long patience =
+        started.environment.plan().route().proxies().getFirst().agentWaitTime().toMillis();
     NodeName replica = started.replica();
     Started.eventually(() -> lastCheckMillis(replica) >= patience);
     NodeName leader = started.leader();
@@ -72,7 +73,7 @@ class MemberFaultsIT {
 
   /** How long the proxy took for its last check whether {@code node} is the primary. */
   private static long lastCheckMillis(NodeName node) throws IOException {
-    NodeName proxy = started.environment.plan().proxy().name();
+    NodeName proxy = started.environment.plan().proxyNames().getFirst();
     String address = started.environment.running().containers().addresses().of(proxy);
     try (Socket socket = new Socket(address, RUNTIME_SOCKET)) {
       socket.getOutputStream().write("show stat\n".getBytes(StandardCharsets.US_ASCII));
@@ -93,7 +94,7 @@ class MemberFaultsIT {
   Stream<DynamicTest> a_component_does_not_answer_until_it_is_healed() {
     Supplier<Component> node = () -> new Component.Node(started.replica());
     Supplier<Component> proxy =
-        () -> new Component.Proxy(started.environment.plan().proxy().name());
+        () -> new Component.Proxy(started.environment.plan().proxyNames().getFirst());
     Supplier<Component> member = () -> new Component.StoreMember(new NodeName("etcd2"));
     return Stream.of(
         faultTest("a killed node", Kill::new, node),

@@ -1,6 +1,5 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.LifeIT.Stopwatch;
@@ -32,8 +31,7 @@ class NoNetworkIsLeftIT {
   }
 
   private void startAndEnd(String id) {
-    EnvironmentContainers containers =
-        new EnvironmentContainers(engine, Plans.named("left"), id);
+    EnvironmentContainers containers = new EnvironmentContainers(engine, Plans.named("left"), id);
     Stopwatch watch = new Stopwatch();
     try {
       Parallel.forEach(containers.all(), member -> member.container().start());

@@ -1,8 +1,8 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.Images;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.PatronictlSteps.Step;
@@ -8,6 +7,7 @@ import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.time.Duration;

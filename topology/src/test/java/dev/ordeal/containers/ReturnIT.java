@@ -129,7 +129,7 @@ class ReturnIT {
   /** How long the proxy leaves nodes unused whose agents already report them as healthy. */
   private static Map<NodeName, Duration> unusedWhileHealthy(List<NodeName> nodes) {
     Probes probes = started.environment.probes();
-    NodeName proxy = started.environment.plan().proxy().name();
+    NodeName proxy = started.environment.plan().proxyNames().getFirst();
     Map<NodeName, Moment> healthy = new HashMap<>();
     Map<NodeName, Duration> unused = new HashMap<>();
     Moment end = WORLD.monotonic().plus(Duration.ofMinutes(1));

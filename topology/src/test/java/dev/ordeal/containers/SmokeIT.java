@@ -1,10 +1,10 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.Images;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;

@@ -1,17 +1,16 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.environment.plan.ConnectionSecurity;
-import dev.ordeal.containers.store.ContainerStore;
-import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.environment.plan.Images;
 import dev.ordeal.containers.addresses.Subnet;
-
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
 import java.net.URI;

@@ -47,6 +47,6 @@ final class DeterminismTest {
       lines.add(world.monotonic() + " " + node + " " + probes.commit(node, limit));
     }
     lines.add(world.monotonic() + " " + probes.cluster(SECOND));
-    lines.add(probes.proxy(environment.plan().proxy().name(), limit).toString());
+    lines.add(probes.proxy(environment.plan().proxyNames().getFirst(), limit).toString());
   }
 }

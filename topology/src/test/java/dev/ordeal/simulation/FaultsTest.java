@@ -257,7 +257,7 @@ final class FaultsTest {
     SimulationTestSupport.run(
         "three-nodes",
         (world, environment) -> {
-          var proxy = new Component.Proxy(environment.plan().proxy().name());
+          var proxy = new Component.Proxy(environment.plan().proxyNames().getFirst());
           AppliedFault fault = applied(environment, new Restart(proxy, Duration.ofSeconds(2)));
           assertThat(SimulationTestSupport.writes(environment, 1)).isFalse();
           SimulationTestSupport.until(

@@ -59,7 +59,7 @@ final class RestoredStoreTest {
           for (int i = 2; i < 20; i++) {
             assertThat(writes(environment, i)).isTrue();
           }
-          SimulatedEtcd etcd = cluster(environment).etcd();
+          var etcd = (SimulatedEtcd) cluster(environment).store();
           environment.plan().store().members().forEach(etcd::kill);
           until(world, SECOND.multipliedBy(60), () -> !isPrimary(environment, story.present()));
           former.thawAgent();
@@ -96,7 +96,7 @@ final class RestoredStoreTest {
     NodeName former = leader(environment);
     NodeName present = others(environment, former).getFirst();
     world.sleep(SECOND.multipliedBy(3));
-    Runnable restore = cluster(environment).etcd().snapshot();
+    Runnable restore = cluster(environment).store().snapshot();
     switchOver(world, environment, present);
     world.sleep(SECOND.multipliedBy(15));
     assertThat(writes(environment, 1)).isTrue();

@@ -1,7 +1,7 @@
 package dev.ordeal.cli.output;
 
-import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.StoreKind;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,12 @@ public record ImageCheck(
     SortedMap<String, String> found = new TreeMap<>();
     boolean ready = true;
     for (String image :
-        List.of(reaper, images.toxiproxy(), images.store(StoreKind.DEFAULT), images.haproxy(), images.postgres())) {
+        List.of(
+            reaper,
+            images.toxiproxy(),
+            images.store(StoreKind.DEFAULT),
+            images.haproxy(),
+            images.postgres())) {
       ready &= checkImage(image, found, out);
     }
     ready &= checkReference(images.reference(), found, out);

@@ -1,8 +1,8 @@
 package dev.ordeal.cli.output;
 
-import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.Images;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
@@ -12,7 +12,12 @@ import org.junit.jupiter.api.Test;
 /** The output of `doctor` for existing and missing images. */
 class ImageCheckTest {
   private static final Images IMAGES =
-      Images.configured().with("toxiproxy", "the/toxiproxy").with("etcd", "the/etcd").with("haproxy", "the/haproxy").with("postgres", "the/postgres").with("reference", "the/reference");
+      Images.configured()
+          .with("toxiproxy", "the/toxiproxy")
+          .with("etcd", "the/etcd")
+          .with("haproxy", "the/haproxy")
+          .with("postgres", "the/postgres")
+          .with("reference", "the/reference");
 
   private final StringWriter output = new StringWriter();
 

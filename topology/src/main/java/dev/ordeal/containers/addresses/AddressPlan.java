@@ -30,19 +30,26 @@ public final class AddressPlan implements Addresses {
     this.subnet = subnet;
     this.links = LinkList.of(plan);
     if (plan.route().members().size() > FIRST_STORE_MEMBER - FIRST_OF_ROUTE) {
- throw new IllegalArgumentException("too many members on the route; at most " + (FIRST_STORE_MEMBER - FIRST_OF_ROUTE) + " are supported"); }
- assign(plan.route().members(), FIRST_OF_ROUTE);
- assign(plan.store().members(), FIRST_STORE_MEMBER);
- assign(plan.nodes(), FIRST_NODE);
-for (Link link : links) {
+      throw new IllegalArgumentException(
+          "too many members on the route; at most "
+              + (FIRST_STORE_MEMBER - FIRST_OF_ROUTE)
+              + " are supported");
+    }
+    assign(plan.route().members(), FIRST_OF_ROUTE);
+    assign(plan.store().members(), FIRST_STORE_MEMBER);
+    assign(plan.nodes(), FIRST_NODE);
+    for (Link link : links) {
       pairs.computeIfAbsent(pairOf(link), pair -> subnet.link(pairs.size() + 1));
     }
   }
 
   private void assign(List<NodeName> names, int first) {
- for (int i = 0; i < names.size(); i++) { members.put(names.get(i).value(), subnet.container(first + i)); } }
+    for (int i = 0; i < names.size(); i++) {
+      members.put(names.get(i).value(), subnet.container(first + i));
+    }
+  }
 
- public Subnet subnet() {
+  public Subnet subnet() {
     return subnet;
   }
 

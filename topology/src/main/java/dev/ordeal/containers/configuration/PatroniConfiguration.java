@@ -43,7 +43,7 @@ public final class PatroniConfiguration {
             "connect_address",
             node + ":" + ServicePorts.REST));
     root.putAll(plan.store().kind().agentConfiguration(plan.store().members()));
-root.put("postgresql", postgresql(node, subnet));
+    root.put("postgresql", postgresql(node, subnet));
     Map<String, Object> tags = new LinkedHashMap<>();
     plan.agent()
         .tagsOf(node)

@@ -1,16 +1,12 @@
 package dev.ordeal.containers.faults;
 
 import dev.ordeal.containers.store.ContainerStore.Fsyncs;
-import dev.ordeal.environment.ServicePorts;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Checks a store member's own statistics for slow fsync calls. It considers only the calls since the
- * previous check, because over a longer time fast calls would hide a slow one.
+ * Checks a store member's own statistics for slow fsync calls. It considers only the calls since
+ * the previous check, because over a longer time fast calls would hide a slow one.
  */
 final class SlowFsyncs implements ContainerFault.Check {
   private final Statistics statistics;

@@ -1,8 +1,8 @@
 package dev.ordeal.containers.faults;
 
-import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.fault.SlowDisk;
@@ -16,7 +16,7 @@ import java.time.Duration;
  */
 final class StoreDiskSlowing {
   private static final String CONTROL = "/var/lib/ordeal/fsync-delay-ms";
-  
+
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private StoreDiskSlowing() {}
@@ -24,7 +24,7 @@ final class StoreDiskSlowing {
   static AppliedFault apply(FaultContext context, SlowDisk fault, NodeName host)
       throws IOException, FaultUnavailable {
     MemberContainer member = context.container(host);
-ContainerStore store = ContainerStore.of(context.plan().store().kind());
+    ContainerStore store = ContainerStore.of(context.plan().store().kind());
     if (!member.exec(store.user(), LIMIT, "test", "-e", CONTROL + ".ready").ok()) {
       throw new FaultUnavailable(
           host
@@ -33,7 +33,7 @@ ContainerStore store = ContainerStore.of(context.plan().store().kind());
     }
     long millis = fault.fsync().toMillis();
     String address = context.addresses().of(host);
-var check = new SlowFsyncs(() -> store.fsyncs(address, context.plan().security()), millis);
+    var check = new SlowFsyncs(() -> store.fsyncs(address, context.plan().security()), millis);
     control(member, store.user(), millis);
     return ContainerFault.lasting(
         fault,

@@ -23,7 +23,8 @@ public final class DirectProxy {
 
   /** Starts it; it needs a moment to find the leader, and ends with its container. */
   public static void start(MemberContainer proxy, EnvironmentPlan plan, AddressPlan addresses) {
-    String configuration = HaproxyConfiguration.of(Home.haproxyTemplate(), plan, plan.route().proxies().getFirst());
+    String configuration =
+        HaproxyConfiguration.of(Home.haproxyTemplate(), plan, plan.route().proxies().getFirst());
     proxy.execDetached(
         "haproxy", "bash", "-c", SCRIPT, "direct", of(configuration, plan, addresses));
   }

@@ -1,6 +1,5 @@
 package dev.ordeal.environment.plan;
 
-import java.util.stream.Stream;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * An environment as it is declared in {@code topology/environments/*.yaml}: the configuration, not
@@ -22,9 +22,19 @@ import java.util.TreeMap;
  * @param compose the Compose project of which this is a copy; empty for an environment that Ordeal
  *     builds itself
  */
-public record EnvironmentPlan(String name, List<NodeName> nodes, Replication replication, StorePlan store,
-    ClientRoute route, AgentPlan agent, SortedMap<String, String> parameters, int diskMegabytes,
-    boolean skewableClocks, Optional<ComposePlan> compose, Images images, ConnectionSecurity security) {
+public record EnvironmentPlan(
+    String name,
+    List<NodeName> nodes,
+    Replication replication,
+    StorePlan store,
+    ClientRoute route,
+    AgentPlan agent,
+    SortedMap<String, String> parameters,
+    int diskMegabytes,
+    boolean skewableClocks,
+    Optional<ComposePlan> compose,
+    Images images,
+    ConnectionSecurity security) {
   public EnvironmentPlan {
     nodes = List.copyOf(nodes);
     parameters = new TreeMap<>(parameters);
@@ -34,20 +44,57 @@ public record EnvironmentPlan(String name, List<NodeName> nodes, Replication rep
    * @deprecated use the canonical constructor, which takes a route, images and security settings
    */
   @Deprecated
-  public EnvironmentPlan(String name, List<NodeName> nodes, Replication replication, StorePlan store,
-    ProxyPlan proxy, AgentPlan agent, SortedMap<String, String> parameters, int diskMegabytes,
-    boolean skewableClocks, Optional<ComposePlan> compose) {
-    this(name, nodes, replication, store, ClientRoute.through(List.of(proxy)), agent, parameters, diskMegabytes, skewableClocks, compose, Images.configured(), ConnectionSecurity.NONE);
+  public EnvironmentPlan(
+      String name,
+      List<NodeName> nodes,
+      Replication replication,
+      StorePlan store,
+      ProxyPlan proxy,
+      AgentPlan agent,
+      SortedMap<String, String> parameters,
+      int diskMegabytes,
+      boolean skewableClocks,
+      Optional<ComposePlan> compose) {
+    this(
+        name,
+        nodes,
+        replication,
+        store,
+        ClientRoute.through(List.of(proxy)),
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        compose,
+        Images.configured(),
+        ConnectionSecurity.NONE);
   }
 
   /**
    * @deprecated use the canonical constructor, which takes a route, images and security settings
    */
   @Deprecated
-  public EnvironmentPlan(String name, List<NodeName> nodes, Replication replication, StorePlan store,
-    ProxyPlan proxy, AgentPlan agent, SortedMap<String, String> parameters, int diskMegabytes,
-    boolean skewableClocks) {
-    this(name, nodes, replication, store, proxy, agent, parameters, diskMegabytes, skewableClocks, Optional.empty());
+  public EnvironmentPlan(
+      String name,
+      List<NodeName> nodes,
+      Replication replication,
+      StorePlan store,
+      ProxyPlan proxy,
+      AgentPlan agent,
+      SortedMap<String, String> parameters,
+      int diskMegabytes,
+      boolean skewableClocks) {
+    this(
+        name,
+        nodes,
+        replication,
+        store,
+        proxy,
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        Optional.empty());
   }
 
   /**
@@ -115,7 +162,24 @@ public record EnvironmentPlan(String name, List<NodeName> nodes, Replication rep
     return with(route, agent, skewableClocks, compose, other);
   }
 
-  private EnvironmentPlan with(ClientRoute route, AgentPlan agent, boolean skewableClocks, Optional<ComposePlan> compose, Images images) {
-    return new EnvironmentPlan(name, nodes, replication, store, route, agent, parameters, diskMegabytes, skewableClocks, compose, images, security);
+  private EnvironmentPlan with(
+      ClientRoute route,
+      AgentPlan agent,
+      boolean skewableClocks,
+      Optional<ComposePlan> compose,
+      Images images) {
+    return new EnvironmentPlan(
+        name,
+        nodes,
+        replication,
+        store,
+        route,
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        compose,
+        images,
+        security);
   }
 }

@@ -150,17 +150,39 @@ public final class EnvironmentReader {
    */
   private static EnvironmentPlan defaults(String name) {
     StoreKind store = StoreKind.DEFAULT;
-    var proxy = new ProxyPlan(new NodeName("proxy"), ProxyPlan.Balance.ROUND_ROBIN, ProxyPlan.Check.HTTP, Duration.ofMillis(200), 2, 1, true, 0);
-    return new EnvironmentPlan(name, numbered("node", 3),
+    var proxy =
+        new ProxyPlan(
+            new NodeName("proxy"),
+            ProxyPlan.Balance.ROUND_ROBIN,
+            ProxyPlan.Check.HTTP,
+            Duration.ofMillis(200),
+            2,
+            1,
+            true,
+            0);
+    return new EnvironmentPlan(
+        name,
+        numbered("node", 3),
         new Replication(Replication.Mode.ASYNCHRONOUS, 0, 1024 * KILOBYTE),
-        new StorePlan(numbered(store.product(), 3), Duration.ofMillis(50), Duration.ofMillis(500), true, store),
+        new StorePlan(
+            numbered(store.product(), 3),
+            Duration.ofMillis(50),
+            Duration.ofMillis(500),
+            true,
+            store),
         ClientRoute.through(List.of(proxy)),
-        AgentPlan.usual(AgentPlan.Kind.REFERENCE), new TreeMap<>(), 512, false, Optional.empty(), Images.configured(), ConnectionSecurity.NONE);
+        AgentPlan.usual(AgentPlan.Kind.REFERENCE),
+        new TreeMap<>(),
+        512,
+        false,
+        Optional.empty(),
+        Images.configured(),
+        ConnectionSecurity.NONE);
   }
 
   /** Most environments that users bring run Patroni, whose own defaults these times are. */
   private static EnvironmentPlan defaultsOfCopy(String name) {
-    
+
     var agent =
         new AgentPlan(
             AgentPlan.Kind.PATRONI,
@@ -197,7 +219,9 @@ public final class EnvironmentReader {
                 .orElse(base.parameters()),
             values.get(DISK).map(size -> (int) (size / MEGABYTE)).orElse(base.diskMegabytes()),
             base.skewableClocks(),
-            base.compose(), base.images(), base.security());
+            base.compose(),
+            base.images(),
+            base.security());
     EnvironmentRules.check(plan, values, problems);
     return values
         .get(COMPOSE)
@@ -221,7 +245,8 @@ public final class EnvironmentReader {
         values.get(MEMBERS).map(EnvironmentReader::names).orElse(base.members()),
         values.get(HEARTBEAT, base.heartbeatInterval()),
         values.get(ELECTION_TIMEOUT, base.electionTimeout()),
-        values.get(PRE_VOTE, base.preVote()), base.kind());
+        values.get(PRE_VOTE, base.preVote()),
+        base.kind());
   }
 
   /** The settings of {@code proxy} apply to every proxy of the route. */

@@ -251,9 +251,9 @@ final class EnvironmentRules {
    * clients.
    */
   private static int linkedPairs(EnvironmentPlan plan, int nodes) {
- int members = plan.store().members().size();
- int ofClients = plan.route().members().size() * (nodes + 1) + nodes;
- return nodes * (nodes - 1) + nodes * members + members * (members - 1) + ofClients;
+    int members = plan.store().members().size();
+    int ofClients = plan.route().members().size() * (nodes + 1) + nodes;
+    return nodes * (nodes - 1) + nodes * members + members * (members - 1) + ofClients;
   }
 
   private static void checkExceptions(EnvironmentPlan plan, Values file, Problems problems) {

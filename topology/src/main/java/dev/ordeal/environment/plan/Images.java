@@ -23,7 +23,9 @@ public record Images(SortedMap<String, String> custom) {
     custom = Collections.unmodifiableSortedMap(new TreeMap<>(custom));
   }
 
-  /** The default for plans: custom images come from the system properties {@code ordeal.image.*}. */
+  /**
+   * The default for plans: custom images come from the system properties {@code ordeal.image.*}.
+   */
   public static Images configured() {
     SortedMap<String, String> custom = new TreeMap<>();
     for (String name : System.getProperties().stringPropertyNames()) {

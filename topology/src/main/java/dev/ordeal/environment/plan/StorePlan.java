@@ -17,7 +17,10 @@ public record StorePlan(
 
   /** A store of the default kind. */
   public StorePlan(
-      List<NodeName> members, Duration heartbeatInterval, Duration electionTimeout, boolean preVote) {
+      List<NodeName> members,
+      Duration heartbeatInterval,
+      Duration electionTimeout,
+      boolean preVote) {
     this(members, heartbeatInterval, electionTimeout, preVote, StoreKind.DEFAULT);
   }
 }

@@ -6,7 +6,6 @@ import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.cycle.SettingsReader;
 import dev.ordeal.agent.policy.model.DynamicSettings;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Replication;
@@ -17,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -47,19 +48,14 @@ public final class NodeConfiguration implements SettingsReader {
   }
 
   private static String file(EnvironmentPlan plan, NodeName node) {
-    StringBuilder hosts = new StringBuilder();
-    for (NodeName member : plan.store().members()) {
-      hosts
-          .append(hosts.isEmpty() ? "" : ", ")
-          .append(member)
-          .append(':')
-          .append(ServicePorts.ETCD_CLIENTS);
-    }
+    String store =
+        new Dump(DumpSettings.builder().build())
+            .dumpToString(plan.store().kind().agentConfiguration(plan.store().members()));
     return """
     scope: %1$s
     name: %2$s
     restapi: { listen: "0.0.0.0:8008", connect_address: "%2$s:8008" }
-    etcd3: { hosts: [%3$s] }
+    %3$s
     bootstrap: { dcs: {} }
     tags: %4$s
     postgresql:
@@ -72,7 +68,7 @@ public final class NodeConfiguration implements SettingsReader {
         superuser: { username: postgres, password: "1" }
         replication: { username: replicator, password: "2" }
     """
-        .formatted(plan.name(), node, hosts, tags(plan.agent().tagsOf(node)));
+        .formatted(plan.name(), node, store, tags(plan.agent().tagsOf(node)));
   }
 
   private static String tags(Map<String, String> tags) {

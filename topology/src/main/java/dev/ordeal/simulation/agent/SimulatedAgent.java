@@ -2,9 +2,9 @@ package dev.ordeal.simulation.agent;
 
 import dev.ordeal.agent.cycle.Agent;
 import dev.ordeal.agent.cycle.AgentParts;
+import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.Watchdog;
-import dev.ordeal.agent.etcd.EtcdDcs;
 import dev.ordeal.agent.peers.RestPeers;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.rest.RestApi;
@@ -14,7 +14,6 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.delays.DrawnDelays;
-import dev.ordeal.simulation.etcd.MemberClient;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Host;
@@ -22,10 +21,10 @@ import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.simulation.ports.TurningPoints;
 import dev.ordeal.simulation.postgres.SimulatedServer;
+import dev.ordeal.simulation.store.SimulatedStore;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.TaskGroup;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -45,6 +44,7 @@ public final class SimulatedAgent {
       Network network,
       EnvironmentPlan plan,
       Delays delays,
+      SimulatedStore store,
       Host host,
       SimulatedServer server,
       Function<String, SimulatedServer> servers,
@@ -63,17 +63,17 @@ public final class SimulatedAgent {
     NodeConfiguration configuration = new NodeConfiguration(plan, node);
     String scope = NodeConfiguration.scope(plan);
     DrawnDelays delays = new DrawnDelays(context.delays(), world.random("agent " + node));
-    List<MemberClient> members =
-        context.mistakes().endpoints(plan.store().members()).stream()
-            .map(member ->
-                new MemberClient(
-                    world,
-                    context.network(),
+    Dcs dcs =
+        context
+            .store()
+            .connect(
+                new SimulatedStore.Client(
                     process,
-                    member,
-                    () -> delays.nanos(Delays::agentStep)))
-            .toList();
-    EtcdDcs dcs = new EtcdDcs(world, members, group, configuration.local().namespace(), scope);
+                    group,
+                    context.mistakes().endpoints(plan.store().members()),
+                    () -> delays.nanos(Delays::agentStep),
+                    configuration.local().namespace(),
+                    scope));
     SimulatedPostgres postgres =
         new SimulatedPostgres(
             world,

@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param agentStepAfterCrash the same after a crash of its server, when all clients reconnect at
  *     the same time
  * @param restAnswer an agent computing a REST response
- * @param storeStart until a member of etcd runs
+ * @param storeStart until a store member runs
  * @param proxyStart until HAProxy runs
  */
 @JsonNaming(KebabCaseStrategy.class)

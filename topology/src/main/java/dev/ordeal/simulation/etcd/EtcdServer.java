@@ -3,7 +3,6 @@ package dev.ordeal.simulation.etcd;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Condition;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.Host;
@@ -56,7 +55,7 @@ public final class EtcdServer implements Host.Listener {
       peers[i] =
           cluster
               .network()
-              .linkState(new Link(name.value(), cluster.name(i).value(), ServicePorts.ETCD_PEERS));
+              .linkState(new Link(name.value(), cluster.name(i).value(), SimulatedEtcd.PEER_PORT));
     }
     this.raft =
         new Raft(

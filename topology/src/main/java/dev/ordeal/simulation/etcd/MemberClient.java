@@ -3,7 +3,6 @@ package dev.ordeal.simulation.etcd;
 import dev.ordeal.agent.etcd.EtcdMemberApi;
 import dev.ordeal.agent.etcd.MemberFailure;
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.ConnectionAttempt;
@@ -55,7 +54,7 @@ public final class MemberClient implements EtcdMemberApi {
     this.world = world;
     this.network = network;
     this.process = process;
-    this.link = new Link(process.host().name(), member.value(), ServicePorts.ETCD_CLIENTS);
+    this.link = new Link(process.host().name(), member.value(), SimulatedEtcd.CLIENT_PORT);
     this.agentDelay = agentDelay;
   }
 

@@ -1,8 +1,10 @@
 package dev.ordeal.simulation.etcd;
 
+import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.etcd.EtcdDcs;
 import dev.ordeal.agent.etcd.EtcdMemberApi;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
-import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.Delays;
@@ -10,6 +12,8 @@ import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.store.SimulatedStore;
+import dev.ordeal.simulation.store.StoreInspection;
 import dev.ordeal.world.SimulatedWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  * checkpoints, learners, authentication, gRPC's own retries, limits of request rates and of space.
  * Only Raft repeats lost messages between members, not their connection.
  */
-public final class SimulatedEtcd {
+public final class SimulatedEtcd implements SimulatedStore {
+  static final int CLIENT_PORT = StoreKind.ETCD.clientPort();
+  static final int PEER_PORT = StoreKind.ETCD.peerPorts().getFirst();
   private static final long FIRST_LEASE = 0x694d_0000_0000_0001L;
 
   private final SimulatedWorld world;
@@ -57,7 +63,7 @@ public final class SimulatedEtcd {
     }
   }
 
-  /** Starts a member that does not run; it serves after the delay {@code storeStart}. */
+  @Override
   public void start(NodeName member) {
     Host host = network.host(member.value());
     host.switchOn();
@@ -69,22 +75,23 @@ public final class SimulatedEtcd {
         delays.storeStart().draw(random),
         () ->
             process.handle(() -> {
-              host.listen(ServicePorts.ETCD_CLIENTS, server);
+              host.listen(CLIENT_PORT, server);
               server.start();
             }));
   }
 
-  /** Kills a member; its host stays up. */
+  @Override
   public void kill(NodeName member) {
     EtcdServer server = servers.get(indexOf(member));
     if (server != null) {
       server.process().die();
-      network.host(member.value()).close(ServicePorts.ETCD_CLIENTS, server);
+      network.host(member.value()).close(CLIENT_PORT, server);
       servers.set(indexOf(member), null);
     }
   }
 
-  /** Stops a member; a leader transfers its leadership first. {@code then} runs after the stop. */
+  /** A leader transfers its leadership first. */
+  @Override
   public void stop(NodeName member, Runnable then) {
     EtcdServer server = servers.get(indexOf(member));
     Runnable end =
@@ -99,6 +106,7 @@ public final class SimulatedEtcd {
     }
   }
 
+  @Override
   public void freeze(NodeName member) {
     EtcdServer server = servers.get(indexOf(member));
     if (server != null) {
@@ -106,6 +114,7 @@ public final class SimulatedEtcd {
     }
   }
 
+  @Override
   public void thaw(NodeName member) {
     EtcdServer server = servers.get(indexOf(member));
     if (server != null) {
@@ -113,19 +122,19 @@ public final class SimulatedEtcd {
     }
   }
 
-  /** Adds {@code nanos} to every fsync of a member, until it is called with 0. */
+  @Override
   public void slowDisk(NodeName member, long nanos) {
     disks.get(indexOf(member)).writes.slow(nanos);
   }
 
-  /** How much longer every fsync of a member takes. */
+  @Override
   public long slowerFsyncNanos(NodeName member) {
     return disks.get(indexOf(member)).writes.extraNanos();
   }
 
-  /** How a member's client port responds. */
+  @Override
   public HostPresence presence(NodeName member) {
-    return network.host(member.value()).presence(ServicePorts.ETCD_CLIENTS);
+    return network.host(member.value()).presence(CLIENT_PORT);
   }
 
   public List<EtcdServer> running() {
@@ -138,11 +147,8 @@ public final class SimulatedEtcd {
     return running;
   }
 
-  /**
-   * Revokes the lease of {@code key} early, as a stalled member may (etcd issue 15247).
-   *
-   * @return its ID; empty where no member leads, or the key has no lease
-   */
+  /** A stalled member may do this (etcd issue 15247). */
+  @Override
   public OptionalLong revokeLeaseOf(String key) {
     for (EtcdServer server : running()) {
       EtcdMemberApi.Entry entry = server.keys().below(key).entries().get("");
@@ -154,11 +160,7 @@ public final class SimulatedEtcd {
     return OptionalLong.empty();
   }
 
-  /**
-   * Proposes the deletion of all keys that begin with {@code prefix}.
-   *
-   * @return the number of these keys; 0 where no member leads
-   */
+  @Override
   public int deleteBelow(String prefix) {
     for (EtcdServer server : running()) {
       if (server.leads()) {
@@ -173,11 +175,7 @@ public final class SimulatedEtcd {
     return 0;
   }
 
-  /**
-   * Takes a snapshot of the leading member.
-   *
-   * @return restores all members from it, at the same addresses; revisions then go back
-   */
+  @Override
   public Runnable snapshot() {
     EtcdServer leader = running().stream().filter(EtcdServer::leads).findFirst().orElseThrow();
     EtcdDisk source = disks.get(indexOf(leader.name()));
@@ -189,11 +187,26 @@ public final class SimulatedEtcd {
     };
   }
 
-  /** Whether no leader knows {@code lease}. */
+  @Override
   public boolean hasForgotten(long lease) {
     return running().stream()
         .filter(EtcdServer::leads)
         .noneMatch(server -> server.keys().knows(lease));
+  }
+
+  @Override
+  public Dcs connect(Client client) {
+    List<MemberClient> members =
+        client.members().stream()
+            .map(member ->
+                new MemberClient(world, network, client.process(), member, client.stepNanos()))
+            .toList();
+    return new EtcdDcs(world, members, client.tasks(), client.namespace(), client.scope());
+  }
+
+  @Override
+  public StoreInspection inspect(OsProcess judge) {
+    return new EtcdInspection(this, judge, plan.members());
   }
 
   @Nullable EtcdServer running(int number) {

@@ -3,12 +3,12 @@ package dev.ordeal.simulation.proxy;
 import dev.ordeal.agent.rest.RestRequest;
 import dev.ordeal.environment.Probes.ProxyLine;
 import dev.ordeal.environment.ServicePorts;
-import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.Host;
+import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.world.SimulatedWorld;
@@ -30,7 +30,8 @@ public final class SimulatedProxy {
 
   private final SimulatedWorld world;
   private final Network network;
-  private final EnvironmentPlan plan;
+  private final ProxyPlan plan;
+  private final List<NodeName> nodes;
   private final Delays delays;
   private final boolean closesSessions;
   private final boolean anyServerTakesWrites;
@@ -46,17 +47,19 @@ public final class SimulatedProxy {
   public SimulatedProxy(
       SimulatedWorld world,
       Network network,
-      EnvironmentPlan plan,
+      ProxyPlan plan,
+      List<NodeName> nodes,
       Delays delays,
       boolean leavesSessionsOpen,
       boolean anyServerTakesWrites) {
     this.world = world;
     this.network = network;
     this.plan = plan;
+    this.nodes = nodes;
     this.delays = delays;
-    this.closesSessions = plan.proxy().shutdownSessions() && !leavesSessionsOpen;
+    this.closesSessions = plan.shutdownSessions() && !leavesSessionsOpen;
     this.anyServerTakesWrites = anyServerTakesWrites;
-    this.host = network.host(plan.proxy().name().value());
+    this.host = network.host(plan.name().value());
     this.process = new OsProcess(host, "haproxy");
     this.primary = new ProxyPort(this, ProxyPlan.Balance.ROUND_ROBIN, List.of());
     this.replicas = primary;
@@ -67,12 +70,11 @@ public final class SimulatedProxy {
   public void start() {
     host.switchOn();
     process = new OsProcess(host, "haproxy");
-    boolean tcp = plan.proxy().check() == ProxyPlan.Check.TCP;
-    long lag = plan.proxy().maximumLagBytes();
+    boolean tcp = plan.check() == ProxyPlan.Check.TCP;
+    long lag = plan.maximumLagBytes();
     primary =
         port("primary", ProxyPlan.Balance.ROUND_ROBIN, tcp || anyServerTakesWrites, "/primary");
-    replicas =
-        port("replicas", plan.proxy().balance(), tcp, lag > 0 ? "/replica?lag=" + lag : "/replica");
+    replicas = port("replicas", plan.balance(), tcp, lag > 0 ? "/replica?lag=" + lag : "/replica");
     after(
         delays.proxyStart().median(),
         () -> {
@@ -87,7 +89,7 @@ public final class SimulatedProxy {
   private ProxyPort port(String name, ProxyPlan.Balance balance, boolean tcp, String path) {
     RestRequest request = RestRequest.local("OPTIONS", path, Optional.empty());
     List<BackendServer> servers = new ArrayList<>();
-    for (NodeName node : plan.nodes()) {
+    for (NodeName node : nodes) {
       servers.add(new BackendServer(this, name, node, tcp, request));
     }
     return new ProxyPort(this, balance, servers);
@@ -95,7 +97,7 @@ public final class SimulatedProxy {
 
   /** Spreads the first checks over one interval. */
   private void startChecks(ProxyPort port) {
-    long step = plan.proxy().checkInterval().toNanos() / Math.max(1, plan.nodes().size());
+    long step = plan.checkInterval().toNanos() / Math.max(1, nodes.size());
     for (int i = 0; i < port.servers().size(); i++) {
       after(i * step, port.servers().get(i)::check);
     }
@@ -127,6 +129,11 @@ public final class SimulatedProxy {
     return List.copyOf(lines);
   }
 
+  /** How the port for writes responds. */
+  public HostPresence presence() {
+    return host.presence(ServicePorts.PROXY_PRIMARY);
+  }
+
   /** The current process. */
   public OsProcess process() {
     return process;
@@ -140,11 +147,11 @@ public final class SimulatedProxy {
   }
 
   public NodeName name() {
-    return plan.proxy().name();
+    return plan.name();
   }
 
   ProxyPlan plan() {
-    return plan.proxy();
+    return plan;
   }
 
   Network network() {

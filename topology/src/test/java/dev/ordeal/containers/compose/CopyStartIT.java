@@ -1,6 +1,5 @@
 package dev.ordeal.containers.compose;
 
-import dev.ordeal.environment.plan.Images;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -12,6 +11,7 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,11 +1,11 @@
 package dev.ordeal.containers.configuration;
 
-import dev.ordeal.environment.plan.ClientRoute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.containers.Plans;
 import dev.ordeal.containers.addresses.Subnet;
+import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
@@ -75,14 +75,14 @@ class ConfigurationTest {
 
   @Test
   void a_template_with_an_unknown_name_is_refused() {
-    assertThatThrownBy(() -> haproxy("bind ${PORT}", PLAN))
-        .hasMessageContaining("${PORT}");
+    assertThatThrownBy(() -> haproxy("bind ${PORT}", PLAN)).hasMessageContaining("${PORT}");
   }
 
   private static String haproxy(String template, EnvironmentPlan plan) {
- return HaproxyConfiguration.of(template, plan, plan.route().proxies().getFirst()); }
+    return HaproxyConfiguration.of(template, plan, plan.route().proxies().getFirst());
+  }
 
- private static EnvironmentPlan withCheck(ProxyPlan.Check check) {
+  private static EnvironmentPlan withCheck(ProxyPlan.Check check) {
     ProxyPlan proxy =
         new ProxyPlan(
             PLAN.route().proxies().getFirst().name(),
@@ -94,5 +94,5 @@ class ConfigurationTest {
             false,
             0);
     return PLAN.withRoute(ClientRoute.through(List.of(proxy)));
-}
+  }
 }

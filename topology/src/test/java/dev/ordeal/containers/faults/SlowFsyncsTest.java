@@ -1,9 +1,8 @@
 package dev.ordeal.containers.faults;
 
-import dev.ordeal.containers.store.ContainerStore.Fsyncs;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.containers.store.ContainerStore.Fsyncs;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -42,6 +41,4 @@ class SlowFsyncsTest {
     assertThat(check.run()).isEmpty();
     assertThat(check.run()).isPresent();
   }
-
-  
 }

@@ -13,7 +13,11 @@ import org.junit.jupiter.api.Test;
 class DirectProxyTest {
   private final AddressPlan addresses =
       new AddressPlan(Subnet.all().getFirst(), Plans.threeNodes());
-  private final String usual = HaproxyConfiguration.of(Home.haproxyTemplate(), Plans.threeNodes(), Plans.threeNodes().route().proxies().getFirst());
+  private final String usual =
+      HaproxyConfiguration.of(
+          Home.haproxyTemplate(),
+          Plans.threeNodes(),
+          Plans.threeNodes().route().proxies().getFirst());
   private final String direct = DirectProxy.of(usual, Plans.threeNodes(), addresses);
 
   @Test

@@ -8,7 +8,6 @@ import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.contracts.dcs.DcsContract;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.Probes.LeaderKey;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
@@ -16,6 +15,7 @@ import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.simulation.ports.InterceptedPort;
+import dev.ordeal.simulation.store.StoreInspection;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
@@ -127,8 +127,8 @@ final class SimulatedDcsTest implements DcsContract {
               .filter(member -> !member.equals(cut))
               .flatMap(member ->
                   List.of(
-                      new Link(cut.value(), member.value(), ServicePorts.ETCD_PEERS),
-                      new Link(member.value(), cut.value(), ServicePorts.ETCD_PEERS))
+                      new Link(cut.value(), member.value(), SimulatedEtcd.PEER_PORT),
+                      new Link(member.value(), cut.value(), SimulatedEtcd.PEER_PORT))
                       .stream())
               .map(link -> new Cut.Flow(link, true, true))
               .toList();
@@ -175,7 +175,7 @@ final class SimulatedDcsTest implements DcsContract {
       List<Cut.Flow> fromLeader =
           MEMBERS.stream()
               .filter(member -> !member.equals(stopped))
-              .map(member -> new Link(stopped.value(), member.value(), ServicePorts.ETCD_PEERS))
+              .map(member -> new Link(stopped.value(), member.value(), SimulatedEtcd.PEER_PORT))
               .map(link -> new Cut.Flow(link, true, true))
               .toList();
       Cut cut = new Cut(fromLeader, Cut.Manner.SILENCE);
@@ -260,7 +260,7 @@ final class SimulatedDcsTest implements DcsContract {
 
   /** The next request of node1 is executed, then repeated at another member. */
   private static void loseAnswersOfTheFirstMember(SimulatedStore place) {
-    Link link = new Link("node1", MEMBERS.getFirst().value(), ServicePorts.ETCD_CLIENTS);
+    Link link = new Link("node1", MEMBERS.getFirst().value(), SimulatedEtcd.CLIENT_PORT);
     place.network().cut(new Cut(List.of(new Cut.Flow(link, false, true)), Cut.Manner.SILENCE));
   }
 
@@ -290,8 +290,7 @@ final class SimulatedDcsTest implements DcsContract {
   void a_watch_reports_all_changes_after_an_outage_of_all_members() {
     on(place -> {
       OsProcess judge = new OsProcess(place.network().host(Network.JUDGE), "judge");
-      StoreInspection inspection =
-          new StoreInspection(place.world(), place.network(), place.etcd(), judge, MEMBERS);
+      StoreInspection inspection = place.etcd().inspect(judge);
       long one = place.dcs().grantLease(Duration.ofSeconds(30));
       long other = place.dcs().grantLease(Duration.ofSeconds(30));
       place.dcs().takeLeaderKey("node1", one, TimelineClaim.NONE);
@@ -301,7 +300,7 @@ final class SimulatedDcsTest implements DcsContract {
           MEMBERS.stream()
               .map(member ->
                   new Cut.Flow(
-                      new Link(Network.JUDGE, member.value(), ServicePorts.ETCD_CLIENTS),
+                      new Link(Network.JUDGE, member.value(), SimulatedEtcd.CLIENT_PORT),
                       true,
                       true))
               .toList();

@@ -3,7 +3,6 @@ package dev.ordeal.simulation.etcd;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.Probes.LeaderKey;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.network.Connection;
@@ -11,6 +10,7 @@ import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.network.LinkState;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.store.StoreInspection;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.SimulatedWorld;
 import java.time.Duration;
@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The judge's own access to the store: it bypasses all links and the agent's client. */
-public final class StoreInspection {
+/** Inspects the simulated etcd cluster. */
+final class EtcdInspection implements StoreInspection {
   private static final long WATCH_RETRY_NANOS = 300_000_000;
   private static final Duration ROUND_TRIP = Duration.ofNanos(300_000);
 
@@ -29,20 +29,15 @@ public final class StoreInspection {
   private final OsProcess judge;
   private final List<NodeName> members;
 
-  public StoreInspection(
-      SimulatedWorld world,
-      Network network,
-      SimulatedEtcd etcd,
-      OsProcess judge,
-      List<NodeName> members) {
-    this.world = world;
-    this.network = network;
+  EtcdInspection(SimulatedEtcd etcd, OsProcess judge, List<NodeName> members) {
+    this.world = etcd.world();
+    this.network = etcd.network();
     this.etcd = etcd;
     this.judge = judge;
-    this.members = List.copyOf(members);
+    this.members = members;
   }
 
-  /** Attempts a write through one member. */
+  @Override
   public Reach write(NodeName member, String key, String value, Duration limit) {
     Write write = new Write.Put(key, value, 0);
     Optional<EtcdResponse> answer =
@@ -53,10 +48,7 @@ public final class StoreInspection {
     return answer.get() instanceof EtcdResponse.Transacted ? Reach.ANSWERED : Reach.FAILED;
   }
 
-  /** The result of a read; {@code value} is empty if there is no such key. */
-  public record Entry(Optional<String> value) {}
-
-  /** Reads a key linearizably through the first member that answers; empty if none does. */
+  @Override
   public Optional<Entry> read(String key, Duration limit) {
     Duration each = limit.dividedBy(members.size());
     for (NodeName member : members) {
@@ -85,7 +77,7 @@ public final class StoreInspection {
     }
     Mailbox<EtcdResponse> answers = world.mailbox();
     LinkState linkState =
-        network.linkState(new Link(Network.JUDGE, member.value(), ServicePorts.ETCD_CLIENTS));
+        network.linkState(new Link(Network.JUDGE, member.value(), SimulatedEtcd.CLIENT_PORT));
     for (EtcdServer server : etcd.running()) {
       if (server.name().equals(member)) {
         network.datagram(
@@ -103,7 +95,7 @@ public final class StoreInspection {
     return answers.take(limit);
   }
 
-  /** The leader, according to the first member that knows one. */
+  @Override
   public Optional<NodeName> leader(Duration limit) {
     world.sleep(ROUND_TRIP);
     for (EtcdServer server : etcd.running()) {
@@ -116,10 +108,8 @@ public final class StoreInspection {
     return Optional.empty();
   }
 
-  /**
-   * The current value of {@code key} and every later change. All members are watched, each from the
-   * last revision that any of them reported.
-   */
+  /** Watches all members, each from the last revision that any of them reported. */
+  @Override
   public Mailbox<LeaderKey> watch(String key) {
     Mailbox<LeaderKey> changes = world.mailbox();
     KeyChanges keyChanges = new KeyChanges(changes);
@@ -156,7 +146,7 @@ public final class StoreInspection {
   private void follow(NodeName member, String key, KeyChanges keyChanges) {
     network.connect(
         judge,
-        new Link(Network.JUDGE, member.value(), ServicePorts.ETCD_CLIENTS),
+        new Link(Network.JUDGE, member.value(), SimulatedEtcd.CLIENT_PORT),
         opened -> watch(opened, member, key, keyChanges),
         () -> watchAgain(member, key, keyChanges));
   }
