@@ -43,11 +43,11 @@ class PatroniSettingsTest {
   }
 
   private static String from(Duration ours, Duration theirs) {
-    return "otherwise: from "
+    return "otherwise: minimum "
         + BigDecimal.valueOf(ours.toMillis(), 3).stripTrailingZeros().toPlainString()
-        + " s on, where Patroni takes "
+        + " s (Patroni: "
         + theirs.toSeconds()
-        + " s and more";
+        + " s)";
   }
 
   @Test
