@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.ParameterException;
 
-/** The manual's links lead somewhere, and the calls of Ordeal in it are ones that it takes. */
+/** The links, command lines and Java names in the manual are valid. */
 class DocumentsTest {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```$");
@@ -25,6 +26,20 @@ class DocumentsTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
   private static final Pattern CALL = Pattern.compile("(?m)(?:^|`)\\./ordeal ([^`#|\\n]+)");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
+  private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$|`[^`\\n]+`");
+  private static final Pattern JAVA_NAME =
+      Pattern.compile(
+          "\\bdev\\.ordeal(?:\\.\\w+)+" // a package or a qualified class
+              + "|(?<![\\w-])[A-Z][a-z0-9]+(?:[A-Z]\\w*)+" // CamelCase, but not -DskipTests
+              + "|(?<=`)[A-Z][a-z]+(?=[`.])"); // a one-word class name
+  private static final Pattern PACKAGE = Pattern.compile("(?m)^package ([\\w.]+);");
+  private static final Pattern TYPE =
+      Pattern.compile("(?m)^[ a-z-]*\\b(?:class|interface|enum|record) ([A-Z]\\w*)");
+
+  /** Look like names from Ordeal's code, but are not. */
+  private static final Set<String> OTHER_NAMES =
+      Set.of(
+          "AutoClose", "DynamicTest", "Original", "TestFactory", "dev.ordeal.version.postgresql");
 
   @Test
   void every_link_leads_to_a_file_and_a_heading() throws IOException {
@@ -71,6 +86,78 @@ class DocumentsTest {
     assertThat(leadsSomewhere(readme, "scenarios/NOTHING.md")).isFalse();
     assertThat(catchThrowable(() -> parse("run scenarios/library/server-crashes.yaml --sed 4")))
         .isInstanceOf(ParameterException.class);
+  }
+
+  @Test
+  void every_java_class_and_package_that_a_page_names_exists() throws IOException {
+    Set<String> declared = declaredNames();
+    List<String> missing = new ArrayList<>();
+    for (Path document : documents()) {
+      // The changelog may name what was removed.
+      if (!document.endsWith("CHANGELOG.md")) {
+        undeclared(Files.readString(document), declared)
+            .forEach(name -> missing.add(HOME.relativize(document) + ": " + name));
+      }
+    }
+    assertThat(missing).isEmpty();
+  }
+
+  @Test
+  void a_class_or_package_that_does_not_exist_is_found() throws IOException {
+    String page =
+        """
+        `DocumentsTest`, `World`, `dev.ordeal.agent` and `dev.ordeal.world.World` exist; so does GitHub.
+        `GoneContract`, `GoneIT`, `Gone.call()`, `dev.ordeal.gone` and `dev.ordeal.agent.World` do not.
+        ```
+        mvn -Dtest=GoneTest test
+        ```
+        """;
+    assertThat(undeclared(page, declaredNames()))
+        .containsExactly(
+            "GoneContract",
+            "GoneIT",
+            "Gone",
+            "dev.ordeal.gone",
+            "dev.ordeal.agent.World",
+            "GoneTest");
+  }
+
+  private static List<String> undeclared(String page, Set<String> declared) {
+    return CODE.matcher(page)
+        .results()
+        .flatMap(code -> JAVA_NAME.matcher(code.group()).results())
+        .map(MatchResult::group)
+        .filter(name -> !declared.contains(name) && !OTHER_NAMES.contains(name))
+        .toList();
+  }
+
+  /** All packages with their parents, and all types by their simple and their qualified name. */
+  private static Set<String> declaredNames() throws IOException {
+    Set<String> names = new HashSet<>();
+    for (Path source : sources()) {
+      String text = Files.readString(source);
+      String owner = PACKAGE.matcher(text).results().map(m -> m.group(1)).findFirst().orElse("");
+      TYPE.matcher(text)
+          .results()
+          .forEach(type -> names.addAll(List.of(type.group(1), owner + "." + type.group(1))));
+      for (String name = owner;
+          name.contains(".");
+          name = name.substring(0, name.lastIndexOf('.'))) {
+        names.add(name);
+      }
+    }
+    return names;
+  }
+
+  private static List<Path> sources() throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (String module :
+        List.of("reference-agent", "reports", "scenarios", "topology", "topology/world")) {
+      try (Stream<Path> files = Files.walk(HOME.resolve(module).resolve("src"))) {
+        files.filter(file -> file.toString().endsWith(".java")).forEach(found::add);
+      }
+    }
+    return found;
   }
 
   private static void parse(String words) {
