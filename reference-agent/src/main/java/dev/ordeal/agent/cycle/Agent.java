@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
@@ -163,7 +164,7 @@ public final class Agent {
   }
 
   private void cycleFailed(RuntimeException mistake) {
-    parts.log().mistake("a cycle", mistake);
+    parts.log().internalError("a cycle", mistake);
     world.sleep(PAUSE_AFTER_ERROR);
   }
 
@@ -180,7 +181,7 @@ public final class Agent {
     if (!contested) {
       say(decision);
     }
-    updateRole(seen, MemberValue.role(seen, agentState.role.word()));
+    updateRole(seen, MemberValue.role(seen, agentState.role.current()));
     agentState.remember(seen);
     publish(seen, decision, seen.isNamedLeader(), seen.job().isPresent());
     long jobsBefore = jobs.begun();
@@ -197,18 +198,15 @@ public final class Agent {
   }
 
   /** Runs the callbacks for role changes that no job causes; jobs run their own. */
-  private void updateRole(Observation seen, String role) {
-    String before = agentState.role.word();
+  private void updateRole(Observation seen, MemberRole role) {
+    MemberRole before = agentState.role.current();
     if (!agentState.role.observed(role, observer.demotionsBefore())) {
       return;
     }
-    boolean becomes = role.equals("standby_leader") && !before.equals(role);
-    boolean was = role.equals("replica") && before.equals("standby_leader");
-    boolean gaveUp = role.equals("demoted") && before.equals("primary") && isLeftDown(seen);
-    if (gaveUp) {
-      parts.postgres().callback("on_role_change", role);
-    }
-    if (becomes || was) {
+    boolean becomes = role == MemberRole.STANDBY_LEADER && before != role;
+    boolean was = role == MemberRole.REPLICA && before == MemberRole.STANDBY_LEADER;
+    boolean gaveUp = role == MemberRole.DEMOTED && before == MemberRole.PRIMARY && isLeftDown(seen);
+    if (becomes || was || gaveUp) {
       parts.postgres().callback("on_role_change", role);
     }
   }
@@ -354,7 +352,7 @@ public final class Agent {
             new NodeSnapshot.StoreRead(
                 seen.storeReachable(), agentState.storeSeenAt, agentState.storeReadAt),
             seen.server(),
-            agentState.role.word(),
+            agentState.role.current(),
             new NodeSnapshot.Leadership(
                 leadsUntil(seen, holdsKey),
                 agentState.failsafeActive,

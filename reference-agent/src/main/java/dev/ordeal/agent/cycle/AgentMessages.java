@@ -14,5 +14,5 @@ public interface AgentMessages {
    *
    * @param what the interrupted work
    */
-  void mistake(String what, RuntimeException mistake);
+  void internalError(String what, RuntimeException mistake);
 }

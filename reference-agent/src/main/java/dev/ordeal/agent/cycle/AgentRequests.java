@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -89,7 +90,7 @@ final class AgentRequests implements Requests {
     pending.reinitialize(Optional.empty());
     statusAt = world.monotonic().minus(FRESH.multipliedBy(2));
     NodeSnapshot last = published.last();
-    published.put(with(last, Blank.primary(last.server()), "primary"));
+    published.put(with(last, Blank.primary(last.server()), MemberRole.PRIMARY));
   }
 
   /** From the end of the server to the next cycle the API must not report it as running. */
@@ -99,10 +100,10 @@ final class AgentRequests implements Requests {
 
   /** The server takes no more writes and the key is about to be released. */
   void demoted() {
-    withoutServer("demoted");
+    withoutServer(MemberRole.DEMOTED);
   }
 
-  private synchronized void withoutServer(String role) {
+  private synchronized void withoutServer(MemberRole role) {
     becamePrimary = false;
     statusAt = world.monotonic().minus(FRESH.multipliedBy(2));
     NodeSnapshot last = published.last();
@@ -110,7 +111,7 @@ final class AgentRequests implements Requests {
   }
 
   /** The current job may have changed since {@code old} was published. */
-  private NodeSnapshot with(NodeSnapshot old, Server server, String role) {
+  private NodeSnapshot with(NodeSnapshot old, Server server, MemberRole role) {
     return new NodeSnapshot(
         old.settings(),
         old.tags(),
@@ -276,7 +277,7 @@ final class AgentRequests implements Requests {
       store.member(name).ifPresent(member -> addresses.put(name, member.apiUrl()));
     }
     Map<String, PeerAnswer> answers = new TreeMap<>();
-    names.forEach(name -> answers.put(name, PeerAnswer.silent(name)));
+    names.forEach(name -> answers.put(name, PeerAnswer.unreachable(name)));
     answers.putAll(parts.peers().ask(addresses, limit, Optional.empty()));
     return answers;
   }

@@ -29,7 +29,7 @@ final class AgentState {
   volatile NameHolder nameHolder = NameHolder.THIS_NODE;
   volatile Instant storeSeenAt;
   volatile Moment storeReadAt;
-  final MemberRole role = new MemberRole();
+  final PublishedRole role = new PublishedRole();
   volatile boolean checkpointAfterPromote = true;
   volatile boolean failsafeActive;
   volatile SlotRetention retention = SlotRetention.UNKNOWN;

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.Tags;
@@ -22,7 +23,7 @@ final class Blank {
         Optional.empty(),
         new NodeSnapshot.StoreRead(false, Instant.EPOCH, now),
         server(ServerState.STOPPED),
-        "uninitialized",
+        MemberRole.UNINITIALIZED,
         new NodeSnapshot.Leadership(Optional.empty(), false, false),
         Optional.empty(),
         new NodeSnapshot.Restarts(Map.of(), Optional.empty()),

@@ -63,7 +63,7 @@ final class Bootstrap {
   private String systemIdentifier() {
     return parts
         .postgres()
-        .look()
+        .inspect()
         .data()
         .systemIdentifier()
         .orElseThrow(() -> new PortFailure.Unavailable("the new server is silent"));

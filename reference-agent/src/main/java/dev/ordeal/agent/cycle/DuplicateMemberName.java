@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.NameHolder;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
@@ -121,7 +122,7 @@ final class DuplicateMemberName {
     return hasPrimaryData(server)
         || member
             .filter(each -> each.apiUrl().equals(ownAddress()))
-            .filter(each -> !(server.data().standbySignal() && each.role().equals("primary")))
+            .filter(each -> !(server.data().standbySignal() && each.role() == MemberRole.PRIMARY))
             .isPresent();
   }
 

@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.StopMode;
@@ -118,7 +119,7 @@ final class Handover {
       postgres.endLastProcesses();
     }
     stopping.join(stopLimit.plus(FORCED_STOP));
-    postgres.callback("on_role_change", "demoted");
+    postgres.callback("on_role_change", MemberRole.DEMOTED);
   }
 
   /** Empty if the server ended without one. */

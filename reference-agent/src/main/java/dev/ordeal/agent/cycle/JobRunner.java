@@ -138,7 +138,7 @@ final class JobRunner {
                 failure = Optional.of(new Job.Failure(String.valueOf(e.getMessage()), refused));
                 begins.pause();
               } catch (RuntimeException e) {
-                log.mistake(what, e);
+                log.internalError(what, e);
                 failure = Optional.of(new Job.Failure(e.toString(), false));
                 begins.pause();
               }

@@ -269,7 +269,7 @@ final class LeaseKeeper {
     try {
       return keep();
     } catch (RuntimeException e) {
-      log.mistake("a renewal of the lease", e);
+      log.internalError("a renewal of the lease", e);
       return false;
     }
   }

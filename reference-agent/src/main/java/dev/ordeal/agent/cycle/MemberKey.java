@@ -44,7 +44,7 @@ final class MemberKey {
         MemberValue.of(
             seen,
             parts.addresses(),
-            agentState.role.word(),
+            agentState.role.current(),
             agentState.checkpointAfterPromote,
             parts.postgres().pendingRestart(),
             scheduled);

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
@@ -11,7 +12,6 @@ import java.util.Optional;
 
 /** The value of this node's member key (contract, section 2.2). Pure. */
 final class MemberValue {
-  private static final String DEMOTED = "demoted";
 
   private MemberValue() {}
 
@@ -22,14 +22,14 @@ final class MemberValue {
   static Map<String, Object> of(
       Observation seen,
       Map<String, String> addresses,
-      String role,
+      MemberRole role,
       boolean checkpointAfterPromote,
       Map<String, Map<String, String>> pendingRestart,
       Optional<NodeSnapshot.ScheduledRestart> scheduledRestart) {
     Map<String, Object> value = new LinkedHashMap<>(addresses);
     Server server = seen.server();
-    value.put("state", server.state().word());
-    value.put("role", role);
+    value.put("state", server.state().text());
+    value.put("role", role.text());
     value.put("version", MemberIdentity.CONTRACT_VERSION);
     value.put("agent", MemberIdentity.AGENT);
     Map<String, Object> tags = SynchronousStandbyExit.tags(seen);
@@ -78,33 +78,36 @@ final class MemberValue {
   }
 
   /** This node's role as named in the contract. */
-  static String role(Observation seen, String before) {
+  static MemberRole role(Observation seen, MemberRole before) {
     Server server = seen.server();
     if (server.data().directory() == Server.DataDirectory.EMPTY) {
-      return "uninitialized";
+      return MemberRole.UNINITIALIZED;
     }
     if (server.isPrimary()) {
       return seen.isNamedLeader() || seen.store().leader().isEmpty() || !seen.storeReachable()
-          ? "primary"
-          : DEMOTED;
+          ? MemberRole.PRIMARY
+          : MemberRole.DEMOTED;
     }
     if (server.isReplica()) {
-      String leading = seen.isStandbyCluster() ? "standby_leader" : "promoted";
-      return seen.leads() ? leading : "replica";
+      MemberRole leading =
+          seen.isStandbyCluster() ? MemberRole.STANDBY_LEADER : MemberRole.PROMOTED;
+      return seen.leads() ? leading : MemberRole.REPLICA;
     }
     // Candidates wait for a member that reports itself as primary.
     boolean givingUp =
-        before.equals(DEMOTED)
+        before == MemberRole.DEMOTED
             || seen.job().filter(job -> job.kind() == Job.Kind.DEMOTE).isPresent();
     boolean staysPrimary =
         seen.memory().server().wasPrimary() && !givingUp && !seen.isStandbyCluster();
     if (seen.isNamedLeader()) {
-      return staysPrimary ? "primary" : demoted(before);
+      return staysPrimary ? MemberRole.PRIMARY : demoted(before);
     }
-    return before.equals("standby_leader") ? "replica" : demoted(before);
+    return before == MemberRole.STANDBY_LEADER ? MemberRole.REPLICA : demoted(before);
   }
 
-  private static String demoted(String before) {
-    return before.equals("primary") || before.equals("promoted") ? DEMOTED : before;
+  private static MemberRole demoted(MemberRole before) {
+    return before == MemberRole.PRIMARY || before == MemberRole.PROMOTED
+        ? MemberRole.DEMOTED
+        : before;
   }
 }

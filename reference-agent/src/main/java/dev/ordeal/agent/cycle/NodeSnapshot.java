@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Tags;
@@ -18,9 +19,7 @@ import java.util.Optional;
  * Replaced in every cycle and whenever the server's process ends.
  *
  * @param store as last read; absent before the first read
- * @param role the role in the member key: {@code primary}, {@code replica}, {@code standby_leader},
- *     {@code demoted}, {@code uninitialized} or {@code promoted}; remembered while the server does
- *     not answer
+ * @param role the role in the member key; remembered while the server does not answer
  */
 public record NodeSnapshot(
     DynamicSettings settings,
@@ -28,7 +27,7 @@ public record NodeSnapshot(
     Optional<StoreView> store,
     StoreRead storeRead,
     Server server,
-    String role,
+    MemberRole role,
     Leadership leadership,
     Optional<Job> job,
     Restarts restarts,
@@ -91,11 +90,11 @@ public record NodeSnapshot(
   }
 
   /** The role of the server by a newer status of it. */
-  String roleOf(ServerStatus status) {
+  MemberRole roleOf(ServerStatus status) {
     if (status.role() == Role.PRIMARY) {
-      return "primary";
+      return MemberRole.PRIMARY;
     }
-    return role.equals("standby_leader") ? role : "replica";
+    return role == MemberRole.STANDBY_LEADER ? role : MemberRole.REPLICA;
   }
 
   boolean isRestartPending() {

@@ -15,7 +15,7 @@ import dev.ordeal.agent.policy.model.SilentSince;
 import dev.ordeal.agent.policy.model.Stall;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.agent.policy.rules.FailsafeList;
 import dev.ordeal.names.Lsn;
@@ -61,7 +61,7 @@ final class Observer {
   private final JobRunner jobs;
   private final PendingRequests pending;
   private final BoundedQuery<Inspection> serverQuery;
-  private final WalFitQuery walFit;
+  private final WalComparisonQuery walComparison;
   private final LeaderLeaseQuery leaderLease;
   private final ProgressWatch progress;
   private Optional<Stall> stall = Optional.empty();
@@ -84,8 +84,8 @@ final class Observer {
     this.jobs = jobs;
     this.pending = pending;
     this.serverAsked = parts.world().monotonic();
-    this.serverQuery = new BoundedQuery<>(group, "look at the server", this::look);
-    this.walFit = new WalFitQuery(parts.postgres(), group, parts.world().monotonic());
+    this.serverQuery = new BoundedQuery<>(group, "look at the server", this::inspect);
+    this.walComparison = new WalComparisonQuery(parts.postgres(), group, parts.world().monotonic());
     this.progress = new ProgressWatch(parts.identity().name(), parts.postgres()::progress);
     this.leaderLease = new LeaderLeaseQuery(parts, group);
     this.duplicateName = new DuplicateMemberName(parts, keeper::isOwn);
@@ -110,11 +110,11 @@ final class Observer {
     }
   }
 
-  private Inspection look() {
+  private Inspection inspect() {
     long jobsEnded = jobs.ended().jobs();
     long demotions = agentState.role.demotions();
     Moment begun = parts.world().monotonic();
-    Server server = parts.postgres().look();
+    Server server = parts.postgres().inspect();
     return new Inspection(server, jobsEnded, demotions, begun, parts.world().monotonic());
   }
 
@@ -122,7 +122,7 @@ final class Observer {
   private Inspection inspectServer() {
     Moment before = serverAsked;
     serverAsked = parts.world().monotonic();
-    Inspection inspection = serverQuery.look(SERVER_LIMIT).orElseGet(this::look);
+    Inspection inspection = serverQuery.look(SERVER_LIMIT).orElseGet(this::inspect);
     Duration unanswered = parts.postgres().unansweredConnections();
     silentSince =
         new SilentSince(
@@ -171,21 +171,21 @@ final class Observer {
         progress.look(
             parts.world().monotonic(), settings, mayWork ? store : StoreView.EMPTY, server, busy);
     Observation seen =
-        observation(settings, server, lease, busy, new TreeMap<>(), false, WalFit.UNKNOWN);
+        observation(settings, server, lease, busy, new TreeMap<>(), false, WalComparison.UNKNOWN);
     SortedMap<String, String> addresses = PeersToAsk.addresses(seen);
     if (!addresses.isEmpty()) {
       Optional<String> former =
           store.leader().isEmpty() ? agentState.memory.lastLeader().name() : Optional.empty();
       var answers = parts.peers().ask(addresses, peerLimit(keeper.timing()), former);
       reportSilent(answers.values());
-      return observation(settings, server, lease, busy, answers, false, WalFit.UNKNOWN);
+      return observation(settings, server, lease, busy, answers, false, WalComparison.UNKNOWN);
     }
     silentPeers = List.of();
     boolean agreed = failsafe(seen);
-    WalFit running = walFit.fit(seen);
-    WalFit fit =
+    WalComparison running = walComparison.fit(seen);
+    WalComparison fit =
         server.isDown()
-            ? agentState.lastComparison.map(last -> last.in(store)).orElse(WalFit.UNKNOWN)
+            ? agentState.lastComparison.map(last -> last.in(store)).orElse(WalComparison.UNKNOWN)
             : running;
     return observation(settings, server, lease, busy, new TreeMap<>(), agreed, fit);
   }
@@ -299,7 +299,7 @@ final class Observer {
       Optional<Job> busy,
       SortedMap<String, PeerAnswer> answers,
       boolean failsafeAgreed,
-      WalFit fit) {
+      WalComparison fit) {
     return new Observation(
         parts.world().monotonic(),
         parts.world().wallClock(),
@@ -363,7 +363,7 @@ final class Observer {
         others.isEmpty()
             || parts
                 .peers()
-                .tellThatILead(
+                .sendFailsafe(
                     others, body, limit, (name, lsn) -> theirs.put(SlotNames.of(name), lsn));
     if (agreed) {
       agentState.store = agentState.store.withSlots(theirs);

@@ -16,7 +16,7 @@ public interface Peers {
    * @param addresses API addresses by name
    * @param limit for all requests together
    * @param former leader whose key has just expired; not waited for once all others have answered
-   * @return an answer for every name; {@link PeerAnswer#silent} if there was none
+   * @return an answer for every name; {@link PeerAnswer#unreachable} if there was none
    */
   SortedMap<String, PeerAnswer> ask(
       Map<String, String> addresses, Duration limit, Optional<String> former);
@@ -26,15 +26,15 @@ public interface Peers {
    *
    * @param positions receives the WAL position of each
    */
-  boolean tellThatILead(
+  boolean sendFailsafe(
       Map<String, String> addresses,
       Map<String, Object> body,
       Duration limit,
       BiConsumer<String, Lsn> positions);
 
   /** As above, ignoring the positions. */
-  default boolean tellThatILead(
+  default boolean sendFailsafe(
       Map<String, String> addresses, Map<String, Object> body, Duration limit) {
-    return tellThatILead(addresses, body, limit, (name, position) -> {});
+    return sendFailsafe(addresses, body, limit, (name, position) -> {});
   }
 }

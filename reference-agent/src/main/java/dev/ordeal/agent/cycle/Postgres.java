@@ -4,12 +4,13 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Progress;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,7 @@ public interface Postgres {
   /**
    * Inspects the server. Takes less than a second if the server answers; see {@link BoundedQuery}.
    */
-  Server look();
+  Server inspect();
 
   /**
    * For how long the server has answered no new connection, though it may answer in open sessions;
@@ -57,7 +58,7 @@ public interface Postgres {
 
   /**
    * Whether replay is paused because a parameter is smaller than on the primary, which needs a
-   * restart. As of the last {@link #look}.
+   * restart. As of the last {@link #inspect}.
    */
   boolean replayWaitsForRestart();
 
@@ -107,7 +108,7 @@ public interface Postgres {
    *
    * @return empty when it could not be found out now
    */
-  Optional<WalFit> fitTo(Upstream leader);
+  Optional<WalComparison> compareWal(Upstream leader);
 
   /**
    * Whether {@code source} no longer has the next WAL that this running replica needs.
@@ -217,7 +218,7 @@ public interface Postgres {
   Optional<Long> process();
 
   /** Runs a callback of the contract: {@code on_role_change} and so on; returns at once. */
-  void callback(String action, String role);
+  void callback(String action, MemberRole role);
 
   /** Runs a stop and a start that the callbacks report as one restart. */
   default void asRestart(Runnable stopAndStart) {

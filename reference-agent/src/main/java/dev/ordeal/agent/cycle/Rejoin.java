@@ -4,7 +4,7 @@ import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.world.Moment;
 import java.util.Optional;
@@ -19,9 +19,9 @@ import java.util.Optional;
  */
 final class Rejoin {
   /** The result of a comparison while {@code leader} held the key. */
-  record Comparison(Optional<String> leader, WalFit fit) {
-    WalFit in(StoreView store) {
-      return store.leader().map(LeaderKey::name).equals(leader) ? fit : WalFit.UNKNOWN;
+  record Comparison(Optional<String> leader, WalComparison fit) {
+    WalComparison in(StoreView store) {
+      return store.leader().map(LeaderKey::name).equals(leader) ? fit : WalComparison.UNKNOWN;
     }
   }
 
@@ -41,16 +41,16 @@ final class Rejoin {
   void run(Observation seen, Optional<Upstream> upstream) {
     Postgres postgres = parts.postgres();
     Optional<Upstream> authority = ReplicationSources.authority(seen, upstream);
-    WalFit fit = compare(seen, authority);
+    WalComparison fit = compare(seen, authority);
     stopReplica.run();
     if (authority.isPresent()
-        && fit == WalFit.UNKNOWN
+        && fit == WalComparison.UNKNOWN
         && ReplicationSources.mayHaveDiverged(seen)
         && isWithinWait(seen)) {
       throw new PortFailure.Refused(
           "could not read the timeline history of " + authority.get().name());
     }
-    if (fit == WalFit.DIVERGED && seen.settings().rewind().used()) {
+    if (fit == WalComparison.DIVERGED && seen.settings().rewind().used()) {
       Upstream source = authority.orElseThrow();
       parts.log().info("running pg_rewind from " + source.name());
       try {
@@ -68,9 +68,10 @@ final class Rejoin {
   }
 
   /** Records the result: after a failure it decides whether the data directory may be removed. */
-  private WalFit compare(Observation seen, Optional<Upstream> authority) {
+  private WalComparison compare(Observation seen, Optional<Upstream> authority) {
     agentState.lastComparison = Optional.empty();
-    WalFit fit = authority.flatMap(parts.postgres()::fitTo).orElse(WalFit.UNKNOWN);
+    WalComparison fit =
+        authority.flatMap(parts.postgres()::compareWal).orElse(WalComparison.UNKNOWN);
     agentState.lastComparison =
         Optional.of(new Comparison(seen.store().leader().map(LeaderKey::name), fit));
     return fit;

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.MemberRole;
 import java.time.Instant;
 import java.util.Map;
 
@@ -21,14 +22,14 @@ final class RestartConditions {
    * Whether all filters hold: {@code role}, {@code postgres_version} (the server must be older) and
    * {@code restart_pending}.
    *
-   * @param role this node's role as in the contract
+   * @param role this node's role
    * @param pending whether any parameter waits for a restart
    */
   static boolean hold(
-      Map<String, Object> filters, ServerStatus server, String role, boolean pending) {
+      Map<String, Object> filters, ServerStatus server, MemberRole role, boolean pending) {
     Object wanted = filters.get("role");
     Object below = filters.get("postgres_version");
-    return (wanted == null || wanted.equals(role))
+    return (wanted == null || wanted.equals(role.text()))
         && (below == null || server.serverVersion() < number(below.toString()))
         && (!filters.containsKey("restart_pending") || pending);
   }
@@ -36,7 +37,7 @@ final class RestartConditions {
   static Due due(
       NodeSnapshot.ScheduledRestart restart,
       ServerStatus server,
-      String role,
+      MemberRole role,
       boolean pending,
       Instant now) {
     if (!server.postmasterStartTime().equals(restart.postmasterStartTime())) {

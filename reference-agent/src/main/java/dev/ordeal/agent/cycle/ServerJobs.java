@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.Upstream;
@@ -118,7 +119,7 @@ final class ServerJobs {
     group.spawn(
         "after promotion",
         () -> {
-          postgres.callback("on_role_change", "primary");
+          postgres.callback("on_role_change", MemberRole.PRIMARY);
           try {
             postgres.keepSlots(
                 agentState.store, true, agentState.retained(agentState.store, me, true));
@@ -198,7 +199,7 @@ final class ServerJobs {
     if (release) {
       releaseKey(me);
     }
-    parts.postgres().callback("on_role_change", "demoted");
+    parts.postgres().callback("on_role_change", MemberRole.DEMOTED);
   }
 
   /**
@@ -217,7 +218,7 @@ final class ServerJobs {
       // After a stop that was cut short only this server has all WAL, so it keeps the key.
       releaseKey(me);
     }
-    postgres.callback("on_role_change", "demoted");
+    postgres.callback("on_role_change", MemberRole.DEMOTED);
   }
 
   /**

@@ -1,7 +1,9 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.NameHolder;
+import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.replication.SlotNames;
@@ -56,14 +58,14 @@ final class Shutdown {
 
   private void writeMember(String me) {
     Map<String, Object> value = new LinkedHashMap<>(parts.addresses());
-    value.put("state", "stopped");
-    value.put(
-        "role",
-        switch (agentState.role.word()) {
-          case "primary" -> "demoted";
-          case "standby_leader" -> "replica";
-          default -> agentState.role.word();
-        });
+    MemberRole role =
+        switch (agentState.role.current()) {
+          case PRIMARY -> MemberRole.DEMOTED;
+          case STANDBY_LEADER -> MemberRole.REPLICA;
+          default -> agentState.role.current();
+        };
+    value.put("state", ServerState.STOPPED.text());
+    value.put("role", role.text());
     value.put("version", MemberIdentity.CONTRACT_VERSION);
     value.put("agent", MemberIdentity.AGENT);
     keeper.view().id().ifPresent(lease -> parts.dcs().writeMember(me, value, lease));

@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.Tags;
@@ -96,13 +97,13 @@ final class StoreDecoding {
   }
 
   private static Member member(String name, Map<String, Object> value) {
-    String role = text(value, "role").orElse("");
+
     return new Member(
         name,
         text(value, "conn_url").orElse(""),
         text(value, "api_url").orElse(""),
         text(value, "state").orElse(""),
-        role.equals("master") ? "primary" : role,
+        MemberRole.parse(text(value, "role").orElse("")),
         new Tags(Coercion.map(value.get("tags"))),
         new Member.Replication(
             number(value, "xlog_location").map(Lsn::new),

@@ -33,7 +33,7 @@ final class ConsoleLog implements AgentMessages {
   }
 
   @Override
-  public void mistake(String what, RuntimeException mistake) {
+  public void internalError(String what, RuntimeException mistake) {
     write(
         LocationAwareLogger.ERROR_INT,
         null,

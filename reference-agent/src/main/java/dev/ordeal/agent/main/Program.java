@@ -97,7 +97,7 @@ public final class Program {
   /** Logs the failure of a task, as most tasks are never joined. */
   private static void logFailure(AgentMessages log, String task, Throwable error) {
     if (!(error instanceof PortFailure)) {
-      log.mistake("the task '" + task + "'", new TaskFailed(task, error));
+      log.internalError("the task '" + task + "'", new TaskFailed(task, error));
     }
   }
 

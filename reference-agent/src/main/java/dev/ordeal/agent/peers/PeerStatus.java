@@ -2,6 +2,7 @@ package dev.ordeal.agent.peers;
 
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Lsn;
@@ -20,17 +21,16 @@ final class PeerStatus {
     try {
       return Json.object(body)
           .map(status -> answer(name, status))
-          .orElseGet(() -> PeerAnswer.silent(name));
+          .orElseGet(() -> PeerAnswer.unreachable(name));
     } catch (ArithmeticException e) {
-      return PeerAnswer.silent(name);
+      return PeerAnswer.unreachable(name);
     }
   }
 
   private static PeerAnswer answer(String name, Map<String, Object> status) {
     Map<String, Object> wal = Coercion.map(status.get("xlog"));
-    String role = Coercion.text(status.get("role"));
-    boolean primary =
-        wal.containsKey("location") || role.equals("primary") || role.equals("master");
+    MemberRole role = MemberRole.parse(Coercion.text(status.get("role")));
+    boolean primary = wal.containsKey("location") || role == MemberRole.PRIMARY;
     Optional<Lsn> position =
         number(wal, "location").or(() -> greater(wal, "received_location", "replayed_location"));
     return new PeerAnswer(

@@ -37,7 +37,7 @@ public final class RestPeers implements Peers {
     SortedMap<String, PeerAnswer> answers = new TreeMap<>();
     Mailbox<PeerAnswer> mailbox = world.mailbox();
     addresses.forEach((name, address) -> {
-      answers.put(name, PeerAnswer.silent(name));
+      answers.put(name, PeerAnswer.unreachable(name));
       group.spawn("ask " + name, () -> mailbox.put(status(name, address, limit)));
     });
     Moment end = world.monotonic().plus(limit);
@@ -69,11 +69,11 @@ public final class RestPeers implements Peers {
     return calls
         .get(address, limit)
         .map(reply -> PeerStatus.parse(name, reply.body()))
-        .orElseGet(() -> PeerAnswer.silent(name));
+        .orElseGet(() -> PeerAnswer.unreachable(name));
   }
 
   @Override
-  public boolean tellThatILead(
+  public boolean sendFailsafe(
       Map<String, String> addresses,
       Map<String, Object> body,
       Duration limit,

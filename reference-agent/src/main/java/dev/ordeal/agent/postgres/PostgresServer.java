@@ -7,13 +7,14 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Progress;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.PermanentSlots;
 import dev.ordeal.agent.postgres.configuration.KeptConfiguration;
 import dev.ordeal.agent.postgres.connection.LeaderConnection;
@@ -99,8 +100,8 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
-  public Server look() {
-    return inspection.look();
+  public Server inspect() {
+    return inspection.inspect();
   }
 
   @Override
@@ -128,7 +129,9 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   @Override
   public void reload(DynamicSettings settings) {
     reload.configure(settings, true);
-    callback("on_reload", parts.directory().hasStandbySignal() ? "replica" : "primary");
+    callback(
+        "on_reload",
+        parts.directory().hasStandbySignal() ? MemberRole.REPLICA : MemberRole.PRIMARY);
   }
 
   @Override
@@ -199,7 +202,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
-  public Optional<WalFit> fitTo(Upstream leader) {
+  public Optional<WalComparison> compareWal(Upstream leader) {
     try {
       return parts.postmaster().isAlive()
           ? Divergence.ofRunning(parts, parts.query(work), leader)
@@ -285,7 +288,9 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     boolean wasRunning = parts.postmaster().isAlive();
     serverStop.stop(mode, limit);
     if (wasRunning) {
-      callback("on_stop", parts.directory().hasStandbySignal() ? "replica" : "primary");
+      callback(
+          "on_stop",
+          parts.directory().hasStandbySignal() ? MemberRole.REPLICA : MemberRole.PRIMARY);
     }
   }
 
@@ -386,7 +391,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
-  public void callback(String action, String role) {
+  public void callback(String action, MemberRole role) {
     parts.callbacks().run(action, role);
   }
 

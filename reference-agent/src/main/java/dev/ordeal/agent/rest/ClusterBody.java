@@ -4,6 +4,7 @@ import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Lsn;
 import java.util.LinkedHashMap;
@@ -88,12 +89,14 @@ final class ClusterBody {
 
   private static String role(Member member, boolean leads, StoreView view, NodeSnapshot snapshot) {
     if (leads) {
-      return snapshot.settings().standbyCluster().isPresent() ? "standby_leader" : "leader";
+      return snapshot.settings().standbyCluster().isPresent()
+          ? MemberRole.STANDBY_LEADER.text()
+          : "leader";
     }
     if (snapshot.settings().isSynchronous() && view.sync().isStandby(member.name())) {
       return snapshot.settings().isQuorum() ? "quorum_standby" : "sync_standby";
     }
-    return "replica";
+    return MemberRole.REPLICA.text();
   }
 
   private static void addPosition(

@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.configuration.TagRules;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Lsn;
@@ -105,15 +106,15 @@ final class HealthChecks {
 
   private boolean leadsStandbyCluster() {
     if (followsLocalRole()) {
-      return role().equals("standby_leader");
+      return role() == MemberRole.STANDBY_LEADER;
     }
-    return isStandbyCluster() && leads() && !role().equals("primary");
+    return isStandbyCluster() && leads() && role() != MemberRole.PRIMARY;
   }
 
   /** Leader in the sense of {@code /leader}; while paused, whatever the state of the server. */
   private boolean leads() {
     if (followsLocalRole()) {
-      return role().equals("primary") || role().equals("standby_leader");
+      return role() == MemberRole.PRIMARY || role() == MemberRole.STANDBY_LEADER;
     }
     boolean serves =
         isStandbyCluster() ? snapshot.server().isRunning() : snapshot.server().isPrimary();
@@ -132,7 +133,7 @@ final class HealthChecks {
   private boolean standbyUp() {
     boolean leadsStandbys = isStandbyCluster() && snapshot.leads(node.now());
     return node.isRunning()
-        && role().equals("replica")
+        && role() == MemberRole.REPLICA
         && !leadsStandbys
         && !snapshot.tags().noLoadBalance()
         && !lags()
@@ -153,7 +154,7 @@ final class HealthChecks {
     return snapshot.settings().standbyCluster().isPresent();
   }
 
-  private String role() {
+  private MemberRole role() {
     return snapshot
         .server()
         .role()

@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
@@ -51,22 +52,24 @@ final class MetricsBody {
         "postmaster_start_time",
         "When PostgreSQL was started, seconds of the epoch; 0 while it does not run.",
         server.map(ServerStatus::postmasterStartTime).map(MetricsBody::epoch).orElse("0"));
-    body.gauge("primary", "1 on a primary.", node.role().equals("primary"));
+    body.gauge("primary", "1 on a primary.", node.role() == MemberRole.PRIMARY);
     body.counter(
         "xlog_location",
         "WAL position that a primary has flushed, in bytes; 0 elsewhere.",
         bytes(server.flatMap(serverStatus -> serverStatus.wal().location())));
     body.gauge(
-        "standby_leader", "1 on the leader of a standby cluster.", hasRole(node, "standby_leader"));
-    body.gauge("replica", "1 on a replica.", hasRole(node, "replica"));
+        "standby_leader",
+        "1 on the leader of a standby cluster.",
+        node.role() == MemberRole.STANDBY_LEADER);
+    body.gauge("replica", "1 on a replica.", node.role() == MemberRole.REPLICA);
     body.gauge(
         "sync_standby",
         "1 on a synchronous standby.",
-        hasRole(node, "replica") && node.isSyncStandby());
+        node.role() == MemberRole.REPLICA && node.isSyncStandby());
     body.gauge(
         "quorum_standby",
         "1 on a standby whose vote counts in a quorum.",
-        hasRole(node, "replica") && node.isQuorumStandby());
+        node.role() == MemberRole.REPLICA && node.isQuorumStandby());
     body.counter(
         "xlog_received_location",
         "WAL position that a replica has received, in bytes; 0 elsewhere.",
@@ -119,17 +122,13 @@ final class MetricsBody {
     return body.text.toString();
   }
 
-  private static boolean hasRole(NodeStatus node, String role) {
-    return node.role().equals(role);
-  }
-
   private static boolean replicates(Optional<ServerStatus> server, String state) {
     return server.flatMap(ServerStatus::replicationState).filter(state::equals).isPresent();
   }
 
   private static String stateNumber(NodeStatus node) {
     ServerState state = node.snapshot().server().state();
-    return node.state().equals(state.word()) ? Integer.toString(state.ordinal()) : "-1";
+    return node.state().equals(state.text()) ? Integer.toString(state.ordinal()) : "-1";
   }
 
   private static String version(MemberIdentity identity) {

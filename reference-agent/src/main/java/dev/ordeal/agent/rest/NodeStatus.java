@@ -2,6 +2,7 @@ package dev.ordeal.agent.rest;
 
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Role;
@@ -62,23 +63,23 @@ record NodeStatus(
   /** The value of {@code state}: {@code unknown} for a running server that does not answer. */
   String state() {
     ServerState state = snapshot.server().state();
-    return state == ServerState.RUNNING && !isRunning() ? "unknown" : state.word();
+    return state == ServerState.RUNNING && !isRunning() ? "unknown" : state.text();
   }
 
   /** The value of {@code role}: by the server's answer, else as last published. */
-  String role() {
+  MemberRole role() {
     return answer.map(server -> roleOf(snapshot, server.role())).orElse(snapshot.role());
   }
 
   /** The value of {@code role} for a server that reports {@code role}. */
-  static String roleOf(NodeSnapshot snapshot, Role role) {
+  static MemberRole roleOf(NodeSnapshot snapshot, Role role) {
     if (role == Role.PRIMARY) {
-      return "primary";
+      return MemberRole.PRIMARY;
     }
     boolean leadsStandbys =
         snapshot.settings().standbyCluster().isPresent()
-            && snapshot.role().equals("standby_leader");
-    return leadsStandbys ? "standby_leader" : "replica";
+            && snapshot.role() == MemberRole.STANDBY_LEADER;
+    return leadsStandbys ? MemberRole.STANDBY_LEADER : MemberRole.REPLICA;
   }
 
   boolean isSyncStandby() {

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.rest;
 
+import dev.ordeal.agent.policy.model.MemberRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -10,7 +11,9 @@ import java.util.regex.Pattern;
 
 /** Parses and validates the body of {@code POST /restart}. */
 final class RestartRules {
-  private static final Set<String> ROLES = Set.of("primary", "standby_leader", "replica");
+  private static final Set<String> ROLES =
+      Set.of(
+          MemberRole.PRIMARY.text(), MemberRole.STANDBY_LEADER.text(), MemberRole.REPLICA.text());
   private static final Pattern NUMBERS = Pattern.compile("[0-9]{1,4}(\\.[0-9]{1,4})*");
   private static final Pattern VERSION =
       Pattern.compile("[0-9]{2,4}\\.[0-9]{1,4}(\\.[0-9]{1,4})?|[0-9]\\.[0-9]{1,4}\\.[0-9]{1,4}");

@@ -4,6 +4,7 @@ import dev.ordeal.agent.configuration.TagRules;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import java.util.LinkedHashMap;
@@ -24,10 +25,10 @@ final class StatusBody {
     body.put("state", node.state());
     node.answer()
         .ifPresent(server -> body.put("postmaster_start_time", server.postmasterStartTime()));
-    body.put("role", node.role());
+    body.put("role", node.role().text());
     node.answer().ifPresent(server -> addServer(body, server));
-    addFlag(body, "sync_standby", node.role().equals("replica") && node.isSyncStandby());
-    addFlag(body, "quorum_standby", node.role().equals("replica") && node.isQuorumStandby());
+    addFlag(body, "sync_standby", node.role() == MemberRole.REPLICA && node.isSyncStandby());
+    addFlag(body, "quorum_standby", node.role() == MemberRole.REPLICA && node.isQuorumStandby());
     node.answer()
         .map(ServerStatus::replication)
         .filter(lines -> !lines.isEmpty())

@@ -77,7 +77,7 @@ class ActionExecutorTest {
               Ports.port(
                   Postgres.class,
                   method -> {
-                    if (method.equals("look")) {
+                    if (method.equals("inspect")) {
                       return promoted.get() ? replica.promoted() : replica;
                     }
                     if (checkpoints.incrementAndGet() == 1) {

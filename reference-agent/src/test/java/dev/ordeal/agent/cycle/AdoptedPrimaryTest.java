@@ -59,7 +59,7 @@ class AdoptedPrimaryTest {
                   Postgres.class,
                   method ->
                       switch (method) {
-                        case "look" -> Blank.primary(Blank.server(ServerState.RUNNING));
+                        case "inspect" -> Blank.primary(Blank.server(ServerState.RUNNING));
                         case "status", "keptConfiguration", "process" -> Optional.empty();
                         case "pendingRestart" -> Map.of();
                         case "keepSlots" -> new TreeMap<String, Lsn>();

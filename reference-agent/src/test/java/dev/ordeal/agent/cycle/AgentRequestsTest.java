@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Requests.Outcome;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.SimulatedWorld;
@@ -43,7 +44,7 @@ class AgentRequestsTest {
     given(requests -> {
       requests.primary();
       assertThat(requests.snapshot().server().isPrimary()).isTrue();
-      assertThat(requests.snapshot().role()).isEqualTo("primary");
+      assertThat(requests.snapshot().role()).isEqualTo(MemberRole.PRIMARY);
     });
   }
 

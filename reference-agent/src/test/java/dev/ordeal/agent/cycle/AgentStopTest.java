@@ -99,7 +99,7 @@ class AgentStopTest {
         Postgres.class,
         (method, arguments) ->
             switch (method) {
-              case "look" -> Blank.server(ServerState.RUNNING);
+              case "inspect" -> Blank.server(ServerState.RUNNING);
               case "status", "keptConfiguration", "process" -> Optional.empty();
               case "pendingRestart" -> Map.of();
               case "keepSlots" -> new TreeMap<>();

@@ -102,7 +102,7 @@ class AgentTest {
           world.sleep(Duration.ofSeconds(5));
           group.kill();
         });
-    assertThat(messages).filteredOn("mistake"::equals).hasSize(2);
+    assertThat(messages).filteredOn("internalError"::equals).hasSize(2);
     assertThat(decisions).hasValueGreaterThan(2);
   }
 
@@ -150,7 +150,7 @@ class AgentTest {
 
   private static Object server(World world, Duration promotion, String method) {
     return switch (method) {
-      case "look" -> Blank.server(ServerState.RUNNING);
+      case "inspect" -> Blank.server(ServerState.RUNNING);
       case "status", "keptConfiguration", "process" -> Optional.empty();
       case "pendingRestart" -> Map.of();
       case "keepSlots" -> new TreeMap<String, Lsn>();

@@ -25,7 +25,7 @@ class BootstrapFailsTest {
     assertThat(done(""))
         .containsExactly(
             "bootstrap",
-            "look",
+            "inspect",
             "writeInitialize",
             "writeConfiguration",
             "takeLeaderKey",
@@ -48,7 +48,7 @@ class BootstrapFailsTest {
           if (method.equals(refused)) {
             throw new PortFailure.Refused("no " + method);
           }
-          return method.equals("look") ? StandbyLeaderTest.REPLICA : false;
+          return method.equals("inspect") ? StandbyLeaderTest.REPLICA : false;
         };
     SimulatedWorld.run(
         1,

@@ -20,7 +20,7 @@ class BoundedQueryTest {
           test.accept(
               new BoundedQuery<>(
                   world.group("looks"),
-                  "look",
+                  "inspect",
                   () -> {
                     looks[0]++;
                     world.sleep(Duration.ofMillis(80).multipliedBy(looks[0]));

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -67,11 +68,13 @@ final class CrashedPrimaryTest {
                   Postgres.class,
                   (method, arguments) ->
                       switch (method) {
-                        case "look" -> server.get();
+                        case "inspect" -> server.get();
                         case "startAsPrimary", "startAsReplica" ->
                             throw new PortFailure.Refused("FATAL");
-                        case "callback" -> done.add(arguments[0] + " " + arguments[1]);
-                        case "status", "keptConfiguration", "process", "fitTo" -> Optional.empty();
+                        case "callback" ->
+                            done.add(arguments[0] + " " + ((MemberRole) arguments[1]).text());
+                        case "status", "keptConfiguration", "process", "compareWal" ->
+                            Optional.empty();
                         case "pendingRestart" -> Map.of();
                         case "keepSlots" -> new TreeMap<String, Lsn>();
                         case "timelineHistory", "removeFragments" -> List.of();

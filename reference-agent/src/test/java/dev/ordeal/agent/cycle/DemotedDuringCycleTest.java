@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Policy;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -62,7 +63,7 @@ class DemotedDuringCycleTest {
                       Postgres.class,
                       method ->
                           switch (method) {
-                            case "look" -> stopped.get() ? Blank.down(PRIMARY) : PRIMARY;
+                            case "inspect" -> stopped.get() ? Blank.down(PRIMARY) : PRIMARY;
                             case "stop" -> {
                               world.sleep(STOP);
                               yield stopped.getAndSet(true);
@@ -82,7 +83,7 @@ class DemotedDuringCycleTest {
               assertThat(cycles).hasValueGreaterThan(1);
               return found;
             });
-    assertThat(snapshot.role()).isEqualTo("demoted");
+    assertThat(snapshot.role()).isEqualTo(MemberRole.DEMOTED);
     assertThat(snapshot.server().isPrimary()).isFalse();
   }
 }

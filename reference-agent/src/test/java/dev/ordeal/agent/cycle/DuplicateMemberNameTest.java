@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -254,7 +255,8 @@ class DuplicateMemberNameTest {
       Member.Replication unknown = Member.unknown("node1").replication();
       members.put(
           "node1",
-          new Member("node1", "", address, "running", "primary", Tags.NONE, unknown).under(THEIRS));
+          new Member("node1", "", address, "running", MemberRole.PRIMARY, Tags.NONE, unknown)
+              .under(THEIRS));
     }
     StoreView rest = StoreView.onlyConfigured(Map.of());
     return new StoreView(
@@ -273,7 +275,7 @@ class DuplicateMemberNameTest {
   private Object postgres(String method) {
     calls.add(method);
     return switch (method) {
-      case "look" -> server;
+      case "inspect" -> server;
       case "stop" -> {
         server = Blank.down(server);
         yield true;
@@ -282,7 +284,7 @@ class DuplicateMemberNameTest {
           "keptConfiguration",
           "process",
           "shutdownCheckpoint",
-          "fitTo",
+          "compareWal",
           "isLeftBehind" ->
           Optional.empty();
       case "unansweredConnections" -> Duration.ZERO;

@@ -76,8 +76,9 @@ class FailsafeInTimeTest {
 
   private static Object server(SimulatedWorld world, String method) {
     return switch (method) {
-      case "look" -> Blank.primary(Blank.server(ServerState.RUNNING));
-      case "status", "keptConfiguration", "process", "fitTo", "isLeftBehind" -> Optional.empty();
+      case "inspect" -> Blank.primary(Blank.server(ServerState.RUNNING));
+      case "status", "keptConfiguration", "process", "compareWal", "isLeftBehind" ->
+          Optional.empty();
       case "timelineHistory", "removeFragments" -> List.of();
       case "keepSlots" -> {
         world.sleep(SLOTS);

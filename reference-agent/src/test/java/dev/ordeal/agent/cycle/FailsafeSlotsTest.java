@@ -69,7 +69,7 @@ class FailsafeSlotsTest {
           Postgres postgres = server(PRIMARY, kept, feed);
           BiFunction<String, Object[], Object> others =
               (method, arguments) -> {
-                if (!method.equals("tellThatILead")) {
+                if (!method.equals("sendFailsafe")) {
                   return new TreeMap<>();
                 }
                 Map<?, ?> body = (Map<?, ?>) arguments[1];
@@ -100,8 +100,8 @@ class FailsafeSlotsTest {
         Postgres.class,
         (method, arguments) ->
             switch (method) {
-              case "look" -> server;
-              case "status", "keptConfiguration", "process", "fitTo", "isLeftBehind" ->
+              case "inspect" -> server;
+              case "status", "keptConfiguration", "process", "compareWal", "isLeftBehind" ->
                   Optional.empty();
               case "pendingRestart" -> Map.of();
               case "timelineHistory", "removeFragments" -> List.of();

@@ -62,7 +62,7 @@ class HandingOverTest {
                   Postgres.class,
                   method ->
                       switch (method) {
-                        case "look" -> Blank.server(ServerState.RUNNING);
+                        case "inspect" -> Blank.server(ServerState.RUNNING);
                         case "checkpoint" -> throw new PortFailure.Unavailable("refused");
                         case "process" -> process;
                         default -> Optional.empty();
@@ -93,7 +93,7 @@ class HandingOverTest {
                   Postgres.class,
                   method -> {
                     switch (method) {
-                      case "look" -> {
+                      case "inspect" -> {
                         return Blank.server(ServerState.RUNNING);
                       }
                       case "checkpoint" -> {

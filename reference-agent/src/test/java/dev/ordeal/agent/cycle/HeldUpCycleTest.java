@@ -62,7 +62,7 @@ class HeldUpCycleTest {
 
   private static Object server(World world, String method) {
     return switch (method) {
-      case "look" -> Blank.server(ServerState.RUNNING);
+      case "inspect" -> Blank.server(ServerState.RUNNING);
       case "status", "keptConfiguration", "process" -> Optional.empty();
       case "keepSlots" -> new TreeMap<String, Lsn>();
       case "pendingRestart" -> Map.of("at " + world.monotonic(), Map.of());

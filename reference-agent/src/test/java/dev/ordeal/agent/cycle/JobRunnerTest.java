@@ -73,7 +73,7 @@ class JobRunnerTest {
         .isInstanceOfSatisfying(
             WakeReason.JobEnded.class, ended -> assertThat(ended.failure()).isPresent());
     assertThat(surviving.current()).isEmpty();
-    assertThat(mistakes).containsExactly("mistake");
+    assertThat(mistakes).containsExactly("internalError");
   }
 
   @Test

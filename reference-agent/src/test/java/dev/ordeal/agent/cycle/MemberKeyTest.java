@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Tags;
@@ -42,7 +43,7 @@ class MemberKeyTest {
           "",
           "",
           "running",
-          "replica",
+          MemberRole.REPLICA,
           Tags.NONE,
           new Member.Replication(Optional.empty(), Optional.empty(), Optional.empty()),
           Json.object(text).orElseThrow(),
@@ -93,7 +94,7 @@ class MemberKeyTest {
 
   private static Object server(String method) {
     return switch (method) {
-      case "look" -> Blank.server(ServerState.RUNNING);
+      case "inspect" -> Blank.server(ServerState.RUNNING);
       case "status", "keptConfiguration", "process" -> Optional.empty();
       case "pendingRestart" -> Map.of();
       case "keepSlots" -> new TreeMap<>();

@@ -55,7 +55,7 @@ class MemberValueTest {
                   Postgres.class,
                   method ->
                       switch (method) {
-                        case "look" -> replica(streaming);
+                        case "inspect" -> replica(streaming);
                         case "status", "keptConfiguration", "process" -> Optional.empty();
                         case "pendingRestart" -> Map.of();
                         case "keepSlots" -> new TreeMap<>();

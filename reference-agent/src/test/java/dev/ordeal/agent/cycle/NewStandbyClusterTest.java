@@ -60,8 +60,9 @@ class NewStandbyClusterTest {
                   Postgres.class,
                   method ->
                       switch (method) {
-                        case "look" -> StandbyLeaderTest.REPLICA;
-                        case "status", "keptConfiguration", "process", "fitTo" -> Optional.empty();
+                        case "inspect" -> StandbyLeaderTest.REPLICA;
+                        case "status", "keptConfiguration", "process", "compareWal" ->
+                            Optional.empty();
                         case "pendingRestart" -> Map.of();
                         case "keepSlots" -> new TreeMap<>();
                         case "removeFragments" -> List.of();

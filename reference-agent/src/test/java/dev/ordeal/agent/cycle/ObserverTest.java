@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -16,7 +17,7 @@ import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
@@ -131,27 +132,28 @@ class ObserverTest {
               Ports.port(
                   Postgres.class,
                   method -> {
-                    if (method.equals("look")) {
+                    if (method.equals("inspect")) {
                       return STRANDED;
                     }
                     questions.incrementAndGet();
                     world.sleep(Duration.ofSeconds(3));
-                    return Optional.of(WalFit.DIVERGED);
+                    return Optional.of(WalComparison.DIVERGED);
                   });
           Node node = new Node(world, () -> LED_BY_ANOTHER, postgres);
           world.sleep(Duration.ofSeconds(2));
           Moment begin = world.monotonic();
-          assertThat(node.observes().fromServer().walFit()).isEqualTo(WalFit.UNKNOWN);
+          assertThat(node.observes().fromServer().walComparison()).isEqualTo(WalComparison.UNKNOWN);
           assertThat(world.monotonic().since(begin)).isLessThan(Duration.ofMillis(150));
           world.sleep(Duration.ofSeconds(2));
-          assertThat(node.observes().fromServer().walFit()).isEqualTo(WalFit.UNKNOWN);
+          assertThat(node.observes().fromServer().walComparison()).isEqualTo(WalComparison.UNKNOWN);
           assertThat(questions).hasValue(1);
           world.sleep(Duration.ofMillis(1010));
-          assertThat(node.observes().fromServer().walFit()).isEqualTo(WalFit.DIVERGED);
+          assertThat(node.observes().fromServer().walComparison())
+              .isEqualTo(WalComparison.DIVERGED);
           world.sleep(Duration.ofMillis(1010));
-          assertThat(node.observes().fromServer().walFit())
+          assertThat(node.observes().fromServer().walComparison())
               .as("what was told once is no news")
-              .isEqualTo(WalFit.UNKNOWN);
+              .isEqualTo(WalComparison.UNKNOWN);
         });
   }
 
@@ -169,10 +171,10 @@ class ObserverTest {
                   Postgres.class,
                   method ->
                       switch (method) {
-                        case "look" -> server.get();
-                        case "fitTo" -> {
+                        case "inspect" -> server.get();
+                        case "compareWal" -> {
                           questions.incrementAndGet();
-                          yield Optional.of(WalFit.CONTINUES);
+                          yield Optional.of(WalComparison.CONTINUES);
                         }
                         default -> Optional.of(false);
                       });
@@ -238,7 +240,7 @@ class ObserverTest {
                       "postgres://node2:5432/postgres",
                       "http://node2:8008/patroni",
                       "running",
-                      "primary",
+                      MemberRole.PRIMARY,
                       Tags.NONE,
                       new Member.Replication(
                           Optional.of(new Lsn(1000)), Optional.of(1), Optional.empty())))),

@@ -61,7 +61,7 @@ class PausedLeaderTest {
 
   private static Object server(World world, boolean paused, String method) {
     return switch (method) {
-      case "look" -> Blank.primary(Blank.server(ServerState.RUNNING));
+      case "inspect" -> Blank.primary(Blank.server(ServerState.RUNNING));
       case "keptConfiguration" -> Optional.of(Map.of("pause", paused));
       case "status", "process" -> Optional.empty();
       case "pendingRestart" -> Map.of();

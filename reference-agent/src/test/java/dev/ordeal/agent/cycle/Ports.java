@@ -147,7 +147,7 @@ final class Ports {
     return port(
         AgentMessages.class,
         method -> {
-          if (method.equals("mistake")) {
+          if (method.equals("internalError")) {
             throw new AssertionError("a mistake");
           }
           return false;

@@ -6,11 +6,12 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Rewind;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Tags;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
@@ -26,8 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** A crashed server on timeline 1 returns; its data may be removed if pg_rewind fails. */
 class RejoinTest {
-  private static final Optional<WalFit> DIVERGED = Optional.of(WalFit.DIVERGED);
-  private static final Optional<WalFit> NO_ANSWER = Optional.empty();
+  private static final Optional<WalComparison> DIVERGED = Optional.of(WalComparison.DIVERGED);
+  private static final Optional<WalComparison> NO_ANSWER = Optional.empty();
   private static final Server CRASHED =
       new Server(
           ServerState.CRASHED,
@@ -71,7 +72,7 @@ class RejoinTest {
   @Test
   void a_server_that_has_not_diverged_keeps_its_data_if_it_fails_to_start() {
     startFails = true;
-    rejoin(2, _ -> Optional.of(WalFit.CONTINUES), false);
+    rejoin(2, _ -> Optional.of(WalComparison.CONTINUES), false);
     assertThat(calls).hasSizeGreaterThan(1).containsOnly("startAsReplica");
   }
 
@@ -91,7 +92,7 @@ class RejoinTest {
    * @param answers by the number of earlier questions
    */
   private void rejoin(
-      int leaderTimeline, Function<Integer, Optional<WalFit>> answers, boolean rewindFails) {
+      int leaderTimeline, Function<Integer, Optional<WalComparison>> answers, boolean rewindFails) {
     int[] questions = {0};
     SimulatedWorld.run(
         1,
@@ -102,8 +103,8 @@ class RejoinTest {
                   Postgres.class,
                   method ->
                       switch (method) {
-                        case "look" -> CRASHED;
-                        case "fitTo" -> answers.apply(questions[0]++);
+                        case "inspect" -> CRASHED;
+                        case "compareWal" -> answers.apply(questions[0]++);
                         case "rewind", "startAsReplica", "copyFrom" -> {
                           calls.add(method);
                           if (method.equals("rewind") ? rewindFails : startFails) {
@@ -133,7 +134,7 @@ class RejoinTest {
             "postgres://node2:5432/postgres",
             "http://node2:8008/patroni",
             "running",
-            "primary",
+            MemberRole.PRIMARY,
             Tags.NONE,
             new Member.Replication(Optional.empty(), Optional.of(timeline), Optional.empty()));
     StoreView rest = StoreView.EMPTY;

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.names.Role;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +46,10 @@ final class RestartConditionsTest {
   void a_filter_must_hold(String name, String value, boolean holds) {
     assertThat(
             RestartConditions.hold(
-                Map.of(name, value), server(Role.PRIMARY, 170_012, STARTED), "primary", false))
+                Map.of(name, value),
+                server(Role.PRIMARY, 170_012, STARTED),
+                MemberRole.PRIMARY,
+                false))
         .isEqualTo(holds);
   }
 
@@ -53,12 +57,15 @@ final class RestartConditionsTest {
   void restart_pending_is_a_filter_and_all_filters_must_hold() {
     ServerStatus replica = server(Role.REPLICA, 170_012, STARTED);
     Map<String, Object> pending = Map.of("restart_pending", true);
-    assertThat(RestartConditions.hold(Map.of(), replica, "replica", false)).isTrue();
-    assertThat(RestartConditions.hold(pending, replica, "replica", false)).isFalse();
-    assertThat(RestartConditions.hold(pending, replica, "replica", true)).isTrue();
+    assertThat(RestartConditions.hold(Map.of(), replica, MemberRole.REPLICA, false)).isTrue();
+    assertThat(RestartConditions.hold(pending, replica, MemberRole.REPLICA, false)).isFalse();
+    assertThat(RestartConditions.hold(pending, replica, MemberRole.REPLICA, true)).isTrue();
     assertThat(
             RestartConditions.hold(
-                Map.of("restart_pending", true, "role", "primary"), replica, "replica", true))
+                Map.of("restart_pending", true, "role", "primary"),
+                replica,
+                MemberRole.REPLICA,
+                true))
         .isFalse();
   }
 
@@ -66,9 +73,11 @@ final class RestartConditionsTest {
   void the_leader_of_a_standby_cluster_is_no_replica() {
     ServerStatus server = server(Role.REPLICA, 170_012, STARTED);
     Map<String, Object> leaders = Map.of("role", "standby_leader");
-    assertThat(RestartConditions.hold(leaders, server, "standby_leader", false)).isTrue();
-    assertThat(RestartConditions.hold(leaders, server, "replica", false)).isFalse();
-    assertThat(RestartConditions.hold(Map.of("role", "replica"), server, "standby_leader", false))
+    assertThat(RestartConditions.hold(leaders, server, MemberRole.STANDBY_LEADER, false)).isTrue();
+    assertThat(RestartConditions.hold(leaders, server, MemberRole.REPLICA, false)).isFalse();
+    assertThat(
+            RestartConditions.hold(
+                Map.of("role", "replica"), server, MemberRole.STANDBY_LEADER, false))
         .isFalse();
   }
 
@@ -77,15 +86,19 @@ final class RestartConditionsTest {
     ServerStatus primary = server(Role.PRIMARY, 170_012, STARTED);
     var any = new NodeSnapshot.ScheduledRestart(NOON, STARTED, Map.of());
     var replicas = new NodeSnapshot.ScheduledRestart(NOON, STARTED, Map.of("role", "replica"));
-    assertThat(RestartConditions.due(any, primary, "primary", false, NOON.minusMillis(1)))
+    assertThat(RestartConditions.due(any, primary, MemberRole.PRIMARY, false, NOON.minusMillis(1)))
         .isEqualTo(RestartConditions.Due.WAITS);
-    assertThat(RestartConditions.due(any, primary, "primary", false, NOON))
+    assertThat(RestartConditions.due(any, primary, MemberRole.PRIMARY, false, NOON))
         .isEqualTo(RestartConditions.Due.NOW);
-    assertThat(RestartConditions.due(replicas, primary, "primary", false, NOON))
+    assertThat(RestartConditions.due(replicas, primary, MemberRole.PRIMARY, false, NOON))
         .isEqualTo(RestartConditions.Due.NOT_MEANT);
     assertThat(
             RestartConditions.due(
-                any, server(Role.PRIMARY, 170_012, "later"), "primary", false, NOON.minusMillis(1)))
+                any,
+                server(Role.PRIMARY, 170_012, "later"),
+                MemberRole.PRIMARY,
+                false,
+                NOON.minusMillis(1)))
         .isEqualTo(RestartConditions.Due.OVERTAKEN);
   }
 }

@@ -61,7 +61,7 @@ class RestartOfPrimaryTest {
                   Postgres.class,
                   (method, arguments) ->
                       switch (method) {
-                        case "look" -> Blank.primary(Blank.server(ServerState.RUNNING));
+                        case "inspect" -> Blank.primary(Blank.server(ServerState.RUNNING));
                         case "stop" -> {
                           world.sleep(STOP);
                           yield done.add(method);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -33,7 +34,8 @@ class StandbyLeaderTest {
   @Test
   void the_callback_and_the_member_key_name_the_role_standby_leader() {
     List<String> done = done(Optional.of(FOLLOWING));
-    assertThat(done).contains("callback on_role_change standby_leader", "role standby_leader");
+    assertThat(done)
+        .contains("callback on_role_change " + MemberRole.STANDBY_LEADER, "role standby_leader");
     assertThat(done).noneMatch(each -> each.startsWith("promote"));
     assertThat(done).anyMatch(each -> each.startsWith("follow") && each.contains("host=far"));
   }
@@ -78,8 +80,8 @@ class StandbyLeaderTest {
           BiFunction<String, Object[], Object> server =
               (method, arguments) ->
                   switch (method) {
-                    case "look" -> REPLICA;
-                    case "status", "keptConfiguration", "process", "fitTo" -> Optional.empty();
+                    case "inspect" -> REPLICA;
+                    case "status", "keptConfiguration", "process", "compareWal" -> Optional.empty();
                     case "pendingRestart" -> Map.of();
                     case "keepSlots" -> new TreeMap<>();
                     case "removeFragments" -> List.of();

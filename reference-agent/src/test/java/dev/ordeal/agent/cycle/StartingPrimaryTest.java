@@ -54,7 +54,7 @@ class StartingPrimaryTest {
                   Postgres.class,
                   method ->
                       switch (method) {
-                        case "look" ->
+                        case "inspect" ->
                             world.monotonic().isBefore(restarted)
                                 ? Blank.primary(starting)
                                 : starting;

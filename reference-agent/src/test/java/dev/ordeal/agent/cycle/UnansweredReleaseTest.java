@@ -46,7 +46,7 @@ class UnansweredReleaseTest {
                   Postgres.class,
                   method ->
                       switch (method) {
-                        case "look" -> Blank.server(ServerState.RUNNING);
+                        case "inspect" -> Blank.server(ServerState.RUNNING);
                         case "removeFragments" -> List.of();
                         case "keepSlots" -> new TreeMap<String, Lsn>();
                         case "promote" -> done.add(method);

@@ -48,7 +48,7 @@ final class ConsoleLogTest {
       var log = new ConsoleLog();
       log.warning("w");
       log.critical("c");
-      log.mistake("a cycle", new IllegalStateException("expected by this test"));
+      log.internalError("a cycle", new IllegalStateException("expected by this test"));
     } finally {
       logger.detachAppender(captured);
     }

@@ -28,7 +28,7 @@ final class KeptLog implements AgentMessages {
   }
 
   @Override
-  public void mistake(String what, RuntimeException mistake) {
+  public void internalError(String what, RuntimeException mistake) {
     throw mistake;
   }
 }

@@ -11,6 +11,7 @@ import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -25,7 +26,7 @@ import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
@@ -74,7 +75,7 @@ public final class Seen {
   private final SortedMap<String, PeerAnswer> peers = new TreeMap<>();
   private Optional<String> failsafeLeader = Optional.empty();
   private boolean failsafeAgreed;
-  private WalFit fit = WalFit.UNKNOWN;
+  private WalComparison fit = WalComparison.UNKNOWN;
   private boolean watchdogFailed;
   private boolean diskFull;
   private boolean peersFull;
@@ -145,7 +146,7 @@ public final class Seen {
         "postgres://" + name + ":5432/postgres",
         "http://" + name + ":8008/patroni",
         "running",
-        "replica",
+        MemberRole.REPLICA,
         tags,
         new Member.Replication(
             Optional.of(new Lsn(1000)), Optional.of(1), Optional.of("streaming")));
@@ -342,17 +343,17 @@ public final class Seen {
   }
 
   public Seen leftBehind() {
-    fit = WalFit.LEFT_BEHIND;
+    fit = WalComparison.WAL_MISSING;
     return this;
   }
 
   public Seen namesake() {
-    fit = WalFit.NAMESAKE;
+    fit = WalComparison.DUPLICATE_TIMELINE;
     return this;
   }
 
   public Seen diverged() {
-    fit = WalFit.DIVERGED;
+    fit = WalComparison.DIVERGED;
     return this;
   }
 
@@ -546,7 +547,7 @@ public final class Seen {
   }
 
   public Seen silent(String name) {
-    peers.put(name, PeerAnswer.silent(name));
+    peers.put(name, PeerAnswer.unreachable(name));
     return this;
   }
 

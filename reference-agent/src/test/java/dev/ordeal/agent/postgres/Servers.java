@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres;
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.CustomMethod;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.names.Lsn;
@@ -121,7 +122,7 @@ public final class Servers {
         "postgres://" + name + ":5432/postgres",
         "http://" + name + ":8008/patroni",
         "running",
-        "replica",
+        MemberRole.REPLICA,
         new Tags(tags),
         new Member.Replication(
             Optional.of(new Lsn(900)), Optional.of(1), Optional.of("streaming")));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Requests.Outcome;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.rest.RestSettings.Credentials;
@@ -103,7 +104,7 @@ class AccessTest {
   }
 
   private static StoreView clusterAt(String host) {
-    Member node2 = Nodes.member("node2", "replica", Optional.of("streaming"));
+    Member node2 = Nodes.member("node2", MemberRole.REPLICA, Optional.of("streaming"));
     Member there =
         new Member(
             node2.name(),

@@ -112,7 +112,8 @@ final class FakeRequests implements Requests {
   public Map<String, PeerAnswer> askPeers(Collection<String> names, Duration limit) {
     calls.add("peers " + names + " for " + limit);
     Map<String, PeerAnswer> answers = new LinkedHashMap<>();
-    names.forEach(name -> answers.put(name, peers.getOrDefault(name, PeerAnswer.silent(name))));
+    names.forEach(
+        name -> answers.put(name, peers.getOrDefault(name, PeerAnswer.unreachable(name))));
     return answers;
   }
 }

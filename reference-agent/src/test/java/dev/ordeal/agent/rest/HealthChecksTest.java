@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
@@ -109,7 +110,7 @@ class HealthChecksTest {
         Nodes.leader()
             .with(leader -> {
               leader.serverRole = Optional.of(Role.REPLICA);
-              leader.role = "promoted";
+              leader.role = MemberRole.PROMOTED;
             });
     assertThat(good(node, Optional.of(Nodes.replicaStatus(0))))
         .containsExactly("/replica", "/read-only", "/async", "/health", "/liveness", "/readiness");
@@ -191,7 +192,7 @@ class HealthChecksTest {
             .with(leader -> {
               leader.settings = Nodes.settings(false, SynchronousMode.OFF, false, true);
               leader.serverRole = Optional.of(Role.REPLICA);
-              leader.role = "standby_leader";
+              leader.role = MemberRole.STANDBY_LEADER;
             });
     assertThat(good(node, Optional.of(Nodes.replicaStatus(0))))
         .containsExactly(

@@ -10,6 +10,7 @@ import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -48,7 +49,7 @@ final class Nodes {
     Moment storeReadAt = NOW;
     ServerState state = ServerState.RUNNING;
     Optional<Role> serverRole = Optional.of(Role.REPLICA);
-    String role = "replica";
+    MemberRole role = MemberRole.REPLICA;
     Optional<Moment> leadsUntil = Optional.empty();
     int timeline = 3;
     boolean streaming = true;
@@ -98,7 +99,7 @@ final class Nodes {
     return new Node()
         .with(node -> {
           node.serverRole = Optional.of(Role.PRIMARY);
-          node.role = "primary";
+          node.role = MemberRole.PRIMARY;
           node.leadsUntil = Optional.of(NOW.plus(Duration.ofSeconds(20)));
         });
   }
@@ -115,9 +116,9 @@ final class Nodes {
         Optional.of(new LeaderKey("node1", 77, 5)),
         new TreeMap<>(
             Map.of(
-                "node1", member("node1", "primary", Optional.empty()),
-                "node2", member("node2", "replica", Optional.of("streaming")),
-                "node3", member("node3", "replica", Optional.of("streaming")))),
+                "node1", member("node1", MemberRole.PRIMARY, Optional.empty()),
+                "node2", member("node2", MemberRole.REPLICA, Optional.of("streaming")),
+                "node3", member("node3", MemberRole.REPLICA, Optional.of("streaming")))),
         new StoreView.Configuration(Optional.of(configuration), 9),
         Optional.of("7440000000000000001"),
         Optional.empty(),
@@ -143,7 +144,7 @@ final class Nodes {
         Map.of());
   }
 
-  static Member member(String name, String role, Optional<String> replicationState) {
+  static Member member(String name, MemberRole role, Optional<String> replicationState) {
     return new Member(
         name,
         "postgres://" + name + ":5432/postgres",

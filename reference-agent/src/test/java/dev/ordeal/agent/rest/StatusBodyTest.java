@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.json.Json;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
@@ -119,7 +120,7 @@ class StatusBodyTest {
             .with(crashed -> {
               crashed.state = ServerState.CRASHED;
               crashed.serverRole = Optional.empty();
-              crashed.role = "demoted";
+              crashed.role = MemberRole.DEMOTED;
             });
     assertThat(body(node, Optional.empty()))
         .startsWith("{\"state\":\"crashed\",\"role\":\"demoted\",\"dcs_last_seen\"");
@@ -131,7 +132,7 @@ class StatusBodyTest {
         Nodes.leader()
             .with(leader -> {
               leader.settings = Nodes.settings(false, SynchronousMode.OFF, false, true);
-              leader.role = "standby_leader";
+              leader.role = MemberRole.STANDBY_LEADER;
             });
     assertThat(body(node, Optional.of(Nodes.replicaStatus(0))))
         .contains("\"role\":\"standby_leader\"");

@@ -196,7 +196,7 @@ class SwitchoverRulesTest {
     assertThat(SwitchoverRules.refusal(request, List.of(forbidden))).contains(noCandidate);
     assertThat(SwitchoverRules.refusal(request, List.of(unwatched))).contains(noCandidate);
     assertThat(SwitchoverRules.refusal(request, List.of(full))).contains(noCandidate);
-    assertThat(SwitchoverRules.refusal(request, List.of(PeerAnswer.silent("node2"))))
+    assertThat(SwitchoverRules.refusal(request, List.of(PeerAnswer.unreachable("node2"))))
         .contains(noCandidate);
     assertThat(SwitchoverRules.refusal(request(Action.FAILOVER, "", "b"), List.of()))
         .contains("failover is not possible: no good candidates have been found");

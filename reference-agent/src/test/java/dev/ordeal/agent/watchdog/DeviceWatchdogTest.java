@@ -69,7 +69,7 @@ final class DeviceWatchdogTest {
         }
 
         @Override
-        public void mistake(String what, RuntimeException mistake) {
+        public void internalError(String what, RuntimeException mistake) {
           throw mistake;
         }
       };

@@ -37,7 +37,7 @@ public final class AgentLog implements AgentMessages {
 
   /** Ends the simulation: an internal error is a bug even if the agent would survive it. */
   @Override
-  public void mistake(String what, RuntimeException mistake) {
+  public void internalError(String what, RuntimeException mistake) {
     throw mistake;
   }
 

@@ -7,13 +7,14 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Progress;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.WrittenTimeline;
 import dev.ordeal.names.Lsn;
@@ -104,7 +105,7 @@ public final class SimulatedPostgres implements Postgres {
   }
 
   @Override
-  public Server look() {
+  public Server inspect() {
     awaitAgentDelay();
     return written.in(inspection.inspect());
   }
@@ -198,8 +199,8 @@ public final class SimulatedPostgres implements Postgres {
   }
 
   @Override
-  public Optional<WalFit> fitTo(Upstream leader) {
-    return comparison.fitTo(leader);
+  public Optional<WalComparison> compareWal(Upstream leader) {
+    return comparison.compareWal(leader);
   }
 
   /** Always false: simulated servers never remove WAL. */
@@ -321,5 +322,5 @@ public final class SimulatedPostgres implements Postgres {
   }
 
   @Override
-  public void callback(String action, String role) {}
+  public void callback(String action, MemberRole role) {}
 }

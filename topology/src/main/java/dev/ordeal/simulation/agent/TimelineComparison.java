@@ -3,7 +3,7 @@ package dev.ordeal.simulation.agent;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.creation.Divergence;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
 import dev.ordeal.agent.postgres.storage.WrittenTimeline;
@@ -46,14 +46,14 @@ final class TimelineComparison {
   }
 
   /** How this node's WAL fits that of {@code leader}; empty where one of both does not answer. */
-  Optional<WalFit> fitTo(Upstream leader) {
+  Optional<WalComparison> compareWal(Upstream leader) {
     Optional<TimelineFork.Here> here =
         server.isAlive()
             ? inspection.describe().flatMap(this::runningPosition)
             : inspection
                 .controlFile()
                 .map(data -> Divergence.whereItEnded(data, timelineStart(), written));
-    return here.flatMap(each -> fitTo(each, leader));
+    return here.flatMap(each -> compareWal(each, leader));
   }
 
   private Optional<Lsn> timelineStart() {
@@ -70,8 +70,8 @@ final class TimelineComparison {
                 new TimelineFork.Here(timeline, timelineStart(), at, false, written.is(timeline))));
   }
 
-  private Optional<WalFit> fitTo(TimelineFork.Here here, Upstream leader) {
-    Mailbox<Optional<WalFit>> answers = world.mailbox();
+  private Optional<WalComparison> compareWal(TimelineFork.Here here, Upstream leader) {
+    Mailbox<Optional<WalComparison>> answers = world.mailbox();
     Optional<Connection> connection = connections.open(leader.host(), leader.port());
     if (connection.isEmpty()) {
       return Optional.empty();
@@ -84,7 +84,7 @@ final class TimelineComparison {
         () -> {
           if (leaderServer.acceptsConnections()) {
             Timelines timelines = leaderServer.data().timelines();
-            WalFit fit =
+            WalComparison fit =
                 TimelineFork.compare(
                     here,
                     new TimelineFork.There(
@@ -92,7 +92,7 @@ final class TimelineComparison {
             open.answer(500, () -> answers.put(Optional.of(fit)));
           }
         });
-    Optional<WalFit> answer = answers.take(OutgoingConnections.LIMIT).flatMap(each -> each);
+    Optional<WalComparison> answer = answers.take(OutgoingConnections.LIMIT).flatMap(each -> each);
     open.closeByClient();
     return answer;
   }

@@ -78,7 +78,8 @@ public interface PeersContract {
     /** Announces the agent's leadership to all peers; fails if the duration is out of range. */
     default boolean announceLeadership(Duration minimum, Duration maximum) {
       Moment begin = world().monotonic();
-      boolean accepted = peers().tellThatILead(addresses(), Map.of("name", "one"), LIMIT);
+      boolean accepted =
+          peers().sendFailsafe(addresses(), Map.of("name", "one"), LIMIT, (_, _) -> {});
       assertThat(world().monotonic().since(begin)).isBetween(minimum, maximum);
       return accepted;
     }
@@ -141,10 +142,11 @@ public interface PeersContract {
       var answers = place.peers().ask(addresses, LIMIT, Optional.empty());
       for (String name :
           List.of(others.get(0).name(), others.get(1).name(), "nowhere", "nonsense")) {
-        assertThat(answers.get(name)).isEqualTo(PeerAnswer.silent(name));
+        assertThat(answers.get(name)).isEqualTo(PeerAnswer.unreachable(name));
       }
       assertThat(answers.get(others.get(2).name()).reachable()).isTrue();
-      assertThat(place.peers().tellThatILead(Map.of("nowhere", ""), Map.of(), LIMIT)).isFalse();
+      assertThat(place.peers().sendFailsafe(Map.of("nowhere", ""), Map.of(), LIMIT, (_, _) -> {}))
+          .isFalse();
     });
   }
 
@@ -203,7 +205,7 @@ public interface PeersContract {
       assertThat(place.announceLeadership(LIMIT, LIMIT.plus(SLACK))).isFalse();
       others.get(1).kill();
       assertThat(place.announceLeadership(Duration.ZERO, LIMIT)).isFalse();
-      assertThat(place.peers().tellThatILead(Map.of(), Map.of(), LIMIT)).isTrue();
+      assertThat(place.peers().sendFailsafe(Map.of(), Map.of(), LIMIT, (_, _) -> {})).isTrue();
     });
   }
 }

@@ -50,9 +50,9 @@ final class Cluster {
 
   /** Waits until {@code replica} streams and has replayed the current WAL of {@code source}. */
   static void catchesUp(Place place, Node replica, Node source) {
-    Lsn end = source.postgres().look().wal().position().orElseThrow();
+    Lsn end = source.postgres().inspect().wal().position().orElseThrow();
     place.until(() -> {
-      Server seen = replica.postgres().look();
+      Server seen = replica.postgres().inspect();
       return seen.replication().streaming()
           && seen.wal().replayed().filter(at -> at.compareTo(end) >= 0).isPresent();
     });
@@ -61,7 +61,7 @@ final class Cluster {
   /** Removes the upstream of {@code replica} and waits until it has stopped streaming. */
   static void stopsStreaming(Place place, Node replica) {
     replica.postgres().follow(Optional.empty());
-    place.until(() -> !replica.postgres().look().replication().streaming());
+    place.until(() -> !replica.postgres().inspect().replication().streaming());
   }
 
   /**
@@ -71,10 +71,10 @@ final class Cluster {
    */
   static void receivesNothing(Place place, Node replica, Node source) {
     writes(source, 7);
-    Lsn end = source.postgres().look().wal().position().orElseThrow();
+    Lsn end = source.postgres().inspect().wal().position().orElseThrow();
     place.world().sleep(Duration.ofSeconds(1));
-    place.until(() -> !replica.postgres().look().replication().streaming());
-    assertThat(replica.postgres().look().wal().replayed())
+    place.until(() -> !replica.postgres().inspect().replication().streaming());
+    assertThat(replica.postgres().inspect().wal().replayed())
         .hasValueSatisfying(at -> assertThat(at).isLessThan(end));
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StopMode;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -23,18 +23,18 @@ public interface DivergenceContract extends ServerFixture {
       Cluster.stopsStreaming(place, two);
       Cluster.writes(one, 2);
       one.kill();
-      assertThat(one.postgres().fitTo(two.upstream())).contains(WalFit.CONTINUES);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.CONTINUES);
       two.postgres().promote(2);
       Cluster.writes(two, 3);
-      assertThat(one.postgres().fitTo(two.upstream())).contains(WalFit.DIVERGED);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
       one.postgres().rewind(two.upstream());
-      Server rewound = one.postgres().look();
+      Server rewound = one.postgres().inspect();
       assertThat(rewound.isDown()).isTrue();
       assertThat(rewound.wal().timeline()).contains(2);
       one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
       Cluster.catchesUp(place, one, two);
       assertThat(one.rows()).containsExactly(1L, 3L);
-      assertThat(one.postgres().fitTo(two.upstream())).contains(WalFit.CONTINUES);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.CONTINUES);
     });
   }
 
@@ -62,7 +62,7 @@ public interface DivergenceContract extends ServerFixture {
       three.postgres().follow(Optional.of(two.upstream()));
       Cluster.writes(two, 200);
       Cluster.catchesUp(place, three, two);
-      assertThat(three.postgres().look().wal().timeline()).contains(2);
+      assertThat(three.postgres().inspect().wal().timeline()).contains(2);
       assertThat(three.rows()).hasSize(199).doesNotContain(1L).contains(200L);
     });
   }
@@ -77,7 +77,7 @@ public interface DivergenceContract extends ServerFixture {
       Cluster.writes(one, 1);
       one.postgres().stop(StopMode.FAST, LIMIT);
       two.postgres().promote(2);
-      assertThat(one.postgres().fitTo(two.upstream())).contains(WalFit.DIVERGED);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
       one.postgres().rewind(two.upstream());
       one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
       Cluster.catchesUp(place, one, two);
@@ -93,10 +93,10 @@ public interface DivergenceContract extends ServerFixture {
       Node three = place.three();
       one.kill();
       two.postgres().promote(2);
-      assertThat(three.postgres().look().isReplica()).isTrue();
-      assertThat(three.postgres().fitTo(two.upstream())).contains(WalFit.DIVERGED);
+      assertThat(three.postgres().inspect().isReplica()).isTrue();
+      assertThat(three.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
       three.postgres().stop(StopMode.FAST, LIMIT);
-      assertThat(three.postgres().fitTo(two.upstream())).contains(WalFit.DIVERGED);
+      assertThat(three.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
     });
   }
 
@@ -112,9 +112,11 @@ public interface DivergenceContract extends ServerFixture {
       Cluster.catchesUp(place, three, one);
       one.kill();
       three.postgres().promote(2);
-      assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.NAMESAKE);
+      assertThat(two.postgres().compareWal(three.upstream()))
+          .contains(WalComparison.DUPLICATE_TIMELINE);
       two.postgres().stop(StopMode.FAST, LIMIT);
-      assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.NAMESAKE);
+      assertThat(two.postgres().compareWal(three.upstream()))
+          .contains(WalComparison.DUPLICATE_TIMELINE);
     });
   }
 
@@ -127,14 +129,17 @@ public interface DivergenceContract extends ServerFixture {
       Node three = place.three();
       one.postgres().stop(StopMode.FAST, LIMIT);
       two.postgres().promote(2);
-      assertThat(two.postgres().look().isPrimary()).isTrue();
-      assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.UNKNOWN);
+      assertThat(two.postgres().inspect().isPrimary()).isTrue();
+      assertThat(two.postgres().compareWal(three.upstream())).contains(WalComparison.UNKNOWN);
       three.postgres().promote(2);
-      assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.NAMESAKE);
+      assertThat(two.postgres().compareWal(three.upstream()))
+          .contains(WalComparison.DUPLICATE_TIMELINE);
       two.postgres().stop(StopMode.FAST, LIMIT);
-      assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.NAMESAKE);
+      assertThat(two.postgres().compareWal(three.upstream()))
+          .contains(WalComparison.DUPLICATE_TIMELINE);
       two.postgres().startAsReplica(Optional.of(three.upstream()), LIMIT);
-      assertThat(two.postgres().fitTo(three.upstream())).contains(WalFit.NAMESAKE);
+      assertThat(two.postgres().compareWal(three.upstream()))
+          .contains(WalComparison.DUPLICATE_TIMELINE);
     });
   }
 
@@ -155,7 +160,7 @@ public interface DivergenceContract extends ServerFixture {
       three.postgres().stop(StopMode.FAST, LIMIT);
       two.kill();
       one.postgres().startAsPrimary(LIMIT, () -> true);
-      assertThat(three.postgres().fitTo(one.upstream())).contains(WalFit.CONTINUES);
+      assertThat(three.postgres().compareWal(one.upstream())).contains(WalComparison.CONTINUES);
       three.postgres().startAsReplica(Optional.of(one.upstream()), LIMIT);
       Cluster.catchesUp(place, three, one);
       assertThat(three.rows()).containsExactly(1L);
@@ -173,7 +178,7 @@ public interface DivergenceContract extends ServerFixture {
       assertThat(two.postgres().isLeftBehind(one.upstream())).contains(false);
       boolean removed = one.removeOldWal();
       Cluster.writes(one, 2);
-      assertThat(two.postgres().fitTo(one.upstream())).contains(WalFit.CONTINUES);
+      assertThat(two.postgres().compareWal(one.upstream())).contains(WalComparison.CONTINUES);
       assertThat(two.postgres().isLeftBehind(one.upstream())).contains(removed);
       one.kill();
       assertThat(two.postgres().isLeftBehind(one.upstream())).isNotEqualTo(Optional.of(true));
@@ -191,8 +196,8 @@ public interface DivergenceContract extends ServerFixture {
       one.postgres().stop(StopMode.FAST, LIMIT);
       assertThatThrownBy(() -> place.three().postgres().rewind(one.upstream()))
           .isInstanceOf(PortFailure.Refused.class);
-      assertThat(place.three().postgres().fitTo(one.upstream())).isEmpty();
-      assertThat(place.three().postgres().look().data().cleanlyStopped()).isTrue();
+      assertThat(place.three().postgres().compareWal(one.upstream())).isEmpty();
+      assertThat(place.three().postgres().inspect().data().cleanlyStopped()).isTrue();
     });
   }
 }

@@ -6,7 +6,7 @@ import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.CustomMethod;
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.DynamicSettings;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +43,7 @@ interface FilesContract extends ServerFixture {
         blank.postgres().startAsReplica(Optional.of(one.upstream()), LIMIT);
         Cluster.catchesUp(place, blank, one);
         blank.kill();
-        place.until(() -> blank.postgres().look().isDown());
+        place.until(() -> blank.postgres().inspect().isDown());
       }
       assertThat(copiedTablespace).isNotEmptyDirectory();
     });
@@ -80,8 +80,8 @@ interface FilesContract extends ServerFixture {
       Postgres agent = blank.anotherAgent();
       agent.configure(trusting);
       agent.bootstrap();
-      assertThat(agent.look().isPrimary()).isTrue();
-      assertThat(agent.look().wal().timeline()).contains(2);
+      assertThat(agent.inspect().isPrimary()).isTrue();
+      assertThat(agent.inspect().wal().timeline()).contains(2);
       agent.configure(place.settings());
       place.world().sleep(SECOND);
       assertThat(blank.rows()).containsExactly(1L, 2L, 3L);
@@ -119,7 +119,7 @@ interface FilesContract extends ServerFixture {
       one.kill();
       two.postgres().promote(2);
       Cluster.writes(two, 2);
-      assertThat(one.postgres().fitTo(two.upstream())).contains(WalFit.DIVERGED);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
       // These prevent further WAL: the first read of a row sets its hint bits, and the background
       // writer logs the running transactions every 15 s.
       two.run("VACUUM", "CHECKPOINT");

@@ -7,7 +7,7 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StopMode;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.TaskGroup;
@@ -26,11 +26,11 @@ public interface PromotionContract extends ServerFixture {
       Cluster.writes(one, 1);
       Cluster.catchesUp(place, two, one);
       one.postgres().stop(StopMode.IMMEDIATE, LIMIT);
-      Lsn end = two.postgres().look().wal().replayed().orElseThrow();
+      Lsn end = two.postgres().inspect().wal().replayed().orElseThrow();
       two.postgres().promote(2);
       Cluster.writes(two, 2);
       assertThat(two.rows()).containsExactly(1L, 2L);
-      Server seen = two.postgres().look();
+      Server seen = two.postgres().inspect();
       assertThat(seen.isPrimary()).isTrue();
       assertThat(seen.wal().timeline()).contains(2);
       assertThat(seen.data().standbySignal()).isFalse();
@@ -49,13 +49,13 @@ public interface PromotionContract extends ServerFixture {
     at(place -> {
       Node two = Cluster.replicaLeftAlone(place);
       two.postgres().promote(5);
-      assertThat(two.postgres().look().wal().timeline()).contains(5);
+      assertThat(two.postgres().inspect().wal().timeline()).contains(5);
       assertThat(two.postgres().timelineHistory())
           .extracting(HistoryLine::timeline)
           .containsExactly(1);
       Node three = place.three();
       Cluster.replica(place, three, two);
-      assertThat(three.postgres().look().wal().timeline()).contains(5);
+      assertThat(three.postgres().inspect().wal().timeline()).contains(5);
     });
   }
 
@@ -66,10 +66,10 @@ public interface PromotionContract extends ServerFixture {
       two.postgres().promote(2);
       Cluster.writes(two, 1);
       two.kill();
-      assertThat(two.postgres().look().wal().timeline()).contains(2);
-      assertThat(two.postgres().look().data().standbySignal()).isFalse();
+      assertThat(two.postgres().inspect().wal().timeline()).contains(2);
+      assertThat(two.postgres().inspect().data().standbySignal()).isFalse();
       two.postgres().startAsPrimary(LIMIT, () -> true);
-      assertThat(two.postgres().look().wal().timeline()).contains(2);
+      assertThat(two.postgres().inspect().wal().timeline()).contains(2);
       assertThat(two.rows()).containsExactly(1L);
     });
   }
@@ -94,10 +94,10 @@ public interface PromotionContract extends ServerFixture {
       two.postgres().isLeftBehind(place.one().upstream());
       agent.thaw();
       assertThat(unavailable.take(LIMIT)).contains(true);
-      assertThat(two.postgres().look().isPrimary()).isFalse();
+      assertThat(two.postgres().inspect().isPrimary()).isFalse();
       two.postgres().promote(2);
       Cluster.writes(two, 1);
-      assertThat(two.postgres().look().wal().timeline()).contains(2);
+      assertThat(two.postgres().inspect().wal().timeline()).contains(2);
     });
   }
 
@@ -113,23 +113,28 @@ public interface PromotionContract extends ServerFixture {
       one.postgres().stop(StopMode.FAST, LIMIT);
       Lsn clean = one.postgres().shutdownCheckpoint().orElseThrow();
       place.until(() ->
-          two.postgres().look().wal().replayed().filter(at -> at.compareTo(clean) > 0).isPresent());
+          two.postgres()
+              .inspect()
+              .wal()
+              .replayed()
+              .filter(at -> at.compareTo(clean) > 0)
+              .isPresent());
       two.postgres().promote(2);
       three.postgres().follow(Optional.of(two.upstream()));
       Cluster.writes(two, 2);
       Cluster.catchesUp(place, three, two);
       assertThat(three.rows()).containsExactly(1L, 2L);
-      assertThat(three.postgres().look().wal().timeline()).contains(2);
+      assertThat(three.postgres().inspect().wal().timeline()).contains(2);
 
-      assertThat(one.postgres().fitTo(two.upstream())).contains(WalFit.CONTINUES);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.CONTINUES);
       one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
       Cluster.catchesUp(place, one, two);
       assertThat(one.rows()).containsExactly(1L, 2L);
-      assertThat(one.postgres().look().wal().timeline()).contains(2);
+      assertThat(one.postgres().inspect().wal().timeline()).contains(2);
 
       two.postgres().stop(StopMode.IMMEDIATE, LIMIT);
-      place.until(() -> !one.postgres().look().replication().streaming());
-      assertThat(one.postgres().look().wal().timeline()).contains(2);
+      place.until(() -> !one.postgres().inspect().replication().streaming());
+      assertThat(one.postgres().inspect().wal().timeline()).contains(2);
       assertThat(one.postgres().status().orElseThrow().timeline()).isEqualTo(2);
     });
   }

@@ -3,6 +3,7 @@ package dev.ordeal.contracts.postgres;
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.world.Moment;
@@ -133,7 +134,7 @@ public interface ServerFixture {
           "postgres://" + host() + ":" + port() + "/postgres",
           "http://" + host() + ":8008/patroni",
           "running",
-          "replica",
+          MemberRole.REPLICA,
           Tags.NONE,
           new Member.Replication(Optional.empty(), Optional.empty(), Optional.empty()));
     }

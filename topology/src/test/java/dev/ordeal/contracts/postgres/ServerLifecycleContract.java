@@ -23,7 +23,7 @@ public interface ServerLifecycleContract extends ServerFixture {
       Node one = Cluster.primary(place);
       Postgres postgres = one.postgres();
       Cluster.writes(one, 1);
-      Lsn end = postgres.look().wal().position().orElseThrow();
+      Lsn end = postgres.inspect().wal().position().orElseThrow();
       assertThat(postgres.process()).isPresent();
       assertThat(postgres.shutdownCheckpoint()).isEmpty();
       Mailbox<Boolean> ends = place.world().mailbox();
@@ -31,7 +31,7 @@ public interface ServerLifecycleContract extends ServerFixture {
       postgres.stop(StopMode.FAST, LIMIT);
       assertThat(ends.take(LIMIT)).isPresent();
       assertThat(postgres.process()).isEmpty();
-      Server down = postgres.look();
+      Server down = postgres.inspect();
       assertThat(down.state()).isEqualTo(ServerState.STOPPED);
       assertThat(down.data().cleanlyStopped()).isTrue();
       assertThat(down.wal().position()).isEqualTo(postgres.shutdownCheckpoint());
@@ -40,7 +40,7 @@ public interface ServerLifecycleContract extends ServerFixture {
       postgres.stop(StopMode.FAST, LIMIT);
       postgres.startAsPrimary(LIMIT, () -> true);
       assertThat(one.rows()).containsExactly(1L);
-      assertThat(postgres.look().wal().timeline()).contains(1);
+      assertThat(postgres.inspect().wal().timeline()).contains(1);
     });
   }
 
@@ -62,7 +62,7 @@ public interface ServerLifecycleContract extends ServerFixture {
       postgres.endLastProcesses();
       assertThat(stopping.join(SECOND.multipliedBy(2))).isTrue();
       assertThat(postgres.process()).isEmpty();
-      assertThat(postgres.look().data().cleanlyStopped()).isTrue();
+      assertThat(postgres.inspect().data().cleanlyStopped()).isTrue();
       postgres.startAsPrimary(LIMIT, () -> true);
       assertThat(one.rows()).containsExactly(1L);
     });
@@ -74,13 +74,13 @@ public interface ServerLifecycleContract extends ServerFixture {
       Node one = Cluster.primary(place);
       Cluster.writes(one, 1);
       one.postgres().stop(StopMode.IMMEDIATE, LIMIT);
-      Server down = one.postgres().look();
+      Server down = one.postgres().inspect();
       assertThat(down.state()).isEqualTo(ServerState.STOPPED);
       assertThat(down.data().cleanlyStopped()).isFalse();
       assertThat(one.postgres().shutdownCheckpoint()).isEmpty();
       one.postgres().startAsPrimary(LIMIT, () -> true);
       assertThat(one.rows()).containsExactly(1L);
-      assertThat(one.postgres().look().wal().timeline()).contains(1);
+      assertThat(one.postgres().inspect().wal().timeline()).contains(1);
       Cluster.writes(one, 2);
     });
   }
@@ -96,7 +96,7 @@ public interface ServerLifecycleContract extends ServerFixture {
       one.postgres().whenServerEnds(() -> ends.put(true));
       one.kill();
       assertThat(ends.take(LIMIT)).isPresent();
-      Server down = one.postgres().look();
+      Server down = one.postgres().inspect();
       assertThat(down.state()).isEqualTo(ServerState.CRASHED);
       assertThat(down.isDown()).isTrue();
       assertThat(down.data().cleanlyStopped()).isFalse();
@@ -104,7 +104,7 @@ public interface ServerLifecycleContract extends ServerFixture {
       assertThat(one.postgres().process()).isEmpty();
       assertThat(one.postgres().shutdownCheckpoint()).isEmpty();
       one.postgres().startAsPrimary(LIMIT, () -> true);
-      assertThat(one.postgres().look().state()).isEqualTo(ServerState.RUNNING);
+      assertThat(one.postgres().inspect().state()).isEqualTo(ServerState.RUNNING);
       assertThat(one.rows()).containsExactly(1L, 2L);
     });
   }
@@ -119,8 +119,8 @@ public interface ServerLifecycleContract extends ServerFixture {
       Cluster.catchesUp(place, two, one);
       two.kill();
       Cluster.writes(one, 2);
-      assertThat(two.postgres().look().state()).isEqualTo(ServerState.CRASHED);
-      assertThat(two.postgres().look().data().standbySignal()).isTrue();
+      assertThat(two.postgres().inspect().state()).isEqualTo(ServerState.CRASHED);
+      assertThat(two.postgres().inspect().data().standbySignal()).isTrue();
       two.postgres().startAsReplica(Optional.of(one.upstream()), LIMIT);
       Cluster.catchesUp(place, two, one);
       assertThat(two.rows()).containsExactly(1L, 2L);
@@ -137,8 +137,8 @@ public interface ServerLifecycleContract extends ServerFixture {
       assertThatThrownBy(() -> one.postgres().startAsReplica(Optional.empty(), LIMIT))
           .isInstanceOf(PortFailure.Refused.class);
       assertThat(one.postgres().process()).isEqualTo(process);
-      assertThat(one.postgres().look().isPrimary()).isTrue();
-      assertThat(one.postgres().look().data().standbySignal()).isFalse();
+      assertThat(one.postgres().inspect().isPrimary()).isTrue();
+      assertThat(one.postgres().inspect().data().standbySignal()).isFalse();
       Cluster.writes(one, 1);
     });
   }
@@ -152,7 +152,7 @@ public interface ServerLifecycleContract extends ServerFixture {
           .isInstanceOf(PortFailure.Refused.class);
       assertThat(one.process()).isEmpty();
       one.startAsPrimary(LIMIT, () -> true);
-      assertThat(one.look().isPrimary()).isTrue();
+      assertThat(one.inspect().isPrimary()).isTrue();
     });
   }
 
@@ -163,9 +163,10 @@ public interface ServerLifecycleContract extends ServerFixture {
       one.configure(place.settings());
       assertThatThrownBy(() -> one.startAsPrimary(Duration.ZERO, () -> true))
           .isInstanceOf(PortFailure.Unavailable.class);
-      assertThat(one.look().isDown()).isFalse();
-      assertThat(one.look().isPrimary() || one.look().state() == ServerState.STARTING).isTrue();
-      place.until(() -> one.look().isPrimary());
+      assertThat(one.inspect().isDown()).isFalse();
+      assertThat(one.inspect().isPrimary() || one.inspect().state() == ServerState.STARTING)
+          .isTrue();
+      place.until(() -> one.inspect().isPrimary());
     });
   }
 
@@ -175,17 +176,17 @@ public interface ServerLifecycleContract extends ServerFixture {
       Node one = Cluster.primary(place);
       Postgres later = one.anotherAgent();
       assertThat(later.process()).isEqualTo(one.postgres().process());
-      assertThat(later.look().isPrimary()).isTrue();
+      assertThat(later.inspect().isPrimary()).isTrue();
       Mailbox<Boolean> ends = place.world().mailbox();
       later.whenServerEnds(() -> ends.put(true));
       one.kill();
       assertThat(ends.take(LIMIT)).isPresent();
-      assertThat(later.look().state()).isEqualTo(ServerState.CRASHED);
+      assertThat(later.inspect().state()).isEqualTo(ServerState.CRASHED);
       later.configure(place.settings());
       later.startAsPrimary(LIMIT, () -> true);
-      assertThat(later.look().isPrimary()).isTrue();
+      assertThat(later.inspect().isPrimary()).isTrue();
       later.stop(StopMode.FAST, LIMIT);
-      assertThat(later.look().data().cleanlyStopped()).isTrue();
+      assertThat(later.inspect().data().cleanlyStopped()).isTrue();
     });
   }
 
@@ -195,12 +196,12 @@ public interface ServerLifecycleContract extends ServerFixture {
       Node blank = place.blank();
       blank.postgres().configure(place.settings());
       blank.postgres().bootstrap();
-      Server seen = blank.postgres().look();
+      Server seen = blank.postgres().inspect();
       assertThat(seen.isPrimary()).isTrue();
       assertThat(seen.wal().timeline()).contains(1);
       assertThat(seen.data().systemIdentifier())
           .isPresent()
-          .isNotEqualTo(place.one().postgres().look().data().systemIdentifier());
+          .isNotEqualTo(place.one().postgres().inspect().data().systemIdentifier());
       blank.createTable();
       Cluster.writes(blank, 1);
     });

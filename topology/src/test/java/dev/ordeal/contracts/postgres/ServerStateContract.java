@@ -22,7 +22,7 @@ public interface ServerStateContract extends ServerFixture {
   default void a_node_without_data_has_no_status_and_cannot_be_started() {
     at(place -> {
       Postgres blank = place.blank().postgres();
-      Server seen = blank.look();
+      Server seen = blank.inspect();
       assertThat(seen.state()).isEqualTo(ServerState.STOPPED);
       assertThat(seen.data().directory()).isEqualTo(Server.DataDirectory.EMPTY);
       assertThat(seen.role()).isEmpty();
@@ -33,16 +33,16 @@ public interface ServerStateContract extends ServerFixture {
       assertThat(blank.status()).isEmpty();
       assertThat(blank.process()).isEmpty();
       assertThat(blank.shutdownCheckpoint()).isEmpty();
-      assertThat(blank.fitTo(place.one().upstream())).isEmpty();
+      assertThat(blank.compareWal(place.one().upstream())).isEmpty();
       assertThat(blank.keptConfiguration()).isEmpty();
       assertThat(blank.keepConfiguration(Map.of("ttl", 20))).isFalse();
       assertThatThrownBy(() -> blank.startAsPrimary(LIMIT, () -> true))
           .isInstanceOf(PortFailure.Refused.class);
-      assertThat(blank.look().isDown()).isTrue();
+      assertThat(blank.inspect().isDown()).isTrue();
       assertThatThrownBy(() -> blank.startAsReplica(Optional.empty(), LIMIT))
           .isInstanceOf(PortFailure.Refused.class);
-      assertThat(blank.look().isDown()).isTrue();
-      assertThat(blank.look().data().directory()).isEqualTo(Server.DataDirectory.EMPTY);
+      assertThat(blank.inspect().isDown()).isTrue();
+      assertThat(blank.inspect().data().directory()).isEqualTo(Server.DataDirectory.EMPTY);
     });
   }
 
@@ -50,7 +50,7 @@ public interface ServerStateContract extends ServerFixture {
   default void the_status_of_a_stopped_server_comes_from_its_control_file() {
     at(place -> {
       Postgres one = place.one().postgres();
-      Server seen = one.look();
+      Server seen = one.inspect();
       assertThat(seen.state()).isEqualTo(ServerState.STOPPED);
       assertThat(seen.data().directory()).isEqualTo(Server.DataDirectory.VALID);
       assertThat(seen.data().cleanlyStopped()).isTrue();
@@ -58,7 +58,7 @@ public interface ServerStateContract extends ServerFixture {
       assertThat(seen.wal().timeline()).contains(1);
       assertThat(seen.wal().position()).isEqualTo(one.shutdownCheckpoint()).isPresent();
       assertThat(seen.data().systemIdentifier())
-          .isEqualTo(place.two().postgres().look().data().systemIdentifier())
+          .isEqualTo(place.two().postgres().inspect().data().systemIdentifier())
           .isPresent();
       assertThat(one.status()).isEmpty();
       assertThat(one.process()).isEmpty();
@@ -73,7 +73,7 @@ public interface ServerStateContract extends ServerFixture {
   default void a_primary_reports_its_role_and_its_wal_position() {
     at(place -> {
       Node one = Cluster.primary(place);
-      Server before = one.postgres().look();
+      Server before = one.postgres().inspect();
       assertThat(before.isPrimary()).isTrue();
       assertThat(before.state()).isEqualTo(ServerState.RUNNING);
       assertThat(before.wal().timeline()).contains(1);
@@ -86,9 +86,9 @@ public interface ServerStateContract extends ServerFixture {
       assertThat(before.data().cleanlyStopped()).isFalse();
       assertThat(before.data().standbySignal()).isFalse();
       assertThat(before.data().systemIdentifier())
-          .isEqualTo(place.two().postgres().look().data().systemIdentifier());
+          .isEqualTo(place.two().postgres().inspect().data().systemIdentifier());
       Cluster.writes(one, 1);
-      Lsn after = one.postgres().look().wal().position().orElseThrow();
+      Lsn after = one.postgres().inspect().wal().position().orElseThrow();
       assertThat(after).isGreaterThan(before.wal().position().orElseThrow());
       assertThat(one.postgres().timelineHistory()).isEmpty();
       assertThat(one.postgres().replayWaitsForRestart()).isFalse();
@@ -114,9 +114,9 @@ public interface ServerStateContract extends ServerFixture {
       Cluster.replica(place, two, one);
       Cluster.writes(one, 1);
       Cluster.catchesUp(place, two, one);
-      Lsn end = one.postgres().look().wal().position().orElseThrow();
+      Lsn end = one.postgres().inspect().wal().position().orElseThrow();
 
-      Server replica = two.postgres().look();
+      Server replica = two.postgres().inspect();
       assertThat(replica.isReplica()).isTrue();
       assertThat(replica.wal().timeline()).contains(1);
       assertThat(replica.wal().received().orElseThrow()).isGreaterThanOrEqualTo(end);
@@ -130,10 +130,10 @@ public interface ServerStateContract extends ServerFixture {
       assertThat(two.postgres().shutdownCheckpoint()).isEmpty();
 
       place.until(() -> {
-        List<Server.Standby> standbys = one.postgres().look().replication().standbys();
+        List<Server.Standby> standbys = one.postgres().inspect().replication().standbys();
         return standbys.size() == 1 && standbys.getFirst().replayed().compareTo(end) >= 0;
       });
-      Server.Standby standby = one.postgres().look().replication().standbys().getFirst();
+      Server.Standby standby = one.postgres().inspect().replication().standbys().getFirst();
       assertThat(standby.name()).isEqualTo("two");
       assertThat(standby.isStreaming()).isTrue();
       assertThat(standby.syncState()).isEqualTo("async");
@@ -155,13 +155,13 @@ public interface ServerStateContract extends ServerFixture {
       assertThat(line.syncPriority()).isZero();
 
       two.postgres().stop(StopMode.FAST, LIMIT);
-      Server stopped = two.postgres().look();
+      Server stopped = two.postgres().inspect();
       assertThat(stopped.state()).isEqualTo(ServerState.STOPPED);
       assertThat(stopped.data().cleanlyStopped()).isTrue();
       assertThat(stopped.data().standbySignal()).isTrue();
       assertThat(stopped.wal().position().orElseThrow()).isGreaterThanOrEqualTo(end);
       assertThat(two.postgres().shutdownCheckpoint()).isEmpty();
-      place.until(() -> one.postgres().look().replication().standbys().isEmpty());
+      place.until(() -> one.postgres().inspect().replication().standbys().isEmpty());
     });
   }
 
@@ -169,9 +169,9 @@ public interface ServerStateContract extends ServerFixture {
   default void a_server_that_hangs_keeps_the_role_that_it_had_and_can_be_stopped() {
     at(place -> {
       Node one = Cluster.primary(place);
-      Server before = one.postgres().look();
+      Server before = one.postgres().inspect();
       one.freeze();
-      Server seen = one.postgres().look();
+      Server seen = one.postgres().inspect();
       assertThat(seen.isPrimary()).isTrue();
       assertThat(seen.wal().position()).isEqualTo(before.wal().position());
       assertThat(one.postgres().process()).isPresent();
@@ -179,8 +179,8 @@ public interface ServerStateContract extends ServerFixture {
       one.postgres().stop(StopMode.FAST, SECOND);
       assertThat(place.world().monotonic().since(begin)).isBetween(SECOND, SECOND.multipliedBy(4));
       assertThat(one.postgres().process()).isEmpty();
-      assertThat(one.postgres().look().state()).isEqualTo(ServerState.STOPPED);
-      assertThat(one.postgres().look().data().cleanlyStopped()).isFalse();
+      assertThat(one.postgres().inspect().state()).isEqualTo(ServerState.STOPPED);
+      assertThat(one.postgres().inspect().data().cleanlyStopped()).isFalse();
     });
   }
 
@@ -189,11 +189,11 @@ public interface ServerStateContract extends ServerFixture {
   default void a_server_that_hangs_since_its_start_is_not_taken_for_one_that_is_down() {
     at(place -> {
       Postgres one = place.one().postgres();
-      assertThat(one.look().isDown()).isTrue();
+      assertThat(one.inspect().isDown()).isTrue();
       one.configure(place.settings());
       one.startAsPrimary(LIMIT, () -> true);
       place.one().freeze();
-      assertThat(one.look().state()).isEqualTo(ServerState.STARTING);
+      assertThat(one.inspect().state()).isEqualTo(ServerState.STARTING);
     });
   }
 
@@ -201,11 +201,11 @@ public interface ServerStateContract extends ServerFixture {
   default void a_replica_that_hangs_since_its_start_is_not_taken_for_the_primary_it_was() {
     at(place -> {
       Node one = Cluster.primary(place);
-      assertThat(one.postgres().look().isPrimary()).isTrue();
+      assertThat(one.postgres().inspect().isPrimary()).isTrue();
       one.postgres().stop(StopMode.FAST, LIMIT);
       one.postgres().startAsReplica(Optional.of(place.two().upstream()), LIMIT);
       one.freeze();
-      assertThat(one.postgres().look().role()).isEmpty();
+      assertThat(one.postgres().inspect().role()).isEmpty();
     });
   }
 }

@@ -19,7 +19,7 @@ public interface SettingsContract extends ServerFixture {
       Postgres one = place.one().postgres();
       one.configure(connections(place, 120));
       one.startAsPrimary(LIMIT, () -> true);
-      assertThat(one.look().isPrimary()).isTrue();
+      assertThat(one.inspect().isPrimary()).isTrue();
       assertThat(one.pendingRestart()).isEmpty();
       one.configure(connections(place, 150));
       place.until(() -> !one.pendingRestart().isEmpty());
@@ -34,7 +34,7 @@ public interface SettingsContract extends ServerFixture {
       assertThat(one.pendingRestart()).isEmpty();
       // The server itself reports pending restarts only after it has read its files.
       place.world().sleep(Duration.ofMillis(1_200));
-      assertThat(one.look().isPrimary()).isTrue();
+      assertThat(one.inspect().isPrimary()).isTrue();
       assertThat(one.pendingRestart()).isEmpty();
     });
   }

@@ -47,7 +47,7 @@ interface StallContract extends ServerFixture {
       assertThat(postgres.endedInRecovery()).isTrue();
       postgres.startAsReplica(Optional.empty(), LIMIT);
       place.world().sleep(SECOND);
-      assertThat(postgres.look().isReplica()).isTrue();
+      assertThat(postgres.inspect().isReplica()).isTrue();
 
       postgres.promote(2);
       postgres.stop(StopMode.IMMEDIATE, Duration.ZERO);
@@ -85,7 +85,7 @@ interface StallContract extends ServerFixture {
 
       Task stopping =
           place.world().group("agent").spawn("stop", () -> postgres.stop(StopMode.FAST, HOUR));
-      awaitStandstill(place, postgres, postgres::look);
+      awaitStandstill(place, postgres, postgres::inspect);
       assertThat(stopping.isDone()).isFalse();
       postgres.interrupt();
       assertThat(stopping.join(LIMIT)).isTrue();
@@ -109,7 +109,7 @@ interface StallContract extends ServerFixture {
         one.postgres().stop(StopMode.FAST, LIMIT);
       }
       var end = one.postgres().shutdownCheckpoint().orElseThrow();
-      place.until(() -> two.postgres().look().wal().replayed().orElseThrow().compareTo(end) > 0);
+      place.until(() -> two.postgres().inspect().wal().replayed().orElseThrow().compareTo(end) > 0);
       assertThat(two.rows()).isEqualTo(List.of(1L));
     });
   }
@@ -118,10 +118,10 @@ interface StallContract extends ServerFixture {
   default void a_primary_that_keeps_rejecting_connections_counts_as_starting() {
     at(place -> {
       RealNode one = (RealNode) Cluster.primary(place);
-      assertThat(one.postgres().look().isPrimary()).isTrue();
+      assertThat(one.postgres().inspect().isPrimary()).isTrue();
       one.freeze("checkpointer");
       RealServers.run("kill", "-INT", one.postgres().process().orElseThrow().toString());
-      place.until(() -> one.postgres().look().state() == ServerState.STARTING);
+      place.until(() -> one.postgres().inspect().state() == ServerState.STARTING);
     });
   }
 

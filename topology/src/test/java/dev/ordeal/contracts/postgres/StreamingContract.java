@@ -41,28 +41,28 @@ public interface StreamingContract extends ServerFixture {
       Cluster.replica(place, two, one);
       three.postgres().configure(place.settings());
       three.postgres().startAsReplica(Optional.empty(), LIMIT);
-      assertThat(three.postgres().look().isReplica()).isTrue();
-      assertThat(three.postgres().look().replication().streaming()).isFalse();
-      assertThat(three.postgres().look().replication().upstream()).isEmpty();
+      assertThat(three.postgres().inspect().isReplica()).isTrue();
+      assertThat(three.postgres().inspect().replication().streaming()).isFalse();
+      assertThat(three.postgres().inspect().replication().upstream()).isEmpty();
       three.postgres().follow(Optional.of(one.upstream()));
       Cluster.catchesUp(place, three, one);
       three.postgres().follow(Optional.of(two.upstream()));
-      assertThat(three.postgres().look().replication().upstream()).contains(two.upstream());
+      assertThat(three.postgres().inspect().replication().upstream()).contains(two.upstream());
       place.until(() ->
-          two.postgres().look().replication().standbys().stream()
+          two.postgres().inspect().replication().standbys().stream()
               .anyMatch(each -> each.name().equals("three") && each.isStreaming()));
       Cluster.writes(one, 1);
       Cluster.catchesUp(place, three, one);
-      assertThat(one.postgres().look().replication().standbys())
+      assertThat(one.postgres().inspect().replication().standbys())
           .extracting(Server.Standby::name)
           .containsExactly("two");
       assertThat(three.postgres().removeFragments()).isEmpty();
-      assertThat(three.postgres().look().replication().streaming()).isTrue();
+      assertThat(three.postgres().inspect().replication().streaming()).isTrue();
       Cluster.stopsStreaming(place, three);
       Cluster.writes(one, 2);
       Cluster.catchesUp(place, two, one);
       assertThat(three.rows()).containsExactly(1L);
-      assertThat(three.postgres().look().isReplica()).isTrue();
+      assertThat(three.postgres().inspect().isReplica()).isTrue();
     });
   }
 
@@ -77,9 +77,9 @@ public interface StreamingContract extends ServerFixture {
       }
       one.postgres().stop(StopMode.FAST, LIMIT);
       Lsn end = one.postgres().shutdownCheckpoint().orElseThrow();
-      assertThat(two.postgres().look().wal().received().orElseThrow()).isGreaterThan(end);
+      assertThat(two.postgres().inspect().wal().received().orElseThrow()).isGreaterThan(end);
       place.until(() -> two.rows().size() == 20);
-      assertThat(two.postgres().fitTo(one.upstream())).isEmpty();
+      assertThat(two.postgres().compareWal(one.upstream())).isEmpty();
     });
   }
 
@@ -92,14 +92,15 @@ public interface StreamingContract extends ServerFixture {
       blank.postgres().configure(place.settings());
       assertThatThrownBy(() -> blank.postgres().copyFrom(place.two().member()))
           .isInstanceOf(PortFailure.Refused.class);
-      assertThat(blank.postgres().look().data().directory()).isEqualTo(Server.DataDirectory.EMPTY);
-      assertThat(blank.postgres().look().state()).isEqualTo(ServerState.STOPPED);
+      assertThat(blank.postgres().inspect().data().directory())
+          .isEqualTo(Server.DataDirectory.EMPTY);
+      assertThat(blank.postgres().inspect().state()).isEqualTo(ServerState.STOPPED);
       blank.postgres().copyFrom(one.member());
-      Server copied = blank.postgres().look();
+      Server copied = blank.postgres().inspect();
       assertThat(copied.state()).isEqualTo(ServerState.STOPPED);
       assertThat(copied.data().directory()).isEqualTo(Server.DataDirectory.VALID);
       assertThat(copied.data().systemIdentifier())
-          .isEqualTo(one.postgres().look().data().systemIdentifier());
+          .isEqualTo(one.postgres().inspect().data().systemIdentifier());
       Cluster.writes(one, 2);
       blank.postgres().startAsReplica(Optional.of(one.upstream()), LIMIT);
       Cluster.catchesUp(place, blank, one);
@@ -115,7 +116,7 @@ public interface StreamingContract extends ServerFixture {
       one.postgres().stop(StopMode.FAST, LIMIT);
       assertThatThrownBy(() -> one.postgres().copyFrom(place.two().member()))
           .isInstanceOf(PortFailure.Refused.class);
-      assertThat(one.postgres().look().data().directory()).isEqualTo(Server.DataDirectory.VALID);
+      assertThat(one.postgres().inspect().data().directory()).isEqualTo(Server.DataDirectory.VALID);
       one.postgres().startAsPrimary(LIMIT, () -> true);
       assertThat(one.rows()).containsExactly(1L);
     });
@@ -137,7 +138,7 @@ public interface StreamingContract extends ServerFixture {
       Cluster.writes(one, 1);
       Cluster.catchesUp(place, two, one);
       Cluster.stopsStreaming(place, two);
-      place.until(() -> one.postgres().look().replication().standbys().isEmpty());
+      place.until(() -> one.postgres().inspect().replication().standbys().isEmpty());
       one.postgres().keepSlots(withoutTwo, true, Set.of());
       two.postgres().follow(Optional.of(one.upstream(two)));
       Cluster.receivesNothing(place, two, one);

@@ -72,7 +72,7 @@ public interface SynchronousContract extends ServerFixture {
       assertThat(stopped.take(LIMIT)).contains(Commit.UNKNOWN);
       one.postgres().startAsPrimary(LIMIT, () -> true);
       assertThat(one.rows()).containsExactly(1L);
-      assertThat(one.postgres().look().replication().synchronousNames()).isEqualTo("two");
+      assertThat(one.postgres().inspect().replication().synchronousNames()).isEqualTo("two");
       Mailbox<Commit> killed = writing(place, one, 2);
       assertThat(killed.take(NO_WAIT_LIMIT)).isEmpty();
       assertThat(one.rows()).containsExactly(1L);
@@ -98,8 +98,8 @@ public interface SynchronousContract extends ServerFixture {
       assertThat(commit.take(LIMIT)).contains(Commit.UNKNOWN);
       one.postgres().setSynchronousNames("");
       place.until(() -> one.write(3, SECOND) == Commit.ACKNOWLEDGED);
-      assertThat(one.postgres().look().isPrimary()).isTrue();
-      assertThat(one.postgres().look().replication().synchronousNames()).isEmpty();
+      assertThat(one.postgres().inspect().isPrimary()).isTrue();
+      assertThat(one.postgres().inspect().replication().synchronousNames()).isEmpty();
       assertThat(one.postgres().process()).isEqualTo(process);
       assertThat(ends.take(Duration.ZERO)).isEmpty();
       assertThat(one.rows()).startsWith(1L, 2L).contains(3L);
@@ -116,12 +116,12 @@ public interface SynchronousContract extends ServerFixture {
           Settings.with(place.settings(), new TreeMap<>(), SynchronousMode.ON);
       for (Node node : List.of(one, two)) {
         Postgres newAgent = node.anotherAgent();
-        assertThat(newAgent.look().isRunning()).isTrue();
+        assertThat(newAgent.inspect().isRunning()).isTrue();
         newAgent.configure(synchronous);
       }
       place.world().sleep(NO_WAIT_LIMIT);
-      assertThat(one.postgres().look().replication().synchronousNames()).isEqualTo("two");
-      assertThat(two.postgres().look().replication().streaming()).isTrue();
+      assertThat(one.postgres().inspect().replication().synchronousNames()).isEqualTo("two");
+      assertThat(two.postgres().inspect().replication().streaming()).isTrue();
     });
   }
 
@@ -137,7 +137,7 @@ public interface SynchronousContract extends ServerFixture {
 
   private static void names(Place place, Node one, String names) {
     one.postgres().setSynchronousNames(names);
-    place.until(() -> one.postgres().look().replication().synchronousNames().equals(names));
+    place.until(() -> one.postgres().inspect().replication().synchronousNames().equals(names));
   }
 
   private static Mailbox<Commit> writing(Place place, Node node, long number) {
@@ -148,7 +148,7 @@ public interface SynchronousContract extends ServerFixture {
 
   private static Map<String, String> standbys(Node node) {
     var states = new TreeMap<String, String>();
-    for (Server.Standby standby : node.postgres().look().replication().standbys()) {
+    for (Server.Standby standby : node.postgres().inspect().replication().standbys()) {
       states.put(standby.name(), standby.syncState());
     }
     return states;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StopMode;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ interface WalPositionContract extends ServerFixture {
       one.kill();
       restartAlone(place, two);
 
-      Server restarted = two.postgres().look();
+      Server restarted = two.postgres().inspect();
       assertThat(restarted.wal().position()).contains(received);
       assertThat(restarted.wal().replayed().orElseThrow()).isLessThan(received);
       assertThat(two.anotherAgent().status().orElseThrow().wal().received()).contains(received);
@@ -57,11 +57,11 @@ interface WalPositionContract extends ServerFixture {
       Cluster.writes(two, 1);
       Lsn received = receivedAll(place, three, two);
       two.kill();
-      place.until(() -> !three.postgres().look().replication().streaming());
-      assertThat(three.anotherAgent().look().wal().timeline()).contains(2);
+      place.until(() -> !three.postgres().inspect().replication().streaming());
+      assertThat(three.anotherAgent().inspect().wal().timeline()).contains(2);
 
       restartAlone(place, three);
-      Server restarted = three.postgres().look();
+      Server restarted = three.postgres().inspect();
       assertThat(restarted.wal().position()).contains(received);
       assertThat(restarted.wal().timeline()).contains(2);
       assertThat(restarted.wal().replayed().orElseThrow()).isLessThan(received);
@@ -91,15 +91,15 @@ interface WalPositionContract extends ServerFixture {
 
       one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
       place.until(() -> one.hasWalOf(2));
-      Server seen = one.postgres().look();
+      Server seen = one.postgres().inspect();
       assertThat(one.rows()).containsExactly(1L);
       assertThat(seen.wal().timeline()).contains(1);
       assertThat(seen.wal().position()).isEmpty();
       assertThat(seen.replication().streaming()).isFalse();
-      assertThat(one.postgres().fitTo(two.upstream())).contains(WalFit.DIVERGED);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
 
       one.postgres().stop(StopMode.FAST, LIMIT);
-      assertThat(one.postgres().fitTo(two.upstream())).contains(WalFit.DIVERGED);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
       one.postgres().rewind(two.upstream());
       one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
       Cluster.catchesUp(place, one, two);
@@ -116,23 +116,23 @@ interface WalPositionContract extends ServerFixture {
 
   /** Waits until {@code standby} has flushed the WAL of {@code source}, which is then frozen. */
   private static Lsn receivedAll(Place place, Node standby, Node source) {
-    Lsn end = source.postgres().look().wal().position().orElseThrow();
+    Lsn end = source.postgres().inspect().wal().position().orElseThrow();
     place.until(() ->
         standby
             .postgres()
-            .look()
+            .inspect()
             .wal()
             .received()
             .filter(at -> at.compareTo(end) >= 0)
             .isPresent());
     source.freeze();
     place.world().sleep(SECOND);
-    return standby.postgres().look().wal().received().orElseThrow();
+    return standby.postgres().inspect().wal().received().orElseThrow();
   }
 
   private static void restartAlone(Place place, Node standby) {
     standby.kill();
-    place.until(() -> standby.postgres().look().isDown());
+    place.until(() -> standby.postgres().inspect().isDown());
     standby.postgres().startAsReplica(Optional.empty(), LIMIT);
   }
 }

@@ -46,7 +46,7 @@ final class SimulatedPostgresTest implements PostgresContract {
           });
       assertThatThrownBy(() -> one.postgres().rewind(two.upstream()))
           .isInstanceOf(PortFailure.Refused.class);
-      assertThat(one.postgres().look().data().directory()).isEqualTo(DataDirectory.UNFINISHED);
+      assertThat(one.postgres().inspect().data().directory()).isEqualTo(DataDirectory.UNFINISHED);
       assertThatThrownBy(() -> one.postgres().startAsReplica(Optional.empty(), LIMIT))
           .isInstanceOf(PortFailure.class);
     });

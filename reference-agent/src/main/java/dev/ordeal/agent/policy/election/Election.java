@@ -50,7 +50,7 @@ public final class Election {
     if (seen.node().watchdogFailed()) {
       return Optional.of("not allowed to be promoted: the watchdog device cannot be used");
     }
-    if (CandidateFitness.isOutOfFailsafe(seen, seen.me())) {
+    if (Eligibility.isOutOfFailsafe(seen, seen.me())) {
       return Optional.of("not allowed to be promoted: I am not in the failsafe list");
     }
     return Optional.empty();
@@ -97,8 +97,8 @@ public final class Election {
     boolean candidateIsFit =
         candidate
             .flatMap(seen::answer)
-            .filter(answer -> CandidateFitness.couldLead(seen, answer))
-            .filter(answer -> !CandidateFitness.isOutOfFailsafe(seen, answer.name()))
+            .filter(answer -> Eligibility.couldLead(seen, answer))
+            .filter(answer -> !Eligibility.isOutOfFailsafe(seen, answer.name()))
             .filter(answer -> isSynchronousEnough(seen, answer.name()))
             .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
             .isPresent();
@@ -109,7 +109,7 @@ public final class Election {
     boolean wasLeader = request.get().leader().filter(seen.me()::equals).isPresent();
     boolean anotherIsFit =
         seen.answers().stream()
-            .filter(answer -> CandidateFitness.fit(seen, answer))
+            .filter(answer -> Eligibility.fit(seen, answer))
             .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
             .anyMatch(answer -> seen.store().sync().exists() || isLevel(seen, answer));
     return wasLeader && anotherIsFit
@@ -131,10 +131,10 @@ public final class Election {
           "not allowed to promote: the end of my WAL is unknown, or recovery follows a timeline"
               + " that my WAL has diverged from");
     }
-    if (!isCandidate(seen) && CandidateFitness.lagsTooMuch(seen, seen.server().wal().position())) {
+    if (!isCandidate(seen) && Eligibility.lagsTooMuch(seen, seen.server().wal().position())) {
       return Optional.of("My wal position exceeds maximum replication lag");
     }
-    return CandidateFitness.isBehindInTimeline(seen, seen.server().wal().timeline())
+    return Eligibility.isBehindInTimeline(seen, seen.server().wal().timeline())
         ? Optional.of("My timeline is behind the last known timeline of the cluster")
         : Optional.empty();
   }
@@ -204,7 +204,7 @@ public final class Election {
 
   /** Patroni compares positions only, and would wait for this node in turn. */
   private static boolean standsDespiteMe(Observation seen, PeerAnswer answer) {
-    return CandidateFitness.couldLead(seen, answer)
+    return Eligibility.couldLead(seen, answer)
         && Votes.suffice(seen, Voter.of(answer))
         && seen.store().member(answer.name()).filter(Member::isReferenceAgent).isPresent();
   }
@@ -219,9 +219,9 @@ public final class Election {
    * a leader.
    */
   private static boolean mayStand(Observation seen, PeerAnswer answer) {
-    return CandidateFitness.mayLead(seen, answer.name(), answer.tags())
+    return Eligibility.mayLead(seen, answer.name(), answer.tags())
         && !(seen.settings().isQuorum() && ManualPromotion.isOn(seen, answer.timeline()))
-        && !CandidateFitness.isBehindInTimeline(seen, answer.timeline());
+        && !Eligibility.isBehindInTimeline(seen, answer.timeline());
   }
 
   private static Optional<String> votes(Observation seen) {

@@ -49,8 +49,8 @@ public final class Switchovers {
         .filter(answer -> request.candidate().map(answer.name()::equals).orElse(true))
         .filter(answer ->
             request.isSwitchover() || request.candidate().isEmpty()
-                ? CandidateFitness.fit(seen, answer)
-                : CandidateFitness.couldLead(seen, answer))
+                ? Eligibility.fit(seen, answer)
+                : Eligibility.couldLead(seen, answer))
         .map(PeerAnswer::name)
         .toList();
   }

@@ -99,7 +99,6 @@ public final class Votes {
       return false;
     }
     return voter.position().get().compareTo(candidate.position().get()) <= 0
-        || (voter.timeline().isPresent()
-            && CandidateFitness.isBehindInTimeline(seen, voter.timeline()));
+        || (voter.timeline().isPresent() && Eligibility.isBehindInTimeline(seen, voter.timeline()));
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param connectUrl {@code conn_url}: {@code postgres://host:port/postgres}, without credentials
  * @param apiUrl {@code api_url}: address of its REST API
  * @param state as in the contract, {@code running} for instance
- * @param role {@code primary}, {@code replica} and so on; {@code master} is read as primary
+ * @param role {@code written} keeps the text of an unknown one
  * @param written the whole value as stored, for fields that no rule reads
  * @param lease id of the lease that holds the member key; 0 for none
  */
@@ -21,7 +21,7 @@ public record Member(
     String connectUrl,
     String apiUrl,
     String state,
-    String role,
+    MemberRole role,
     Tags tags,
     Replication replication,
     Map<String, Object> written,
@@ -49,7 +49,7 @@ public record Member(
       String connectUrl,
       String apiUrl,
       String state,
-      String role,
+      MemberRole role,
       Tags tags,
       Replication replication) {
     this(name, connectUrl, apiUrl, state, role, tags, replication, Map.of(), 0);
@@ -64,7 +64,7 @@ public record Member(
 
   /** A member of which only the name is known: a leader without a member key. */
   public static Member unknown(String name) {
-    return new Member(name, "", "", "", "", Tags.NONE, Replication.UNKNOWN);
+    return new Member(name, "", "", "", MemberRole.UNKNOWN, Tags.NONE, Replication.UNKNOWN);
   }
 
   public boolean isRunning() {

@@ -54,13 +54,14 @@ public record Observation(
   /**
    * What this node's server said.
    *
-   * @param walFit how its WAL fits its leader's; for a stopped server, at the last failed start
+   * @param walComparison how its WAL fits its leader's; for a stopped server, at the last failed
+   *     start
    * @param stall of this node's work as the leader; empty if it has none
    */
   public record ServerReport(
-      Server server, SilentSince silentSince, WalFit walFit, Optional<Stall> stall) {
-    public ServerReport(Server server, SilentSince silentSince, WalFit walFit) {
-      this(server, silentSince, walFit, Optional.empty());
+      Server server, SilentSince silentSince, WalComparison walComparison, Optional<Stall> stall) {
+    public ServerReport(Server server, SilentSince silentSince, WalComparison walComparison) {
+      this(server, silentSince, walComparison, Optional.empty());
     }
   }
 

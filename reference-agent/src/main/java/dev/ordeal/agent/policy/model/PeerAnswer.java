@@ -86,7 +86,7 @@ public record PeerAnswer(
     return reachable && !primary;
   }
 
-  public static PeerAnswer silent(String name) {
+  public static PeerAnswer unreachable(String name) {
     return new PeerAnswer(
         name, false, false, Optional.empty(), Optional.empty(), Tags.NONE, false, false);
   }

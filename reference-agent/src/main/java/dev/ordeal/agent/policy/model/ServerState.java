@@ -18,13 +18,13 @@ public enum ServerState {
   STOP_FAILED("stop failed"),
   CRASHED("crashed");
 
-  private final String word;
+  private final String text;
 
-  ServerState(String word) {
-    this.word = word;
+  ServerState(String text) {
+    this.text = text;
   }
 
-  public String word() {
-    return word;
+  public String text() {
+    return text;
   }
 }

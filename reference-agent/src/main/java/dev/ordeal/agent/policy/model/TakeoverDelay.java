@@ -76,7 +76,7 @@ public record TakeoverDelay(Moment until) {
     return seen.answer(leader).filter(PeerAnswer::isReplica).isPresent()
         || seen.store()
             .member(leader)
-            .filter(member -> !member.isRunning() || !member.role().equals("primary"))
+            .filter(member -> !member.isRunning() || member.role() != MemberRole.PRIMARY)
             .isPresent();
   }
 

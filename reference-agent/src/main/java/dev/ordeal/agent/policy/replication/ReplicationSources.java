@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.replication;
 
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Upstream;
 import java.net.URI;
@@ -65,7 +66,7 @@ public final class ReplicationSources {
   public static boolean mayHaveDiverged(Observation seen) {
     Optional<Integer> cluster =
         seen.otherLeader()
-            .filter(leader -> leader.role().equals("primary"))
+            .filter(leader -> leader.role() == MemberRole.PRIMARY)
             .flatMap(leader -> leader.replication().timeline())
             .or(() -> Optional.of(seen.store().timeline()).filter(timeline -> timeline > 0));
     return !seen.isStandbyCluster()

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.policy.rules;
 
-import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.election.Switchovers;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
@@ -32,7 +32,7 @@ public final class DiskFull implements Rule {
     }
     List<String> fit =
         seen.answers().stream()
-            .filter(answer -> CandidateFitness.fit(seen, answer))
+            .filter(answer -> Eligibility.fit(seen, answer))
             .map(PeerAnswer::name)
             .toList();
     return Switchovers.anyStreams(seen, fit)

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.policy.rules;
 
-import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.election.Votes;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
@@ -62,7 +62,7 @@ public final class JobStalled implements Rule {
               : silent();
       // The job starts a replica, so it can go on without the key.
       case REJOIN ->
-          seen.server().isDown() && CandidateFitness.anotherCouldLead(seen)
+          seen.server().isDown() && Eligibility.anotherCouldLead(seen)
               ? say("removed leader key: the start" + stalled, new Action.ReleaseLeaderKey())
               : silent();
       case START, CLONE, BOOTSTRAP -> silent();
@@ -105,8 +105,8 @@ public final class JobStalled implements Rule {
                 .keyReplaced()
                 .filter(_ -> seen.server().data().standbySignal())
             : Optional.of(seen.store().sync());
-    return CandidateFitness.couldLead(seen, answer)
-        && !CandidateFitness.isOutOfFailsafe(seen, answer.name())
+    return Eligibility.couldLead(seen, answer)
+        && !Eligibility.isOutOfFailsafe(seen, answer.name())
         && (!seen.settings().isSynchronous()
             || sync.filter(state -> state.names(answer.name()))
                 .filter(state -> Votes.suffice(seen, state, Votes.Voter.of(answer)))

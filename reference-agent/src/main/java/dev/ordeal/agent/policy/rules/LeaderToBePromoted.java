@@ -2,6 +2,7 @@ package dev.ordeal.agent.policy.rules;
 
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Moment;
@@ -50,7 +51,7 @@ public final class LeaderToBePromoted implements Rule {
     Optional<Member> leader =
         seen.otherLeader()
             .filter(_ -> store.timelines().claim().timeline() > store.timeline())
-            .filter(member -> !member.role().equals("primary"));
+            .filter(member -> member.role() != MemberRole.PRIMARY);
     boolean isKnown = leader.map(Member::name).equals(seen.memory().lastLeader().name());
     return leader.map(_ ->
         seen.memory().lastLeader().unpromotedSince().filter(_ -> isKnown).orElseGet(seen::now));

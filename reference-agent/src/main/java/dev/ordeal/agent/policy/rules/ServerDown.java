@@ -1,12 +1,12 @@
 package dev.ordeal.agent.policy.rules;
 
-import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
 import java.util.Optional;
@@ -71,7 +71,7 @@ final class ServerDown implements Rule {
           "removed leader key because the watchdog could not be activated",
           new Action.ReleaseLeaderKey());
     }
-    boolean another = CandidateFitness.anotherCouldLead(seen);
+    boolean another = Eligibility.anotherCouldLead(seen);
     if (seen.settings().failover().primaryStartTimeout().isZero() && another) {
       return say(
           "primary is down and another node is fit; failing over at once",
@@ -115,8 +115,8 @@ final class ServerDown implements Rule {
 
   private Optional<Decision> again(Observation seen, Member leader) {
     String why = seen.memory().failures().rejoin().orElse("");
-    WalFit fit = seen.fromServer().walFit();
-    boolean diverged = fit == WalFit.DIVERGED || fit == WalFit.NAMESAKE;
+    WalComparison fit = seen.fromServer().walComparison();
+    boolean diverged = fit == WalComparison.DIVERGED || fit == WalComparison.DUPLICATE_TIMELINE;
     if (diverged && seen.settings().rewind().mayRemoveData()) {
       return say(
           why + "; reinitializing from " + leader.name(),

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.policy.rules;
 
-import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
@@ -36,7 +36,7 @@ public final class ServerSilent implements Rule {
   @Override
   public Optional<Decision> opinion(Observation seen) {
     // During a handover the candidates have been found fit already and are not asked again.
-    return concerns(seen) && (seen.job().isPresent() || CandidateFitness.anotherCouldLead(seen))
+    return concerns(seen) && (seen.job().isPresent() || Eligibility.anotherCouldLead(seen))
         ? say(
             isSilent(seen, seen.fromServer().silentSince().queries(), QUERIES)
                 ? "demoting self because postgres does not answer"

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.policy.rules;
 
-import dev.ordeal.agent.policy.election.CandidateFitness;
+import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
@@ -25,12 +25,12 @@ final class ServerStarting implements Rule {
     if (seen.server().isRunning() || seen.server().isDown()) {
       return silent();
     }
-    if (takesTooLong(seen) && CandidateFitness.anotherCouldLead(seen)) {
+    if (takesTooLong(seen) && Eligibility.anotherCouldLead(seen)) {
       return say(
           "demoting self because it takes too long to start",
           new Action.Demote(StopMode.IMMEDIATE, true));
     }
-    return say("postgres is " + seen.server().state().word());
+    return say("postgres is " + seen.server().state().text());
   }
 
   /**

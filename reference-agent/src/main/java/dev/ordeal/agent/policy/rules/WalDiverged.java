@@ -6,7 +6,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ final class WalDiverged implements Rule {
 
   @Override
   public Optional<Decision> opinion(Observation seen) {
-    if (seen.fromServer().walFit() != WalFit.DIVERGED
+    if (seen.fromServer().walComparison() != WalComparison.DIVERGED
         || !seen.server().isReplica()
         || seen.settings().paused()) {
       return silent();

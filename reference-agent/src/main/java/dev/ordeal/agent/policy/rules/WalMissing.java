@@ -4,7 +4,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
@@ -29,9 +29,9 @@ final class WalMissing implements Rule {
 
   @Override
   public Optional<Decision> opinion(Observation seen) {
-    WalFit fit = seen.fromServer().walFit();
-    boolean namesake = fit == WalFit.NAMESAKE;
-    boolean lost = namesake || (fit == WalFit.LEFT_BEHIND && !seen.settings().hasArchive());
+    WalComparison fit = seen.fromServer().walComparison();
+    boolean namesake = fit == WalComparison.DUPLICATE_TIMELINE;
+    boolean lost = namesake || (fit == WalComparison.WAL_MISSING && !seen.settings().hasArchive());
     Optional<Member> leader = seen.otherLeader().filter(Member::hasAddress);
     if (!lost || !seen.server().isReplica() || seen.settings().paused() || leader.isEmpty()) {
       return silent();

@@ -32,7 +32,7 @@ public final class ServerInspection {
     this.parts = parts;
   }
 
-  public Server look() {
+  public Server inspect() {
     long starts = parts.state().starts();
     Server seen = parts.postmaster().isAlive() ? running() : down();
     last = Optional.of(new Inspected(seen, starts));

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.configuration.ConfigurationFolder;
@@ -65,7 +66,7 @@ public final class ServerStart {
     }
     launch(replica ? parts.controlFile().read() : Optional.empty(), ServerState.STARTING, limit);
     parts.state().become(ServerState.RUNNING);
-    parts.callbacks().run("on_start", replica ? "replica" : "primary");
+    parts.callbacks().run("on_start", replica ? MemberRole.REPLICA : MemberRole.PRIMARY);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres.creation;
 
 import dev.ordeal.agent.configuration.CustomMethod;
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
@@ -94,7 +95,7 @@ public final class BootstrapProcedure {
     if (parts.postmaster().isAlive()) {
       reload.rewrite(false);
       parts.state().become(ServerState.RUNNING);
-      parts.callbacks().run("on_start", "primary");
+      parts.callbacks().run("on_start", MemberRole.PRIMARY);
     } else {
       serverStart.start(false, START);
     }

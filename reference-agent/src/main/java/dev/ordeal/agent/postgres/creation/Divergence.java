@@ -1,7 +1,7 @@
 package dev.ordeal.agent.postgres.creation;
 
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.connection.LeaderConnection;
 import dev.ordeal.agent.postgres.connection.ServerQuery;
 import dev.ordeal.agent.postgres.control.ServerComponents;
@@ -22,7 +22,7 @@ public final class Divergence {
   private Divergence() {}
 
   /** Compares the WAL of a running server with that of {@code leader}. */
-  public static Optional<WalFit> ofRunning(
+  public static Optional<WalComparison> ofRunning(
       ServerComponents parts, ServerQuery here, Upstream leader) throws SQLException, IOException {
     Optional<Lsn> end = here.replayed().or(here::position);
     if (end.isEmpty() || here.timeline().isEmpty()) {
@@ -39,7 +39,7 @@ public final class Divergence {
   }
 
   /** Compares the WAL of a stopped server with that of {@code leader}. */
-  public static Optional<WalFit> ofStopped(ServerComponents parts, Upstream leader)
+  public static Optional<WalComparison> ofStopped(ServerComponents parts, Upstream leader)
       throws SQLException, IOException {
     Optional<ControlData> control = parts.controlFile().read();
     if (control.isEmpty()) {
@@ -50,8 +50,8 @@ public final class Divergence {
         compare(parts.settings(), leader, whereItEnded(control.get(), begin, parts.written())));
   }
 
-  private static WalFit compare(ServerSettings settings, Upstream leader, TimelineFork.Here here)
-      throws SQLException {
+  private static WalComparison compare(
+      ServerSettings settings, Upstream leader, TimelineFork.Here here) throws SQLException {
     return TimelineFork.compare(here, LeaderConnection.timelines(settings, leader));
   }
 

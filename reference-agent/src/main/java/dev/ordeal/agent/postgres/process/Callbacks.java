@@ -1,6 +1,7 @@
 package dev.ordeal.agent.postgres.process;
 
 import dev.ordeal.agent.configuration.ShellWords;
+import dev.ordeal.agent.policy.model.MemberRole;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ public final class Callbacks {
   private final ServerSettings settings;
   private final Map<String, Process> running = new HashMap<>();
   private @Nullable Thread restarting;
-  private @Nullable String stoppedAs;
+  private @Nullable MemberRole stoppedAs;
 
   public Callbacks(ServerSettings settings) {
     this.settings = settings;
@@ -52,7 +53,7 @@ public final class Callbacks {
     }
   }
 
-  public synchronized void run(String action, String role) {
+  public synchronized void run(String action, MemberRole role) {
     boolean inRestart = Thread.currentThread().equals(restarting);
     if (action.equals("on_start")) {
       stoppedAs = null;
@@ -64,20 +65,20 @@ public final class Callbacks {
     }
   }
 
-  private void launch(String action, String role) {
+  private void launch(String action, MemberRole role) {
     String command = settings.commands().callbacks().get(action);
     if (command == null || command.isBlank()) {
       return;
     }
     running.forEach((before, process) -> {
       boolean sameKind = before.equals("on_reload") == action.equals("on_reload");
-      boolean sameDemotion = before.equals("on_stop") && role.equals("demoted");
+      boolean sameDemotion = before.equals("on_stop") && role == MemberRole.DEMOTED;
       if (sameKind && !sameDemotion && process.isAlive()) {
         PostgresTool.kill(process);
       }
     });
     List<String> words = new ArrayList<>(ShellWords.of(command));
-    words.addAll(List.of(action, role, settings.scope()));
+    words.addAll(List.of(action, role.text(), settings.scope()));
     try {
       running.put(action, PostgresTool.builder(words).inheritIO().start());
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres.slots;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.replication.PermanentSlots;
@@ -157,7 +158,7 @@ public final class PhysicalSlots {
     return server.isReplica()
         && server.replication().streaming()
         && !store.isLeader(ownName)
-        && store.leaderMember().filter(leader -> leader.role().equals("primary")).isPresent();
+        && store.leaderMember().filter(leader -> leader.role() == MemberRole.PRIMARY).isPresent();
   }
 
   private static boolean matches(Map<String, Object> matcher, Slot slot) {

@@ -1,7 +1,7 @@
 package dev.ordeal.agent.postgres.storage;
 
 import dev.ordeal.agent.policy.model.HistoryLine;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,21 +53,21 @@ public final class TimelineFork {
   }
 
   /** Compares the local WAL with the leader's. */
-  public static WalFit compare(Here here, There there) {
+  public static WalComparison compare(Here here, There there) {
     if (!there.isPrimary() && here.timeline() > there.timeline()) {
       // A standby may not have reached this timeline yet.
-      return WalFit.UNKNOWN;
+      return WalComparison.UNKNOWN;
     }
     boolean sameNumber = here.timeline() == there.timeline();
     if (startedElsewhere(here, there.history())) {
-      return sameNumber ? WalFit.NAMESAKE : WalFit.DIVERGED;
+      return sameNumber ? WalComparison.DUPLICATE_TIMELINE : WalComparison.DIVERGED;
     }
     if (sameNumber && here.written() && there.isPrimary()) {
-      return WalFit.NAMESAKE;
+      return WalComparison.DUPLICATE_TIMELINE;
     }
     return sameNumber || (here.timeline() < there.timeline() && !hasLeft(here, there.history()))
-        ? WalFit.CONTINUES
-        : WalFit.DIVERGED;
+        ? WalComparison.CONTINUES
+        : WalComparison.DIVERGED;
   }
 
   /** Whether the leader's timeline of the same number started at another position. */

@@ -61,7 +61,7 @@ final class ServerStartTest {
     assertThatThrownBy(() -> serverStart.asPrimary(HOUR, () -> true))
         .isInstanceOf(PortFailure.Refused.class)
         .hasMessage("the server ended while it was starting");
-    assertThat(new ServerInspection(parts).look().state()).isEqualTo(ServerState.START_FAILED);
+    assertThat(new ServerInspection(parts).inspect().state()).isEqualTo(ServerState.START_FAILED);
   }
 
   /** As under Patroni, whose postgresql.conf includes the file in any case. */

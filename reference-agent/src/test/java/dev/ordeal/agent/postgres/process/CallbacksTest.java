@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.postgres.PostgresServer;
 import dev.ordeal.agent.postgres.Servers;
@@ -67,11 +68,11 @@ class CallbacksTest {
   void a_restart_runs_on_restart_as_configured_by_then() throws Exception {
     configure(Map.of("on_stop", noting(":"), "on_start", noting(":"), "on_restart", noting(":")));
     callbacks.asRestart(() -> {
-      callbacks.run("on_stop", "replica");
-      callbacks.run("on_start", "replica");
+      callbacks.run("on_stop", MemberRole.REPLICA);
+      callbacks.run("on_start", MemberRole.REPLICA);
     });
     assertThat(called(1)).containsExactly("on_restart replica orders");
-    callbacks.run("on_start", "primary");
+    callbacks.run("on_start", MemberRole.PRIMARY);
     assertThat(called(2)).endsWith("on_start primary orders");
   }
 
@@ -80,7 +81,7 @@ class CallbacksTest {
     configure(Map.of("on_stop", noting(":"), "on_restart", noting(":")));
     assertThatThrownBy(() ->
             callbacks.asRestart(() -> {
-              callbacks.run("on_stop", "primary");
+              callbacks.run("on_stop", MemberRole.PRIMARY);
               throw new PortFailure.Refused("leadership was lost meanwhile");
             }))
         .isInstanceOf(PortFailure.Refused.class);
@@ -94,8 +95,8 @@ class CallbacksTest {
             + folder.resolve("called")
             + " && break; sleep 0.05; done";
     configure(Map.of("on_stop", noting(awaitOther), "on_role_change", noting(":")));
-    callbacks.run("on_stop", "primary");
-    callbacks.run("on_role_change", "demoted");
+    callbacks.run("on_stop", MemberRole.PRIMARY);
+    callbacks.run("on_role_change", MemberRole.DEMOTED);
     assertThat(called(2))
         .containsExactly("on_role_change demoted orders", "on_stop primary orders");
   }

@@ -3,7 +3,7 @@ package dev.ordeal.agent.postgres.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.HistoryLine;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
 import java.util.List;
 import java.util.Optional;
@@ -14,15 +14,15 @@ class TimelineForkTest {
   private static final List<HistoryLine> HISTORY =
       TimelineFork.parse("1\t0/1000\tno recovery target specified\n\n2\t0/2000\tno reason\n");
 
-  private static WalFit fit(int timeline, String end, boolean formerPrimary) {
+  private static WalComparison fit(int timeline, String end, boolean formerPrimary) {
     return fit(timeline, Optional.empty(), Lsn.parse(end), formerPrimary, HISTORY);
   }
 
-  private static WalFit startedAt(String begin, int timeline) {
+  private static WalComparison startedAt(String begin, int timeline) {
     return fit(timeline, Optional.of(Lsn.parse(begin)), Lsn.parse(begin), false, HISTORY);
   }
 
-  private static WalFit fit(
+  private static WalComparison fit(
       int timeline,
       Optional<Lsn> begin,
       Lsn end,
@@ -33,7 +33,7 @@ class TimelineForkTest {
         new TimelineFork.There(3, true, history));
   }
 
-  private static WalFit written(int timeline, boolean leaderIsPrimary) {
+  private static WalComparison written(int timeline, boolean leaderIsPrimary) {
     return TimelineFork.compare(
         new TimelineFork.Here(
             timeline, Optional.of(Lsn.parse("0/2000")), Lsn.parse("0/2100"), true, true),
@@ -50,53 +50,54 @@ class TimelineForkTest {
 
   @Test
   void the_same_timeline_is_no_fork_unless_it_started_at_another_position() {
-    assertThat(fit(3, "0/9999", false)).isEqualTo(WalFit.CONTINUES);
-    assertThat(startedAt("0/2000", 3)).isEqualTo(WalFit.CONTINUES);
-    assertThat(startedAt("0/1F00", 3)).isEqualTo(WalFit.NAMESAKE);
+    assertThat(fit(3, "0/9999", false)).isEqualTo(WalComparison.CONTINUES);
+    assertThat(startedAt("0/2000", 3)).isEqualTo(WalComparison.CONTINUES);
+    assertThat(startedAt("0/1F00", 3)).isEqualTo(WalComparison.DUPLICATE_TIMELINE);
   }
 
   @Test
   void a_timeline_has_one_writer() {
-    assertThat(written(3, true)).isEqualTo(WalFit.NAMESAKE);
-    assertThat(written(3, false)).as("not promoted yet").isEqualTo(WalFit.CONTINUES);
+    assertThat(written(3, true)).isEqualTo(WalComparison.DUPLICATE_TIMELINE);
+    assertThat(written(3, false)).as("not promoted yet").isEqualTo(WalComparison.CONTINUES);
   }
 
   @Test
   void a_standby_on_an_older_timeline_proves_nothing() {
-    assertThat(written(4, false)).isEqualTo(WalFit.UNKNOWN);
+    assertThat(written(4, false)).isEqualTo(WalComparison.UNKNOWN);
   }
 
   @Test
   void a_later_timeline_is_a_fork() {
-    assertThat(fit(4, "0/1", false)).isEqualTo(WalFit.DIVERGED);
+    assertThat(fit(4, "0/1", false)).isEqualTo(WalComparison.DIVERGED);
   }
 
   @Test
   void a_replica_has_diverged_if_it_replayed_beyond_the_fork() {
-    assertThat(fit(2, "0/2000", false)).isEqualTo(WalFit.CONTINUES);
-    assertThat(fit(2, "0/2001", false)).isEqualTo(WalFit.DIVERGED);
+    assertThat(fit(2, "0/2000", false)).isEqualTo(WalComparison.CONTINUES);
+    assertThat(fit(2, "0/2001", false)).isEqualTo(WalComparison.DIVERGED);
   }
 
   @Test
   void an_older_timeline_that_started_at_another_position_is_a_fork() {
-    assertThat(startedAt("0/1000", 2)).isEqualTo(WalFit.CONTINUES);
-    assertThat(startedAt("0/0F00", 2)).isEqualTo(WalFit.DIVERGED);
+    assertThat(startedAt("0/1000", 2)).isEqualTo(WalComparison.CONTINUES);
+    assertThat(startedAt("0/0F00", 2)).isEqualTo(WalComparison.DIVERGED);
   }
 
   @Test
   void a_former_primary_has_diverged_unless_its_shutdown_checkpoint_is_before_the_fork() {
-    assertThat(fit(2, "0/1F88", true)).isEqualTo(WalFit.CONTINUES);
-    assertThat(fit(2, "0/2000", true)).isEqualTo(WalFit.DIVERGED);
+    assertThat(fit(2, "0/1F88", true)).isEqualTo(WalComparison.CONTINUES);
+    assertThat(fit(2, "0/2000", true)).isEqualTo(WalComparison.DIVERGED);
   }
 
   @Test
   void a_crashed_primary_counts_as_beyond_any_fork() {
-    assertThat(fit(2, Optional.empty(), new Lsn(-1), false, HISTORY)).isEqualTo(WalFit.DIVERGED);
+    assertThat(fit(2, Optional.empty(), new Lsn(-1), false, HISTORY))
+        .isEqualTo(WalComparison.DIVERGED);
   }
 
   @Test
   void a_timeline_unknown_to_the_leader_is_a_fork() {
     assertThat(fit(1, Optional.empty(), new Lsn(1), false, HISTORY.subList(1, 2)))
-        .isEqualTo(WalFit.DIVERGED);
+        .isEqualTo(WalComparison.DIVERGED);
   }
 }

@@ -3,7 +3,7 @@ package dev.ordeal.agent.cycle;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalFit;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * without progress. The cycle must not wait for a dead leader, whose key may become free: a late
  * answer serves the next cycle. Each answer is reported once.
  */
-final class WalFitQuery {
+final class WalComparisonQuery {
   private static final Duration EVERY = Duration.ofSeconds(1);
   private static final Duration LIMIT = Duration.ofMillis(100);
 
@@ -34,15 +34,15 @@ final class WalFitQuery {
   /**
    * The fit of this server's WAL with that of {@code leader} when asked; empty without an answer.
    */
-  private record Answer(long question, Upstream leader, Optional<WalFit> fit) {}
+  private record Answer(long question, Upstream leader, Optional<WalComparison> fit) {}
 
-  WalFitQuery(Postgres postgres, TaskGroup group, Moment begin) {
+  WalComparisonQuery(Postgres postgres, TaskGroup group, Moment begin) {
     this.postgres = postgres;
     this.query = new BoundedQuery<>(group, "ask the leader for its history", this::ask);
     this.lastQuery = begin;
   }
 
-  WalFit fit(Observation seen) {
+  WalComparison fit(Observation seen) {
     // A server that was not a replica may have been promoted in between, so the leader is asked
     // again.
     Optional<Upstream> authority =
@@ -67,7 +67,7 @@ final class WalFitQuery {
             && isLed
             && seen.now().since(lastQuery).compareTo(EVERY) > 0;
     if (!ask) {
-      return WalFit.UNKNOWN;
+      return WalComparison.UNKNOWN;
     }
     lastQuery = seen.now();
     target = authority;
@@ -75,12 +75,12 @@ final class WalFitQuery {
     Optional<Answer> answer = query.look(LIMIT);
     boolean isNewAnswer = !answer.equals(lastAnswer);
     lastAnswer = answer;
-    Optional<WalFit> fit =
+    Optional<WalComparison> fit =
         answer
             .filter(found -> isNewAnswer && authority.filter(found.leader()::equals).isPresent())
             .flatMap(Answer::fit);
-    isNew &= !fit.equals(Optional.of(WalFit.CONTINUES));
-    return fit.orElse(WalFit.UNKNOWN);
+    isNew &= !fit.equals(Optional.of(WalComparison.CONTINUES));
+    return fit.orElse(WalComparison.UNKNOWN);
   }
 
   private Answer ask() {
@@ -88,10 +88,11 @@ final class WalFitQuery {
     return new Answer(questions.incrementAndGet(), leader, fit(leader));
   }
 
-  private Optional<WalFit> fit(Upstream leader) {
+  private Optional<WalComparison> fit(Upstream leader) {
     return postgres
-        .fitTo(leader)
-        .map(fit -> fit == WalFit.CONTINUES && isLeftBehind() ? WalFit.LEFT_BEHIND : fit);
+        .compareWal(leader)
+        .map(fit ->
+            fit == WalComparison.CONTINUES && isLeftBehind() ? WalComparison.WAL_MISSING : fit);
   }
 
   private boolean isLeftBehind() {

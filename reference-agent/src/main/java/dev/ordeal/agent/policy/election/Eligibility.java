@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Whether another node could lead (contract, section 4.3). Pure. */
-public final class CandidateFitness {
-  private CandidateFitness() {}
+public final class Eligibility {
+  private Eligibility() {}
 
   public static boolean anotherCouldLead(Observation seen) {
     return seen.answers().stream().anyMatch(answer -> fit(seen, answer));

@@ -1,7 +1,7 @@
 package dev.ordeal.agent.policy.model;
 
 /** How the WAL of a replica that does not stream fits its leader's. */
-public enum WalFit {
+public enum WalComparison {
   /**
    * The leader was not asked in this cycle, did not answer, or is a standby on an older timeline.
    */
@@ -14,7 +14,7 @@ public enum WalFit {
    * Both have written to different timelines with the same number. pg_rewind and streaming cannot
    * tell them apart, so only a new copy helps.
    */
-  NAMESAKE,
+  DUPLICATE_TIMELINE,
   /** The leader has removed the next WAL or never had it: only a new copy helps. */
-  LEFT_BEHIND
+  WAL_MISSING
 }

@@ -1,16 +1,18 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.MemberRole;
+
 /**
  * This node's role as in its member key. The cycle's task derives it from its observations, but a
  * job that stops a primary changes it at once: peers that saw a primary beside the released key
  * would not stand for election. A cycle that observed the server before that must not revert it.
  */
-final class MemberRole {
-  private String word = "uninitialized";
+final class PublishedRole {
+  private MemberRole current = MemberRole.UNINITIALIZED;
   private long demotions;
 
-  synchronized String word() {
-    return word;
+  synchronized MemberRole current() {
+    return current;
   }
 
   /** The number of demotions so far; read it before observing the server. */
@@ -20,7 +22,7 @@ final class MemberRole {
 
   /** The server takes no more writes. */
   synchronized void demoted() {
-    word = "demoted";
+    current = MemberRole.DEMOTED;
     demotions++;
   }
 
@@ -30,11 +32,11 @@ final class MemberRole {
    * @param before the number of demotions before the observation
    * @return whether it was taken
    */
-  synchronized boolean observed(String role, long before) {
+  synchronized boolean observed(MemberRole role, long before) {
     if (demotions != before) {
       return false;
     }
-    word = role;
+    current = role;
     return true;
   }
 }
