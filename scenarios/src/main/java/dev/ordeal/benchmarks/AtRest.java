@@ -65,7 +65,7 @@ public record AtRest(List<Part> parts, List<Part> agents, List<Duration> starts)
   }
 
   /**
-   * @param itself the processor time of Ordeal's own process
+   * @param itself the CPU time of Ordeal's own process
    * @param at the time of the reading, relative to an arbitrary origin
    */
   record Reading(List<PartUse> uses, List<PartUse> agents, Duration itself, Duration at) {}

@@ -63,6 +63,6 @@ public final class AtRestRun {
       ContainerEnvironment environment, World world, Moment origin) {
     var uses = environment.uses();
     var agents = environment.agentUses().stream().map(AgentUse::use).toList();
-    return new AtRest.Reading(uses, agents, ProcessorTime.used(), world.monotonic().since(origin));
+    return new AtRest.Reading(uses, agents, CpuTime.used(), world.monotonic().since(origin));
   }
 }

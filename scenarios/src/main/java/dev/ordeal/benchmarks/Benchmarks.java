@@ -58,7 +58,7 @@ public final class Benchmarks implements AutoCloseable {
     print(
         String.format(
             Locale.ROOT,
-            "%d processors, load average %.1f",
+            "%d CPUs, load average %.1f",
             Runtime.getRuntime().availableProcessors(),
             load));
   }
@@ -66,7 +66,8 @@ public final class Benchmarks implements AutoCloseable {
   /** Whether memory and sensors of an idle environment stay within their limits. */
   public boolean atRest() {
     print(
-        "at rest: %d s with sensors off, %d s with sensors on, then %d restarts of each agent …"
+        ("idle resource use: %d s with sensors off, %d s with sensors on, then %d restarts of each"
+                + " agent …")
             .formatted(AtRestRun.SPAN.toSeconds(), AtRestRun.SPAN.toSeconds(), AtRestRun.STARTS));
     AtRest found = AtRestRun.of(environment, world);
     MeasurePrinter.print(found, out);
@@ -112,15 +113,15 @@ public final class Benchmarks implements AutoCloseable {
     String machine =
         String.format(
             Locale.ROOT,
-            "%d processors, %s, load average %.1f; all containers on it, data in memory",
+            "%d CPUs, %s, load average %.1f; all containers on one machine, data in memory",
             Runtime.getRuntime().availableProcessors(),
             System.getProperty("os.arch"),
             ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     return DelayMeasurement.of(environment, world, before, machine, logs);
   }
 
-  private void print(String words) {
-    out.println(words);
+  private void print(String line) {
+    out.println(line);
     out.flush();
   }
 

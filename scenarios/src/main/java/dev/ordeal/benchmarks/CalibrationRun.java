@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Plays and judges a normal run in which the proxy is repeatedly stopped for a known time. */
+/** Runs and judges a normal run in which the proxy is repeatedly stopped for a known time. */
 public final class CalibrationRun {
   /** The number of planted outages. */
   public static final int OUTAGES = 20;

@@ -43,7 +43,7 @@ final class ClosedLoopClients implements AutoCloseable {
         if (world.monotonic().isAfter(deadline)) {
           close();
           throw new IllegalStateException(
-              "cannot open a session: " + refused.getMessage(), refused);
+              "could not open a database session: " + refused.getMessage(), refused);
         }
         world.sleep(RETRY_INTERVAL);
       }
@@ -66,7 +66,7 @@ final class ClosedLoopClients implements AutoCloseable {
             .toList();
     for (Task task : tasks) {
       if (!task.join(time.plus(LIMIT).plus(LIMIT))) {
-        throw new IllegalStateException("a client got no answer");
+        throw new IllegalStateException("a benchmark client timed out waiting for PostgreSQL");
       }
     }
     group.kill();
@@ -79,7 +79,8 @@ final class ClosedLoopClients implements AutoCloseable {
       try {
         session.append(name, numbers.incrementAndGet(), LIMIT);
       } catch (SessionFailure failure) {
-        throw new IllegalStateException("a write failed: " + failure.getMessage(), failure);
+        throw new IllegalStateException(
+            "a benchmark write failed: " + failure.getMessage(), failure);
       }
       acknowledged++;
     }

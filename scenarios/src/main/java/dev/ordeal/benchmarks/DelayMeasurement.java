@@ -30,10 +30,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Measures on real components the delays that the simulation uses. Clients and sensors run
- * meanwhile as in a trial, since containers share the processors and simulated servers do not.
+ * meanwhile as in a trial, since containers share the CPUs and simulated servers do not.
  *
  * <p>Delays that cannot be measured alone are derived. Of a round trip on the server's socket,
  * three fifths are the statement and one fifth is each direction. A round trip from outside is that
@@ -102,7 +103,7 @@ public final class DelayMeasurement {
       environment.collectLogs(logs);
       throw new EnvironmentFailed(e.getMessage() + "; logs: " + logs, e);
     } catch (SessionFailure | FaultUnavailable e) {
-      throw new IllegalStateException("cannot be measured: " + e.getMessage(), e);
+      throw new IllegalStateException("could not measure the delays: " + e.getMessage(), e);
     }
     return new DelaysFile(world.wallClock(), machine, Delays.of(times.delays));
   }
@@ -166,16 +167,18 @@ public final class DelayMeasurement {
         .probes()
         .cluster(CALL)
         .leader()
-        .orElseThrow(() -> new IllegalStateException("no node holds the leader key"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "could not measure the delays: no node holds the leader key"));
   }
 
   private static List<Long> take(SortedMap<String, List<Long>> from, String name) {
     return Optional.ofNullable(from.remove(name))
-        .orElseThrow(() -> new IllegalStateException("there is no measurement of " + name));
+        .orElseThrow(() ->
+            new IllegalStateException("the timing script returned no measurement of " + name));
   }
 
-  private void put(
-      String name, List<Long> microseconds, java.util.function.LongUnaryOperator share) {
+  private void put(String name, List<Long> microseconds, LongUnaryOperator share) {
     delays.put(
         name,
         Delay.of(
@@ -213,7 +216,10 @@ public final class DelayMeasurement {
         login.join(CALL.multipliedBy(2));
         // Fails instead of omitting a missing login, which would be the slowest one.
         times.add(
-            taken.take(CALL).orElseThrow(() -> new IllegalStateException("a login got no answer")));
+            taken
+                .take(CALL)
+                .orElseThrow(() ->
+                    new IllegalStateException("could not measure the delays: a login timed out")));
       }
     }
     return times;
@@ -224,7 +230,7 @@ public final class DelayMeasurement {
     try (Session session = environment.sessions().open(entry, CALL)) {
       session.readRegister("k1", CALL);
     } catch (SessionFailure e) {
-      throw new IllegalStateException("cannot log in: " + e.getMessage(), e);
+      throw new IllegalStateException("could not log in to PostgreSQL: " + e.getMessage(), e);
     }
     return since(begin);
   }

@@ -26,7 +26,7 @@ final class EventFile implements Recorder, AutoCloseable {
       path = Files.createTempFile("ordeal-at-rest", ".jsonl");
       file = Files.newOutputStream(path);
     } catch (IOException error) {
-      throw new UncheckedIOException("no temporary file can be written", error);
+      throw new UncheckedIOException("could not create a temporary file for events", error);
     }
   }
 
@@ -37,7 +37,7 @@ final class EventFile implements Recorder, AutoCloseable {
       try {
         file.write(line);
       } catch (IOException error) {
-        throw new UncheckedIOException("cannot write " + path, error);
+        throw new UncheckedIOException("could not write " + path, error);
       }
     }
   }
@@ -53,7 +53,7 @@ final class EventFile implements Recorder, AutoCloseable {
       file.close();
       Files.deleteIfExists(path);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot delete " + path, error);
+      throw new UncheckedIOException("could not delete " + path, error);
     }
   }
 }

@@ -13,7 +13,7 @@ public final class InstrumentCheck {
   private InstrumentCheck() {}
 
   /**
-   * Plants outages of known length in an environment of its own and compares them with what is
+   * Injects outages of known length in an environment of its own and compares them with what is
    * measured.
    *
    * @param runs the folder for the folder of its run

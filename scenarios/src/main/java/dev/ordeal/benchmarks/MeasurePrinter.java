@@ -1,9 +1,8 @@
 package dev.ordeal.benchmarks;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.ColumnData;
-import com.github.freva.asciitable.HorizontalAlign;
+import static dev.ordeal.terminal.TextTable.number;
+import static dev.ordeal.terminal.TextTable.text;
+
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.terminal.TextTable;
 import dev.ordeal.world.DurationText;
@@ -11,7 +10,6 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 
 /** Prints the results of measurements. */
 public final class MeasurePrinter {
@@ -21,7 +19,7 @@ public final class MeasurePrinter {
 
   static void print(Calibration found, PrintWriter out) {
     out.println(
-        table(
+        TextTable.bordered(
             found.rows(),
             List.of(
                 number("actual", row -> DurationText.milliseconds(row.planted())),
@@ -50,7 +48,7 @@ public final class MeasurePrinter {
     rows.add(found.total());
     rows.addAll(found.agents());
     out.println(
-        table(
+        TextTable.bordered(
             rows,
             List.of(
                 text("part", AtRest.Part::name),
@@ -59,24 +57,24 @@ public final class MeasurePrinter {
                 number("CPU, sensors on", row -> percent(row.open())),
                 number("difference", row -> percent(row.sensors())))));
     AtRest.Part total = found.total();
-    out.println("CPU time in percent of one core");
+    out.println("CPU use is in percent of one core");
     limit(
         "total memory " + mebibytes(total.memoryBytes()),
         total.memoryBytes() <= AtRest.MEMORY_LIMIT,
         mebibytes(AtRest.MEMORY_LIMIT),
         out);
     limit(
-        "CPU time of the sensors " + percent(total.sensors()),
+        "CPU use of the sensors " + percent(total.sensors()),
         total.sensors() <= AtRest.SENSORS_LIMIT,
         percent(AtRest.SENSORS_LIMIT),
         out);
     limit(
-        "largest memory of an agent " + mebibytes(found.agentMemoryBytes()),
+        "highest memory use of an agent " + mebibytes(found.agentMemoryBytes()),
         found.agentMemoryBytes() <= AtRest.AGENT_MEMORY_LIMIT,
         mebibytes(AtRest.AGENT_MEMORY_LIMIT),
         out);
     limit(
-        "largest CPU time of an agent " + percent(found.agentCores()),
+        "highest CPU use of an agent " + percent(found.agentCores()),
         found.agentCores() <= AtRest.AGENT_LIMIT,
         percent(AtRest.AGENT_LIMIT),
         out);
@@ -90,7 +88,7 @@ public final class MeasurePrinter {
 
   public static void print(Turnover found, PrintWriter out) {
     out.println(
-        table(
+        TextTable.bordered(
             found.rows(),
             List.of(
                 text("operation", Turnover.Row::what),
@@ -106,10 +104,10 @@ public final class MeasurePrinter {
     out.printf(
         Locale.ROOT,
         "%d runs: %d s simulated in %s (CPU time %s), %.0f simulated seconds per CPU second%n",
-        block.plays(),
+        block.runs(),
         block.simulated().toSeconds(),
         DurationText.seconds(block.wall()),
-        DurationText.seconds(block.processor()),
+        DurationText.seconds(block.cpu()),
         block.speed());
     out.flush();
   }
@@ -122,12 +120,14 @@ public final class MeasurePrinter {
         out);
     limit(
         String.format(
-            Locale.ROOT, "memory of a finished run %.1f MiB", found.played() / (double) (1 << 20)),
-        found.played() <= SimulationUse.PLAY_LIMIT,
-        mebibytes(SimulationUse.PLAY_LIMIT),
+            Locale.ROOT,
+            "memory of a finished run %.1f MiB",
+            found.bytesPerRun() / (double) (1 << 20)),
+        found.bytesPerRun() <= SimulationUse.RUN_MEMORY_LIMIT,
+        mebibytes(SimulationUse.RUN_MEMORY_LIMIT),
         out);
     limit(
-        "memory growth in %d runs %+d KiB".formatted(found.playsBetween(), found.growth() >> 10),
+        "memory growth in %d runs %+d KiB".formatted(found.runsBetween(), found.growth() >> 10),
         found.growth() <= SimulationUse.GROWTH_LIMIT,
         (SimulationUse.GROWTH_LIMIT >> 10) + " KiB",
         out);
@@ -135,7 +135,7 @@ public final class MeasurePrinter {
 
   static void print(Throughput found, PrintWriter out) {
     out.println(
-        table(
+        TextTable.bordered(
             found.rounds(),
             List.of(
                 number("with Toxiproxy", row -> perSecond(row.throughLinks())),
@@ -150,10 +150,10 @@ public final class MeasurePrinter {
 
   static void print(ScheduleSlip found, PrintWriter out) {
     out.println(
-        table(
+        TextTable.bordered(
             QUANTILES,
             List.of(
-                text("share of writes", quantile -> words(quantile)),
+                text("share of writes", quantile -> share(quantile)),
                 number(
                     "maximum delay",
                     quantile -> DurationText.milliseconds(found.atMost(quantile))))));
@@ -165,7 +165,7 @@ public final class MeasurePrinter {
         found.isGood() ? "kept" : "NOT kept");
   }
 
-  private static String words(double quantile) {
+  private static String share(double quantile) {
     return quantile == 100
         ? "all"
         : String.format(Locale.ROOT, "%.1f", quantile).replaceFirst("\\.0$", "") + " %";
@@ -185,22 +185,5 @@ public final class MeasurePrinter {
 
   private static String ratio(double value) {
     return String.format(Locale.ROOT, "%.2f", value);
-  }
-
-  private static <T> String table(List<T> rows, List<ColumnData<T>> columns) {
-    return TextTable.of(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, rows, columns);
-  }
-
-  private static <T> ColumnData<T> number(String header, Function<T, String> cell) {
-    return column(header, HorizontalAlign.RIGHT, cell);
-  }
-
-  private static <T> ColumnData<T> text(String header, Function<T, String> cell) {
-    return column(header, HorizontalAlign.LEFT, cell);
-  }
-
-  private static <T> ColumnData<T> column(
-      String header, HorizontalAlign align, Function<T, String> cell) {
-    return new Column().header(header).headerAlign(align).dataAlign(align).with(cell);
   }
 }

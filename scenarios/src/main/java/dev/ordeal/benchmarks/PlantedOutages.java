@@ -84,7 +84,7 @@ final class PlantedOutages implements Environment {
 
     @Override
     public String heal() {
-      return "ended already";
+      return "the pause had already ended";
     }
 
     @Override

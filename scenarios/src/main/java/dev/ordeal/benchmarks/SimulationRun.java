@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Repeatedly plays one scenario in virtual time: three nodes under the reference agent, 100 writes
+ * Repeatedly runs one scenario in virtual time: three nodes under the reference agent, 100 writes
  * per second, all sensors at their usual intervals, and server crashes and power losses in turn.
  */
 public final class SimulationRun {
   public static final int BLOCKS = 10;
-  public static final int PLAYS = 20;
+  public static final int RUNS = 20;
 
   private static final String HEADER =
       """
@@ -60,17 +60,17 @@ public final class SimulationRun {
     long seed = 1;
     for (int block = 0; block < BLOCKS; block++) {
       var begin = world.monotonic();
-      Duration used = ProcessorTime.used();
+      Duration used = CpuTime.used();
       long simulated = 0;
-      for (int play = 0; play < PLAYS; play++) {
+      for (int run = 0; run < RUNS; run++) {
         simulated += simulated(Simulation.watch(scenario, seed++, Set.of()));
       }
       blocks.add(
           new SimulationUse.Block(
-              PLAYS,
+              RUNS,
               Duration.ofNanos(simulated),
               world.monotonic().since(begin),
-              ProcessorTime.used().minus(used)));
+              CpuTime.used().minus(used)));
       progress.accept(blocks.getLast());
       before = block == 0 ? usedHeap() : before;
     }

@@ -7,31 +7,30 @@ import java.util.function.Function;
 /**
  * The speed and memory use of the simulation.
  *
- * @param blocks groups of consecutive plays; during the first ones the JVM still compiles
- * @param played additional bytes in use at the end of one play, including its evidence
+ * @param blocks groups of consecutive runs; during the first ones the JVM still compiles
+ * @param bytesPerRun additional bytes in use at the end of one run, including its evidence
  * @param before bytes in use after the first block
  * @param after bytes in use after the last block
  */
-public record SimulationUse(List<Block> blocks, long played, long before, long after) {
+public record SimulationUse(List<Block> blocks, long bytesPerRun, long before, long after) {
   /** Minimum number of simulated seconds per second of one core. */
   public static final double SPEED_LIMIT = 1000;
 
   /** The number of last blocks that count for the speed, when the JVM has compiled everything. */
   private static final int SETTLED = 4;
 
-  /** Maximum memory of a play in bytes. */
-  public static final long PLAY_LIMIT = 64L << 20;
+  /** Maximum memory of a run in bytes. */
+  public static final long RUN_MEMORY_LIMIT = 64L << 20;
 
   /** Maximum growth in bytes that is still attributed to the JVM itself. */
   public static final long GROWTH_LIMIT = 1L << 20;
 
   /**
    * @param wall the duration of the block
-   * @param processor the processor time of the whole process, including compilation and garbage
-   *     collection
+   * @param cpu the CPU time of the whole process, including compilation and garbage collection
    */
-  public record Block(int plays, Duration simulated, Duration wall, Duration processor) {
-    /** Simulated seconds per second; a play uses one core. */
+  public record Block(int runs, Duration simulated, Duration wall, Duration cpu) {
+    /** Simulated seconds per second; a run uses one core. */
     public double speed() {
       return (double) simulated.toNanos() / wall.toNanos();
     }
@@ -51,17 +50,17 @@ public record SimulationUse(List<Block> blocks, long played, long before, long a
     return blocks.stream().map(time).mapToLong(Duration::toNanos).sum();
   }
 
-  /** The bytes that the plays between the two memory readings did not free. */
+  /** The bytes that the runs between the two memory readings did not free. */
   public long growth() {
     return after - before;
   }
 
-  /** The number of plays between the two memory readings. */
-  public int playsBetween() {
-    return blocks.stream().skip(1).mapToInt(Block::plays).sum();
+  /** The number of runs between the two memory readings. */
+  public int runsBetween() {
+    return blocks.stream().skip(1).mapToInt(Block::runs).sum();
   }
 
   public boolean isGood() {
-    return speed() >= SPEED_LIMIT && played <= PLAY_LIMIT && growth() <= GROWTH_LIMIT;
+    return speed() >= SPEED_LIMIT && bytesPerRun <= RUN_MEMORY_LIMIT && growth() <= GROWTH_LIMIT;
   }
 }

@@ -99,7 +99,7 @@ public final class TurnoverRun implements AutoCloseable {
         session.append("w", i, CALL);
       }
     } catch (SessionFailure e) {
-      throw new IllegalStateException("the environment accepts no writes", e);
+      throw new IllegalStateException("could not write to the benchmark environment", e);
     }
   }
 

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 
 /**
  * {@code page.html} in the folder of a certification: the results, and what was measured in every
- * trial beside the promised bound. It leads to the pages of the runs that were kept.
+ * trial beside the promised bound. It links to the pages of the runs that were kept.
  */
 public final class CertificationPage {
   private final CertificationState.Content content;
@@ -78,12 +78,12 @@ public final class CertificationPage {
     try {
       Files.writeString(file, TrialsPage.of(page.result(), page.groups()));
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write " + file, error);
+      throw new UncheckedIOException("could not write " + file, error);
     }
     return file;
   }
 
-  /** By the promises of the certification; those in the run folder are the scenario's own. */
+  /** Judges by the certification's promises, not by the scenario's own in the run folder. */
   private void writePagesOfRuns() {
     Scenario scenario = ObjectiveChecks.of(content.plan(), folder);
     boolean quorum = new TestedSetup(certification).hasQuorum();
@@ -179,7 +179,8 @@ public final class CertificationPage {
         CertificateText.title(certification));
   }
 
-  private static Outcome outcome(Result result) {
+  /** Shown counts as held, and refuted as broken. */
+  public static Outcome outcome(Result result) {
     return switch (result) {
       case SHOWN -> Outcome.PASS;
       case NOT_SHOWN -> Outcome.INCONCLUSIVE;
@@ -187,15 +188,15 @@ public final class CertificationPage {
     };
   }
 
-  private Finding finding(Result result, String promise, int played, int misses, int inconclusive) {
+  private Finding finding(Result result, String promise, int trials, int misses, int inconclusive) {
     boolean isOpen = !hasEnded && result == Result.NOT_SHOWN;
     String missed =
-        played == 0
+        trials == 0
             ? "no trial yet"
             : "%d of %d trials missed it%s"
                 .formatted(
                     misses,
-                    played,
+                    trials,
                     inconclusive == 0 ? "" : ", " + inconclusive + " were inconclusive");
     return new Finding(
         outcome(result),
@@ -238,7 +239,7 @@ public final class CertificationPage {
             .map(Quantile::value)
             .map(value -> "median " + new Figure("", value, unit).text() + ", ");
     return median.findFirst().orElse("")
-        + "greatest "
+        + "maximum "
         + new Figure("", distribution.greatest(), unit).text();
   }
 
@@ -270,7 +271,7 @@ public final class CertificationPage {
         .toList();
   }
 
-  /** By a scenario file in the evidence; empty if none of the run folders is there. */
+  /** The command that repeats a kept trial; empty if no run folder exists. */
   private Optional<String> repeat(List<StoredTrial> trials) {
     return trials.stream()
         .flatMap(trial -> kept(trial.trial()).stream())

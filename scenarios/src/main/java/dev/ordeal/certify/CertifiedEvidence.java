@@ -20,12 +20,12 @@ import java.util.List;
  *
  * @param kept how many the certificate names
  * @param missing those of them that are not there
- * @param isExpectedHere whether the evidence lies beside the certificate, so that none may be
+ * @param isExpectedHere whether the evidence is next to the certificate, so that none may be
  *     missing
  * @param trials those of the certificate; older ones with the lost writes and split brain that
  *     their runs show
- * @param changes what was changed in them, with its place
- * @param contradictions where they now say something else than the certificate
+ * @param changes a message for each file that was modified
+ * @param contradictions where they contradict the certificate
  */
 public record CertifiedEvidence(
     int kept,
@@ -60,14 +60,16 @@ public record CertifiedEvidence(
       List<String> changed = KeptRuns.changes(run, trial.kept().get().sha256());
       changes.addAll(changed);
       if (changed.isEmpty()) {
-        // A trial that could not be played has no verdicts, and may have no readable evidence.
+        // A trial that could not be run has no verdicts, and may have no readable evidence.
         if (!trial.promises().isEmpty()) {
           contradictions.addAll(contradictions(trial, scenario, run));
         }
         trials.set(i, KeptRuns.completed(trial, run.path()));
         if (trial.safety().isPresent() && !trial.equals(trials.get(i))) {
           contradictions.add(
-              run.path() + ": it shows more lost writes or split brain than certified");
+              run.path()
+                  + ": the evidence shows more lost writes or split brain than the certificate"
+                  + " states");
         }
       }
     }
@@ -92,8 +94,8 @@ public record CertifiedEvidence(
       Found found = Found.of(verdict);
       if (certified != null && !agree(certified, found)) {
         contradictions.add(
-            "%s: %s is %s, certified was %s"
-                .formatted(run.path(), verdict.promise(), words(found), words(certified)));
+            "%s: %s is %s, but the certificate states %s"
+                .formatted(run.path(), verdict.promise(), describe(found), describe(certified)));
       }
     }
     return contradictions;
@@ -108,19 +110,20 @@ public record CertifiedEvidence(
         && (hasSameFigure || one.outcome() == Outcome.INCONCLUSIVE);
   }
 
-  private static String words(Found found) {
+  private static String describe(Found found) {
     String outcome = CertificateText.outcome(found.outcome());
     return found.value().isPresent() ? outcome + " with " + found.value().getAsDouble() : outcome;
   }
 
   /** How much of the evidence is there. */
-  public String words() {
+  public String describe() {
     if (kept == 0) {
-      return "none was kept";
+      return "no run folders were kept";
     }
     int judged = kept - missing.size();
     return judged == 0
-        ? "not here; %d runs were kept".formatted(kept)
-        : "%d of %d kept runs are here, unchanged, and were judged again".formatted(judged, kept);
+        ? "not found next to the certificate (run folders kept: %d)".formatted(kept)
+        : "%d of %d kept runs are present and unchanged, and were judged again"
+            .formatted(judged, kept);
   }
 }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what is no longer as it was when it was certified. */
+/** Finds files, versions and settings that have changed since certification. */
 public final class CertifiedState {
   private CertifiedState() {}
 
@@ -58,7 +58,7 @@ public final class CertifiedState {
             }
           } else if (Files.isRegularFile(now)) {
             changes.add(
-                "%s:1:1: it is missing, although %s names it".formatted(configuration, now));
+                "%s:1:1: the file is missing, but %s refers to it".formatted(configuration, now));
           } else {
             expected.add(configuration);
           }
@@ -75,7 +75,7 @@ public final class CertifiedState {
   }
 
   private static String changed(Path file) {
-    return file + ":1:1: it was changed since; another text was certified";
+    return file + ":1:1: the file has changed since certification; restore it or certify again";
   }
 
   private static boolean isSame(String sha256, Path now) {
@@ -86,12 +86,12 @@ public final class CertifiedState {
               .filter(text -> Sha256.fits(sha256, text.getBytes(StandardCharsets.UTF_8)))
               .isPresent();
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + now, error);
+      throw new UncheckedIOException("could not read " + now, error);
     }
   }
 
   /** The versions and settings in which {@code today} differs from what was certified. */
-  public static List<String> changes(Certification certification, RunDescription today) {
+  public static List<String> changes(Certification certification, RunDescription recent) {
     Tested tested = certification.tested();
     var certified = new TreeMap<String, String>();
     certified.put("agent", tested.agent().replaceFirst(":.*", ""));
@@ -99,16 +99,16 @@ public final class CertifiedState {
     tested.agentTimingSeconds().forEach((name, value) -> certified.put(name, value + " s"));
     certified.putAll(tested.versions());
     var now = new TreeMap<String, String>();
-    now.put("agent", today.agent());
-    now.put("world", today.world());
-    today.agentTiming().forEach((name, value) -> now.put(name, value + " s"));
-    now.putAll(today.versions());
+    now.put("agent", recent.agent());
+    now.put("world", recent.world());
+    recent.agentTiming().forEach((name, value) -> now.put(name, value + " s"));
+    now.putAll(recent.versions());
     return certified.entrySet().stream()
         .filter(entry -> TestMachine.isComparable(entry.getKey(), now))
-        // Ordeal itself is what tests.
+        // Ordeal is the test tool, not part of what was certified.
         .filter(entry -> !entry.getKey().equals(OrdealVersion.NAME))
         .filter(entry -> !hasAny(entry.getValue(), now.get(entry.getKey())))
-        .map(entry -> words(entry, now.getOrDefault(entry.getKey(), "none")))
+        .map(entry -> difference(entry, now.getOrDefault(entry.getKey(), "none")))
         .toList();
   }
 
@@ -117,8 +117,8 @@ public final class CertifiedState {
     return now != null && List.of(certified.split(" \\| ", -1)).contains(now);
   }
 
-  private static String words(Map.Entry<String, String> certified, String now) {
-    return "%s is %s now, certified was %s"
+  private static String difference(Map.Entry<String, String> certified, String now) {
+    return "%s is now %s, but the certificate states %s"
         .formatted(certified.getKey(), now, certified.getValue());
   }
 }

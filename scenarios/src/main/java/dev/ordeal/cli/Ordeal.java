@@ -46,10 +46,10 @@ import picocli.CommandLine.Command;
     exitCodeList = {
       "0:every promise held",
       "1:a promise was broken",
-      "2:bad input; nothing was started",
+      "2:invalid input; nothing was started",
       "3:inconclusive: insufficient evidence",
       "4:Ordeal itself could not run",
-      "130:Ctrl-C (143: SIGTERM): faults healed, all removed, evidence kept"
+      "130:interrupted by Ctrl-C (143: by SIGTERM); the environment was removed, the evidence kept"
     },
     subcommands = {
       CommandLine.HelpCommand.class,
@@ -84,7 +84,7 @@ public final class Ordeal {
       errors.listen();
       int result = call(System.out, System.err, arguments);
       if (errors.first().isPresent()) {
-        System.err.println("ordeal: ignore the output above, because Java itself failed:");
+        System.err.println("ordeal: the Java runtime failed, so the output above is not reliable:");
         printFailure(System.err, errors.first().get());
       } else {
         code = result;
@@ -104,9 +104,9 @@ public final class Ordeal {
       boolean coloured = Terminal.ansi().enabled();
       CommandLine ordeal =
           commandLine().setOut(printer(out, coloured)).setErr(printer(err, coloured));
-      return InputErrors.unknownVerb(ordeal, arguments)
-          .map(words -> {
-            ordeal.getErr().println(words);
+      return InputErrors.unknownCommand(ordeal, arguments)
+          .map(message -> {
+            ordeal.getErr().println(message);
             return ExitCode.BAD_INPUT.number();
           })
           .orElseGet(() -> ordeal.execute(arguments));

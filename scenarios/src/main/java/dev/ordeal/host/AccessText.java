@@ -1,9 +1,7 @@
 package dev.ordeal.host;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.ColumnData;
-import com.github.freva.asciitable.HorizontalAlign;
+import static dev.ordeal.terminal.TextTable.text;
+
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.Access.Endpoint;
 import dev.ordeal.environment.Access.Login;
@@ -13,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Describes how to connect to an environment. */
 final class AccessText {
@@ -21,25 +18,21 @@ final class AccessText {
 
   static List<String> of(Access access) {
     List<String> lines = new ArrayList<>();
-    table(
-        lines,
-        TextTable.of(
-            AsciiTable.NO_BORDERS,
+    lines.addAll(
+        TextTable.plain(
             access.endpoints(),
             List.of(
-                left("member", Endpoint::part),
-                left("service", Endpoint::service),
-                left("address", Endpoint::address))));
+                text("member", Endpoint::part),
+                text("service", Endpoint::service),
+                text("address", Endpoint::address))));
     lines.add("");
-    table(
-        lines,
-        TextTable.of(
-            AsciiTable.NO_BORDERS,
+    lines.addAll(
+        TextTable.plain(
             access.logins(),
             List.of(
-                left("user", Login::user),
-                left("for", Login::where),
-                left("password", login -> login.password() + " in " + secretsFile()))));
+                text("user", Login::user),
+                text("for", Login::where),
+                text("password", login -> login.password() + " in " + secretsFile()))));
     lines.add("");
     psqlCommand(access).ifPresent(lines::add);
     lines.add("Containers are named " + access.name() + "-node1 and so on:");
@@ -68,17 +61,5 @@ final class AccessText {
     return absolute.startsWith(workingDirectory) && Files.exists(secrets)
         ? workingDirectory.relativize(absolute)
         : absolute;
-  }
-
-  private static void table(List<String> lines, String table) {
-    table.lines().map(line -> " " + line.stripTrailing()).forEach(lines::add);
-  }
-
-  private static <T> ColumnData<T> left(String header, Function<T, String> cell) {
-    return new Column()
-        .header(header)
-        .headerAlign(HorizontalAlign.LEFT)
-        .dataAlign(HorizontalAlign.LEFT)
-        .with(cell);
   }
 }

@@ -49,7 +49,8 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
   private final CountDownLatch ended = new CountDownLatch(1);
   private final AtomicInteger steps = new AtomicInteger();
   private volatile @Nullable HostedEnvironment current;
-  private volatile String endMessage = "the environment did not start";
+  private volatile String endMessage =
+      "the environment did not start; see the output of `ordeal up`";
   private volatile boolean fullyRemoved = true;
   private volatile Consumer<Event> listener = _ -> {};
 
@@ -72,7 +73,7 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
 
   @Override
   public void record(Event event) {
-    EventText.of(event).ifPresent(words -> print(EventText.withTime(event.atNs(), words)));
+    EventText.of(event).ifPresent(text -> print(EventText.withTime(event.atNs(), text)));
     listener.accept(event);
   }
 
@@ -95,10 +96,10 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
    * @param introduction lines about the environment and how to end it
    */
   public void hold(Environment environment, List<String> introduction) {
-    var now = new HostedEnvironment(world, environment, this);
-    current = now;
+    var hosted = new HostedEnvironment(world, environment, this);
+    current = hosted;
     introduction.forEach(this::print);
-    now.watchLeaderKey();
+    hosted.watchLeaderKey();
     spare.ifPresent(_ -> spareExecutor.execute(this::prepareSpare));
     try {
       endRequested.await();
@@ -111,9 +112,9 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
   /** Requests the end of the environment after its current step. Thread-safe and idempotent. */
   public void requestEnd() {
     endRequested.countDown();
-    HostedEnvironment now = current;
-    if (now != null) {
-      now.session().interrupt("the environment is ending");
+    HostedEnvironment hosted = current;
+    if (hosted != null) {
+      hosted.session().interrupt("the environment is shutting down");
     }
   }
 
@@ -129,9 +130,9 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
 
   /** Removes the environment and the spare without healing. */
   public void remove() {
-    HostedEnvironment now = current;
-    if (now != null) {
-      now.close();
+    HostedEnvironment hosted = current;
+    if (hosted != null) {
+      hosted.close();
     }
     spare.ifPresent(SpareEnvironment::close);
   }
@@ -158,7 +159,7 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
                   healed,
                   name,
                   DurationText.seconds(world.monotonic().since(from)),
-                  left.isEmpty() ? "all removed" : "NOT removed: " + String.join(", ", left));
+                  left.isEmpty() ? "all removed" : "could not remove: " + String.join(", ", left));
       print(endMessage);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -184,7 +185,7 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
       int healed = ending.session().healAll();
       return healed == 0 ? "" : "faults healed: " + healed + "; ";
     } catch (RuntimeException failure) {
-      return "faults not healed: " + oneLine(failure) + "; ";
+      return "could not heal faults: " + oneLine(failure) + "; ";
     }
   }
 
@@ -198,29 +199,33 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
               "  spare environment ready after "
                   + DurationText.seconds(world.monotonic().since(from))));
     } catch (RuntimeException failure) {
-      print(EventText.withTime(nowNs(), "  spare environment failed: " + oneLine(failure)));
+      print(
+          EventText.withTime(
+              nowNs(), "  could not start the spare environment: " + oneLine(failure)));
     }
   }
 
   @Override
   public int answer(ControlRequest request, Consumer<ControlReply> replies) {
     var sender = new ReplySender(replies);
-    if (request.ask() == ControlRequest.Ask.END) {
+    if (request.kind() == ControlRequest.Kind.END) {
       return endAndAnswer(sender);
     }
     stepLock.lock();
     try {
-      HostedEnvironment now = current;
-      if (now == null || isEndRequested()) {
+      HostedEnvironment hosted = current;
+      if (hosted == null || isEndRequested()) {
         return sender.refuse(
-            now == null ? "the environment is still starting" : "the environment is ending");
+            hosted == null
+                ? "the environment is still starting; try again when it is up"
+                : "the environment is shutting down");
       }
-      return switch (request.ask()) {
-        case STEP -> step(now, request.text(), sender);
-        case HEAL -> heal(now, sender);
-        case LIST -> list(now, sender);
-        case TAKE_SPARE -> takeSpare(now, sender);
-        case END -> throw new IllegalStateException("has been answered");
+      return switch (request.kind()) {
+        case STEP -> step(hosted, request.text(), sender);
+        case HEAL -> heal(hosted, sender);
+        case LIST -> list(hosted, sender);
+        case TAKE_SPARE -> takeSpare(hosted, sender);
+        case END -> throw new IllegalStateException("END is handled above");
       };
     } finally {
       stepLock.unlock();
@@ -238,9 +243,9 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
     return (fullyRemoved ? ExitCode.HELD : ExitCode.COULD_NOT_RUN).number();
   }
 
-  private int step(HostedEnvironment now, String text, ReplySender sender) {
+  private int step(HostedEnvironment hosted, String text, ReplySender sender) {
     var problems = new Problems();
-    Optional<Step> step = now.session().read("step", text, problems);
+    Optional<Step> step = hosted.session().read("step", text, problems);
     if (step.isEmpty()) {
       problems.inOrder().forEach(problem -> sender.problem(problem.toString()));
       return ExitCode.BAD_INPUT.number();
@@ -249,13 +254,13 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
         sender,
         () -> {
           record(new Event.StepStarted(nowNs(), steps.getAndIncrement(), step.get().text()));
-          now.session().run(step.get());
+          hosted.session().run(step.get());
         });
   }
 
-  private int heal(HostedEnvironment now, ReplySender sender) {
+  private int heal(HostedEnvironment hosted, ReplySender sender) {
     var healed = new AtomicInteger();
-    int code = answerEvents(sender, () -> healed.set(now.session().healAll()));
+    int code = answerEvents(sender, () -> healed.set(hosted.session().healAll()));
     if (healed.get() == 0) {
       sender.line("no active faults");
     }
@@ -269,7 +274,7 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
     listener =
         event -> {
           EventText.of(event)
-              .ifPresent(words -> sender.line(EventText.withTime(event.atNs() - startNs, words)));
+              .ifPresent(text -> sender.line(EventText.withTime(event.atNs() - startNs, text)));
           if (event instanceof Event.FaultMarked marked && marked.mark() == FaultMark.FAILED) {
             failed.incrementAndGet();
           }
@@ -282,15 +287,15 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
     return (failed.get() == 0 ? ExitCode.HELD : ExitCode.INCONCLUSIVE).number();
   }
 
-  private int list(HostedEnvironment now, ReplySender sender) {
-    ActiveFaultsText.of(now.session().inForce()).forEach(sender::line);
+  private int list(HostedEnvironment hosted, ReplySender sender) {
+    ActiveFaultsText.of(hosted.session().inForce()).forEach(sender::line);
     return ExitCode.HELD.number();
   }
 
-  private int takeSpare(HostedEnvironment now, ReplySender sender) {
+  private int takeSpare(HostedEnvironment hosted, ReplySender sender) {
     if (spare.isEmpty()) {
       return sender.refuse(
-          "there is no spare environment; `ordeal up ENVIRONMENT --spare` keeps one");
+          "there is no spare environment; start one with `ordeal up ENVIRONMENT --spare`");
     }
     Moment from = world.monotonic();
     Environment next;
@@ -301,19 +306,19 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
       return ExitCode.COULD_NOT_RUN.number();
     }
     Duration taken = world.monotonic().since(from);
-    var hosted = new HostedEnvironment(world, next, this);
-    current = hosted;
+    var replacement = new HostedEnvironment(world, next, this);
+    current = replacement;
     spareExecutor.execute(() -> {
-      now.close();
+      hosted.close();
       prepareSpare();
     });
-    String words = "switched to the spare environment in " + DurationText.seconds(taken);
-    print(EventText.withTime(nowNs(), "  " + words));
-    sender.line(words);
+    String text = "switched to the spare environment in " + DurationText.seconds(taken);
+    print(EventText.withTime(nowNs(), "  " + text));
+    sender.line(text);
     List<String> access = AccessText.of(next.access());
     access.forEach(this::print);
     access.forEach(sender::line);
-    hosted.watchLeaderKey();
+    replacement.watchLeaderKey();
     return ExitCode.HELD.number();
   }
 

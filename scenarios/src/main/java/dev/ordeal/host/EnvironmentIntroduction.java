@@ -34,7 +34,10 @@ public final class EnvironmentIntroduction {
             + ShellCommand.of("fault", "power-off: leader")
             + "; --list shows active faults, --heal heals them");
     lines.add(
-        "End:   Ctrl-C, or " + ShellCommand.of("down") + "; if several are up, with --of " + name);
+        "End:   Ctrl-C, or "
+            + ShellCommand.of("down")
+            + "; if several environments are up, add --of "
+            + name);
     lines.add("");
     return lines;
   }

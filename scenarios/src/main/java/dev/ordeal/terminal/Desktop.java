@@ -11,7 +11,7 @@ public final class Desktop {
 
   /** Opens a file in the program that the user chose for it; does nothing without a desktop. */
   public static void open(Path file) {
-    if (!isThere()) {
+    if (!isAvailable()) {
       return;
     }
     String opener = isMac() ? "open" : "xdg-open";
@@ -25,8 +25,8 @@ public final class Desktop {
     }
   }
 
-  private static boolean isThere() {
-    return Terminal.isThere()
+  private static boolean isAvailable() {
+    return Terminal.isAttached()
         && (isMac() || Stream.of("DISPLAY", "WAYLAND_DISPLAY").anyMatch(Desktop::isSet));
   }
 

@@ -11,18 +11,18 @@ import java.util.Optional;
 /** Describes an event in one line for users; empty for the many events that only checks need. */
 public final class EventText {
   private static final int LONGEST_TARGETS = 50;
-  private static final int LONGEST_WORDS = 120;
+  private static final int LONGEST_TEXT = 120;
 
   private EventText() {}
 
   public static Optional<String> of(Event event) {
     return describe(event)
-        .map(words -> TerminalText.lines(words.stripTrailing().replaceAll("\\s*[\r\n]\\s*", " ")));
+        .map(text -> TerminalText.lines(text.stripTrailing().replaceAll("\\s*[\r\n]\\s*", " ")));
   }
 
   /** The line of an event or a message, after its time. */
-  public static String withTime(long ns, String words) {
-    return "%10s  %s".formatted(DurationText.seconds(ns), words);
+  public static String withTime(long ns, String text) {
+    return "%10s  %s".formatted(DurationText.seconds(ns), text);
   }
 
   private static Optional<String> describe(Event event) {
@@ -34,13 +34,13 @@ public final class EventText {
       case Event.StepEnded step ->
           step.done()
               ? Optional.empty()
-              : Optional.of("  step " + (step.index() + 1) + " not done: " + step.words());
+              : Optional.of("  step " + (step.index() + 1) + " did not complete: " + step.words());
       case Event.FaultMarked fault -> fault(fault);
       case Event.LeaderKeyChanged key ->
           Optional.of("  leader key: " + key.leader().orElse("none"));
       case Event.Note note -> Optional.of("  note: " + note.words());
       case Event.RunEnded ended ->
-          ended.completed() ? Optional.empty() : Optional.of("run cut short: " + ended.reason());
+          ended.completed() ? Optional.empty() : Optional.of("run aborted: " + ended.reason());
       default -> Optional.empty();
     };
   }
@@ -88,6 +88,6 @@ public final class EventText {
   /** The text on one line, truncated: an agent may answer with its whole configuration. */
   private static String shortened(String text) {
     String line = text.strip().replaceAll("\\s+", " ");
-    return line.length() <= LONGEST_WORDS ? line : line.substring(0, LONGEST_WORDS - 1) + "…";
+    return line.length() <= LONGEST_TEXT ? line : line.substring(0, LONGEST_TEXT - 1) + "…";
   }
 }

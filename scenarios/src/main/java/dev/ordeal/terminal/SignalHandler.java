@@ -33,15 +33,15 @@ public final class SignalHandler implements AutoCloseable {
   }
 
   /**
-   * Installs a handler for work that is worth nothing before its end, such as a measurement: it
-   * removes everything without waiting for that end.
+   * Installs a handler for work whose partial result is useless, such as a measurement: it removes
+   * everything without waiting for that end.
    */
   public static SignalHandler removing(Runnable removeAll) {
     return new SignalHandler(() -> {}, removeAll, 0);
   }
 
   private void interrupt(Runnable requestEnd, Runnable removeAll) {
-    if (System.console() != null && System.console().isTerminal()) {
+    if (Terminal.isAttached()) {
       // The current line may show ^C or a status line.
       System.err.println();
     }
@@ -50,7 +50,9 @@ public final class SignalHandler implements AutoCloseable {
     try {
       if (!ended.await(limitSeconds, TimeUnit.SECONDS) && limitSeconds > 0) {
         System.err.println(
-            "ordeal: not done after " + limitSeconds + " s; removing the environment now");
+            "ordeal: cleanup did not finish within "
+                + limitSeconds
+                + " s; removing the environment now");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -13,14 +13,14 @@ public final class Terminal {
   private Terminal() {}
 
   /** Whether the output is a terminal, not a file or pipe. */
-  static boolean isThere() {
+  static boolean isAttached() {
     Console console = System.console();
     return console != null && console.isTerminal();
   }
 
   /** Whether a line can be cleared and rewritten. */
   public static boolean canClearLines() {
-    return isThere() && !"dumb".equals(System.getenv("TERM"));
+    return isAttached() && !"dumb".equals(System.getenv("TERM"));
   }
 
   /** Colours for terminals, unless {@code NO_COLOR} is set. */
@@ -31,7 +31,7 @@ public final class Terminal {
   /** The width in characters; for files and pipes that of {@code COLUMNS}. */
   public static int width() {
     int width =
-        isThere()
+        isAttached()
             ? new UsageMessageSpec().autoWidth(true).width()
             : width(Optional.ofNullable(System.getenv("COLUMNS")));
     return Math.max(LEAST_WIDTH, width);
@@ -39,7 +39,7 @@ public final class Terminal {
 
   static int width(Optional<String> columns) {
     return columns
-        .filter(words -> words.matches("[1-9]\\d{0,4}"))
+        .filter(value -> value.matches("[1-9]\\d{0,4}"))
         .map(Integer::parseInt)
         .orElse(DEFAULT_WIDTH);
   }

@@ -1,7 +1,9 @@
 package dev.ordeal.terminal;
 
 import com.github.freva.asciitable.AsciiTable;
+import com.github.freva.asciitable.Column;
 import com.github.freva.asciitable.ColumnData;
+import com.github.freva.asciitable.HorizontalAlign;
 import com.github.freva.asciitable.OverflowBehaviour;
 import java.util.Arrays;
 import java.util.Collection;
@@ -9,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,13 +29,27 @@ public final class TextTable {
 
   private TextTable() {}
 
-  /**
-   * Has the parameters of {@code AsciiTable.getTable}.
-   *
-   * @param border one of the constants of {@link AsciiTable}
-   */
-  public static <T> String of(Character[] border, Collection<T> rows, List<ColumnData<T>> columns) {
-    return of(border, rows, columns, Terminal.width());
+  /** A table with a border. */
+  public static <T> String bordered(Collection<T> rows, List<ColumnData<T>> columns) {
+    return of(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, rows, columns, Terminal.width());
+  }
+
+  /** The indented lines of a table without a border. */
+  public static <T> List<String> plain(Collection<T> rows, List<ColumnData<T>> columns) {
+    return of(AsciiTable.NO_BORDERS, rows, columns, Terminal.width())
+        .lines()
+        .map(line -> " " + line.stripTrailing())
+        .toList();
+  }
+
+  /** A left-aligned column. */
+  public static <T> ColumnData<T> text(String header, Function<T, String> cell) {
+    return new Column().header(header).dataAlign(HorizontalAlign.LEFT).with(cell);
+  }
+
+  /** A right-aligned column. */
+  public static <T> ColumnData<T> number(String header, Function<T, String> cell) {
+    return new Column().header(header).headerAlign(HorizontalAlign.RIGHT).with(cell);
   }
 
   static <T> String of(

@@ -14,10 +14,10 @@ class SimulationUseTest {
         20, Duration.ofSeconds(simulatedSeconds), Duration.ofSeconds(2), Duration.ofSeconds(3));
   }
 
-  private static SimulationUse use(long played, long before, long after) {
+  private static SimulationUse use(long bytesPerRun, long before, long after) {
     return new SimulationUse(
         List.of(block(400), block(1800), block(2400), block(2400), block(3000)),
-        played,
+        bytesPerRun,
         before,
         after);
   }
@@ -31,7 +31,7 @@ class SimulationUseTest {
   void memory_kept_by_plays_after_the_first_block_is_growth() {
     SimulationUse found = use(MIB, 10 * MIB, 10 * MIB + 4096);
     assertThat(found.growth()).isEqualTo(4096);
-    assertThat(found.playsBetween()).isEqualTo(80);
+    assertThat(found.runsBetween()).isEqualTo(80);
     assertThat(found.isGood()).isTrue();
   }
 

@@ -77,7 +77,9 @@ class AdoptIT {
     assertThat(again.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(again.error())
         .isEqualTo(
-            environment + ": it exists already; --force overwrites it, --into names another\n");
+            environment
+                + ": the file already exists; use --force to overwrite it, or --into to choose"
+                + " another file\n");
   }
 
   /** Tests without Compose use the stored models. */
@@ -128,7 +130,8 @@ class AdoptIT {
     Path environment =
         Files.writeString(
             folder.resolve("environment.yaml"),
-            "compose: { file: docker-compose.yml, logins: { clients: { user: app, password: %s } } }"
+            ("compose: { file: docker-compose.yml, logins: { clients: { user: app, password: %s }"
+                    + " } }")
                 .formatted(reference));
     return EnvironmentReader.read(environment, problems)
         .map(plan -> plan.compose().orElseThrow().logins().clients().password());

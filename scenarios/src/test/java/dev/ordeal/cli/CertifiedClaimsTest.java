@@ -71,7 +71,7 @@ class CertifiedClaimsTest {
     change(folder.resolve("shop.yaml"), "fall: 2", "fall: 3");
     assertThat(verifyNew(state.resolve("certificate.html")).output())
         .as("an environment that is named, outside the working directory")
-        .contains("shop.yaml:1:1: it was changed since");
+        .contains("shop.yaml:1:1: the file has changed since certification");
   }
 
   @Test
@@ -85,7 +85,7 @@ class CertifiedClaimsTest {
             "agent        Ordeal's reference agent (reference:5/1/2)",
             "environment  shop: 3 nodes, asynchronous replication",
             "attempts     not recorded")
-        .endsWith("Genuine and in date.\n");
+        .endsWith("Genuine and up to date.\n");
   }
 
   @Test
@@ -104,7 +104,7 @@ class CertifiedClaimsTest {
     assertThat(called.output()).containsPattern(LOSS).doesNotContain("trials left");
     Called verified = verifyNew(sample.state().resolve("certificate.html"));
     assertThat(verified.exitCode()).as(verified.error()).isZero();
-    assertThat(verified.output()).doesNotContain("not compared");
+    assertThat(verified.output()).doesNotContain("not checked for changes");
   }
 
   @ParameterizedTest
@@ -132,14 +132,15 @@ class CertifiedClaimsTest {
     change(patroni, "ttl: 5", "ttl: 60");
     Called changed = sample.verify();
     assertThat(changed.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
-    assertThat(changed.output()).contains("patroni.yml:1:1: it was changed since");
+    assertThat(changed.output())
+        .contains("patroni.yml:1:1: the file has changed since certification");
     Files.delete(patroni);
     Called deleted = sample.verify();
     assertThat(deleted.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
-    assertThat(deleted.output()).contains("patroni.yml:1:1: it is missing");
+    assertThat(deleted.output()).contains("patroni.yml:1:1: the file is missing");
     Files.delete(folder.resolve("shop.yaml"));
     assertThat(sample.verify().output())
-        .contains("not here, so not compared: shop.yaml, patroni.yml");
+        .contains("not found, so not checked for changes: shop.yaml, patroni.yml");
   }
 
   @Test
@@ -219,7 +220,7 @@ class CertifiedClaimsTest {
     lines.remove(3);
     Files.write(file, lines);
     assertThat(sample.certify(sample.state()).output())
-        .contains("4 of 5 planned trials", "left out     1 of the planned trials");
+        .contains("4 of 5 planned trials", "omitted      1 of the planned trials");
     assertThat(sample.state().resolve("certificate.html")).content().contains("<dt>left out</dt>");
   }
 
@@ -250,7 +251,9 @@ class CertifiedClaimsTest {
             SignedCertificate.of(edited, SigningKey.at(folder.resolve("new.pem")))
                 .write(sample.state(), "edited"));
     assertThat(verified.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
-    assertThat(verified.output()).containsPattern(LOSS).contains("it shows more lost writes");
+    assertThat(verified.output())
+        .containsPattern(LOSS)
+        .contains("the evidence shows more lost writes");
 
     change(sample.state().resolve("trials.jsonl"), ",\"kept\":", denial);
     Files.delete(sample.state().resolve("certificate.html"));
@@ -277,9 +280,10 @@ class CertifiedClaimsTest {
     Path scenario = folder.resolve("cut.yaml");
     String text = Files.readString(scenario);
     Files.writeString(scenario, text, StandardCharsets.UTF_16);
-    assertThat(sample.verify().output()).endsWith("Genuine and in date.\n");
+    assertThat(sample.verify().output()).endsWith("Genuine and up to date.\n");
     Files.writeString(scenario, text.replace("wait: 2s", "wait: 3s"), StandardCharsets.UTF_16);
-    assertThat(sample.verify().output()).contains("cut.yaml:1:1: it was changed since");
+    assertThat(sample.verify().output())
+        .contains("cut.yaml:1:1: the file has changed since certification");
   }
 
   @Test
@@ -308,7 +312,7 @@ class CertifiedClaimsTest {
     Called changed = verifyNew(page);
     assertThat(changed.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(changed.output())
-        .contains("haproxy.cfg:1:1: it was changed since")
+        .contains("haproxy.cfg:1:1: the file has changed since certification")
         .doesNotContain("patroni.yml");
   }
 
@@ -340,6 +344,6 @@ class CertifiedClaimsTest {
     Path page =
         SignedCertificate.of(older, SigningKey.at(folder.resolve("new.pem"))).write(state, "older");
     assertThat(verifyNew(page).output())
-        .endsWith("Genuine and in date, but a promise was not shown (exit code 3).\n");
+        .endsWith("Genuine and up to date, but a promise was not shown (exit code 3).\n");
   }
 }

@@ -42,7 +42,7 @@ class CurrentPageTest {
             "This page was made from it later");
     Called verified = CertifiedSample.verify(page, key);
     assertThat(verified.exitCode()).as(verified.error()).isZero();
-    assertThat(verified.output()).doesNotContain("as it was signed");
+    assertThat(verified.output()).doesNotContain("written by another version");
 
     change(page, "not recorded", "none");
     Called edited = CertifiedSample.verify(page, key);

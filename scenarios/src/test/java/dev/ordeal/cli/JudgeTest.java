@@ -97,8 +97,8 @@ class JudgeTest {
     var called = Called.with("judge", folder.toString());
     assertThat(called.output()).isEmpty();
     assertThat(called.error())
-        .startsWith(scenario + ":1:1: it was changed after the run: its SHA-256 is ")
-        .contains("that of the run is ba47bfc98566…", "--scenario FILE")
+        .startsWith(scenario + ":1:1: the file was changed after the run (SHA-256 ")
+        .contains("expected ba47bfc98566…", "--scenario FILE")
         .hasLineCount(1);
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
   }
@@ -111,8 +111,8 @@ class JudgeTest {
     var called = Called.with("judge", folder.toString(), "--scenario", other.toString());
     assertThat(called.exitCode()).isZero();
     assertThat(called.output().lines().toList().getLast())
-        .startsWith("Judged by another scenario than that of the run: " + other)
-        .contains("that of the run ba47bfc98566…");
+        .startsWith("Judged by another scenario: " + other)
+        .contains("the run used ba47bfc98566…");
     JsonNode json =
         JsonMapper.shared()
             .readTree(

@@ -131,7 +131,7 @@ class KilledRunIT {
       assertThat(LeftoverResources.processesIn(containers)).isEmpty();
       assertThat(run.printed())
           .contains("ordeal: interrupted")
-          .contains("run cut short: interrupted")
+          .contains("run aborted: interrupted")
           .contains("Inconclusive: insufficient evidence.")
           .contains("/ordeal run short.yaml --seed 1");
       evidence = runFolder();

@@ -82,7 +82,7 @@ class VerbsTest {
           verb.equals("fault") ? Called.with("fault", "kill: leader") : Called.with("down");
       assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
       assertThat(called.error())
-          .matches("ordeal: no environment is up; \\S*/ordeal up three-nodes starts one\n");
+          .matches("ordeal: no environment is up; start one with \\S*/ordeal up three-nodes\n");
     }
   }
 
@@ -94,7 +94,8 @@ class VerbsTest {
       assertThat(which.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
       assertThat(which.error())
           .isEqualTo(
-              "ordeal: 2 environments are up; name one: --of three-nodes, --of three-nodes-2\n");
+              "ordeal: 2 environments are up; choose one with --of three-nodes, --of"
+                  + " three-nodes-2\n");
       var wrong = Called.with("fault", "--list", "--of", "three-node");
       assertThat(wrong.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
       assertThat(wrong.error()).contains("no environment `three-node` is up; meant `three-nodes`?");
@@ -187,7 +188,7 @@ class VerbsTest {
   void down_reports_what_could_not_be_removed() throws Exception {
     try (var _ = new RunningHost(true, List.of("ordeal-stand-in-node1"))) {
       var down = Called.with("down");
-      assertThat(down.output()).contains("NOT removed: ordeal-stand-in-node1");
+      assertThat(down.output()).contains("could not remove: ordeal-stand-in-node1");
       assertThat(down.exitCode()).isEqualTo(ExitCode.COULD_NOT_RUN.number());
     }
   }
@@ -199,7 +200,8 @@ class VerbsTest {
       assertThat(none.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
       assertThat(none.error())
           .isEqualTo(
-              "ordeal: there is no spare environment; `ordeal up ENVIRONMENT --spare` keeps one\n");
+              "ordeal: there is no spare environment; start one with `ordeal up ENVIRONMENT"
+                  + " --spare`\n");
     }
   }
 
@@ -211,9 +213,11 @@ class VerbsTest {
     try (var _ = ControlServer.open(ControlSocketFolder.userDefault(), "three-nodes", host)) {
       var early = Called.with("fault", "--list");
       assertThat(early.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-      assertThat(early.error()).isEqualTo("ordeal: the environment is still starting\n");
+      assertThat(early.error())
+          .isEqualTo("ordeal: the environment is still starting; try again when it is up\n");
       host.markEnded();
-      assertThat(Called.with("down").output()).isEqualTo("the environment did not start\n");
+      assertThat(Called.with("down").output())
+          .isEqualTo("the environment did not start; see the output of `ordeal up`\n");
       assertThat(host.isEndRequested()).isTrue();
     }
   }

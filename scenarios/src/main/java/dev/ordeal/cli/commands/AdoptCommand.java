@@ -1,7 +1,6 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.adopt.Adoption;
-import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.compose.CopyRequirements;
@@ -24,24 +23,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
-/** Writes an environment file for a user's compose file. */
+/** Writes an environment file for a user's Compose file. */
 @Command(
     name = "adopt",
-    mixinStandardHelpOptions = true,
     description = {
-      "Writes an environment file for your own compose file.",
-      "Says which service it takes for what, what it could not tell, and what a copy"
-          + " leaves out. Runs start such a copy, never your project."
+      "Generates an environment file from your own Compose file.",
+      "Reports the role detected for each service, what could not be detected, and which settings"
+          + " are ignored. Scenarios run on a copy of your Compose project, never on the project"
+          + " itself."
     })
-public final class AdoptCommand implements Callable<Integer> {
+public final class AdoptCommand extends Subcommand {
   private static final String FIRST_SCENARIO = "primary-loses-power";
 
   @Parameters(paramLabel = "FILE", description = "Compose file.")
@@ -50,48 +46,45 @@ public final class AdoptCommand implements Callable<Integer> {
   @Option(
       names = "--profile",
       paramLabel = "NAME",
-      description = "A profile of Compose that is active in the copy. Repeatable.")
+      description = "Compose profile to enable in the copy. Can be repeated.")
   private List<String> profiles = List.of();
 
   @Option(
       names = "--env-file",
       paramLabel = "FILE",
-      description = "Compose's file with variables (default: .env beside the compose file).")
+      description = "File with variables for Compose (default: .env next to the Compose file).")
   private @Nullable Path variables;
 
   @Option(
       names = "--into",
       paramLabel = "FILE",
       description =
-          "Environment file to write (default: environment.yaml beside the compose file).")
+          "Environment file to write (default: environment.yaml next to the Compose file).")
   private @Nullable Path into;
 
-  @Option(names = "--force", description = "Overwrites an environment file.")
+  @Option(names = "--force", description = "Overwrites an existing environment file.")
   private boolean force;
 
   @Option(
       names = "--start",
-      description = "Also starts a copy, to show that it works, and removes it.")
+      description = "Also starts a copy to check that it works, then removes it.")
   private boolean start;
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() throws IOException {
+  ExitCode run() throws IOException {
     Path target = into == null ? file.resolveSibling("environment.yaml") : into;
     if (variables != null && !Files.isRegularFile(variables)) {
-      return InputErrors.report(
-          spec.commandLine(), List.of("--env-file: there is no file " + variables));
+      throw invalidInput("--env-file: no such file: " + variables);
     }
     if (Files.exists(target) && !(force && Files.isRegularFile(target))) {
-      return InputErrors.report(
-          spec.commandLine(),
-          List.of(target + ": it exists already; --force overwrites it, --into names another"));
+      throw invalidInput(
+          target
+              + ": the file already exists; use --force to overwrite it, or --into to choose"
+              + " another file");
     }
     Path folder = target.toAbsolutePath().normalize().getParent();
     if (folder == null || !Files.isDirectory(folder)) {
-      return InputErrors.report(
-          spec.commandLine(), List.of("--into: there is no folder for " + target));
+      throw invalidInput("--into: the folder for " + target + " does not exist; create it first");
     }
     var problems = new Problems();
     var project =
@@ -110,15 +103,15 @@ public final class AdoptCommand implements Callable<Integer> {
       CopyRequirements.check(plan.stream().toList(), problems);
     }
     if (adoption.isEmpty() || plan.isEmpty() || !problems.isEmpty()) {
-      return InputErrors.report(
-          spec.commandLine(), problems.inOrder().stream().map(Object::toString).toList());
+      problems.inOrder().forEach(problem -> errors.add(problem.toString()));
+      throw invalidInput();
     }
     Files.writeString(target, adoption.get().text());
-    PrintWriter out = spec.commandLine().getOut();
-    adoption.get().found().forEach((part, words) -> print(out, part, words));
-    adoption.get().unknown().forEach(words -> print(out, "not found", words));
-    notes.forEach(words -> print(out, "note", TerminalText.note(words)));
-    adoption.get().warnings().forEach(words -> print(out, "warning", TerminalText.note(words)));
+    PrintWriter out = out();
+    adoption.get().found().forEach((part, text) -> print(out, part, text));
+    adoption.get().unknown().forEach(text -> print(out, "not found", text));
+    notes.forEach(text -> print(out, "note", TerminalText.note(text)));
+    adoption.get().warnings().forEach(text -> print(out, "warning", TerminalText.note(text)));
     print(out, "wrote", target.toString());
     if (start) {
       startCopy(plan.get(), out);
@@ -126,7 +119,7 @@ public final class AdoptCommand implements Callable<Integer> {
     out.println();
     out.println(ShellCommand.of("run", FIRST_SCENARIO, "--environment", target.toString()));
     out.flush();
-    return ExitCode.HELD.number();
+    return ExitCode.HELD;
   }
 
   /** If the copy does not start, the command fails with the reason, and the file stays. */
@@ -140,12 +133,12 @@ public final class AdoptCommand implements Callable<Integer> {
       print(
           out,
           "started",
-          "a copy, steady after " + DurationText.seconds(world.monotonic().since(from)));
+          "a copy, which was healthy after " + DurationText.seconds(world.monotonic().since(from)));
     }
   }
 
-  private static void print(PrintWriter out, String part, String words) {
-    out.println("%-10s %s".formatted(part, TerminalText.line(words)));
+  private static void print(PrintWriter out, String part, String text) {
+    out.println("%-10s %s".formatted(part, TerminalText.line(text)));
     out.flush();
   }
 }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Allure 3, as a program of this machine.
+ * The Allure 3 command-line tool.
  *
- * @param command the words that call it
+ * @param command the command line that starts it
  */
 record AllureTool(List<String> command) {
   /** The version for machines without Allure 3. */
@@ -26,30 +26,30 @@ record AllureTool(List<String> command) {
    * options. Empty if there is neither.
    */
   static Optional<AllureTool> find() {
-    if (answer("allure", "--version").filter(version -> version.startsWith("3.")).isPresent()) {
+    if (output("allure", "--version").filter(version -> version.startsWith("3.")).isPresent()) {
       return Optional.of(new AllureTool(List.of("allure")));
     }
-    return answer("npx", "--version").map(_ -> new AllureTool(List.of("npx", "--yes", PACKAGE)));
+    return output("npx", "--version").map(_ -> new AllureTool(List.of("npx", "--yes", PACKAGE)));
   }
 
-  /** What users wait for while {@link #generate} runs. */
+  /** The progress message to print before {@link #generate}. */
   String progress() {
     return command.contains(PACKAGE)
-        ? "Making the report with "
+        ? "Generating the report with "
             + PACKAGE
-            + ". The first time npm downloads it, which can take minutes."
-        : "Making the report with Allure.";
+            + ". On first use npm downloads it, which can take several minutes."
+        : "Generating the report with Allure.";
   }
 
   /** What the program prints; empty if it cannot be started or fails. */
-  private static Optional<String> answer(String... words) {
+  private static Optional<String> output(String... arguments) {
     try {
       Process process =
-          new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+          new ProcessBuilder(arguments).redirectError(ProcessBuilder.Redirect.DISCARD).start();
       process.getOutputStream().close();
-      String answer =
+      String output =
           new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-      return process.waitFor() == 0 ? Optional.of(answer) : Optional.empty();
+      return process.waitFor() == 0 ? Optional.of(output) : Optional.empty();
     } catch (IOException missing) {
       return Optional.empty();
     } catch (InterruptedException e) {
@@ -63,17 +63,17 @@ record AllureTool(List<String> command) {
    *
    * @param work a folder for Allure's output, which becomes its working directory
    * @return the page
-   * @throws IOException with Allure's words, when it fails
+   * @throws IOException with Allure's output, when it fails
    */
   Path generate(List<Path> results, Path configuration, Path work) throws IOException {
     Path report = work.resolve("report");
-    List<String> words = new ArrayList<>(command);
-    words.addAll(List.of("generate", "--config", configuration.toString()));
-    words.addAll(List.of("--output", report.toString()));
-    results.stream().map(folder -> folder.toAbsolutePath().toString()).forEach(words::add);
+    List<String> arguments = new ArrayList<>(command);
+    arguments.addAll(List.of("generate", "--config", configuration.toString()));
+    arguments.addAll(List.of("--output", report.toString()));
+    results.stream().map(folder -> folder.toAbsolutePath().toString()).forEach(arguments::add);
     Path log = work.resolve("allure.log");
     Process process =
-        new ProcessBuilder(words)
+        new ProcessBuilder(arguments)
             .directory(work.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())

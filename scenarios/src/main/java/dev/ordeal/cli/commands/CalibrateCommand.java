@@ -1,14 +1,14 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.benchmarks.Benchmarks;
-import dev.ordeal.cli.options.OutputFolder;
+import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.Seeds;
+import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.containers.measures.LoggedTimes;
 import dev.ordeal.simulation.delays.Delay;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.delays.DelaysFile;
 import dev.ordeal.terminal.ExitCode;
-import dev.ordeal.trials.SimulationDelays;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,25 +17,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures in containers the delays that the simulation uses. */
 @Command(
     name = "calibrate",
-    mixinStandardHelpOptions = true,
     description = {
-      "Measures in containers the delays that the simulation imitates.",
-      "`ordeal trials` and `ordeal compare` use the written file with --delays FILE. Otherwise the"
-          + " simulation uses the delays that Ordeal ships."
+      "Measures real delays in containers, for use in the simulation.",
+      "Pass the resulting file to `trials`, `compare` or `certify` with --delays FILE. Otherwise"
+          + " the simulation uses its built-in delays."
     })
-public final class CalibrateCommand implements Callable<Integer> {
+public final class CalibrateCommand extends Subcommand {
   @Option(
       names = "--into",
       paramLabel = "FILE",
@@ -46,39 +41,22 @@ public final class CalibrateCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "RUNS",
       description = {
-        "Instead of measuring, updates the delays of servers and agents in FILE from the logs of"
-            + " the runs in this folder."
+        "Does not measure, but updates the server and agent delays in FILE from the logs of the"
+            + " runs in this folder."
       })
   private @Nullable Path from;
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    DelaysFile measured;
-    try {
-      checkInto();
-      measured = from == null ? measure(out) : readLogs(from);
-    } catch (IllegalArgumentException e) {
-      spec.commandLine().getErr().println(e.getMessage());
-      return ExitCode.BAD_INPUT.number();
-    }
+  ExitCode run() {
+    PrintWriter out = out();
+    // Checked first, since measuring takes minutes.
+    ResultFiles.problem("--into", into).ifPresent(errors::add);
+    requireValidInput();
+    DelaysFile measured = from == null ? measure(out) : readLogs(from);
     print(Delays.shipped(), measured.microseconds(), out);
     write(measured.json());
-    out.println("written: " + into);
-    return ExitCode.HELD.number();
-  }
-
-  /** Checks the output path first, since measuring takes minutes. */
-  private void checkInto() {
-    if (Files.isDirectory(into)) {
-      throw new IllegalArgumentException("--into: " + into + " is a folder; expected a file");
-    }
-    Optional<String> problem = OutputFolder.problem("--into", into.resolveSibling("."));
-    if (problem.isPresent()) {
-      throw new IllegalArgumentException(problem.get());
-    }
+    out.println("Delays written to " + into);
+    return ExitCode.HELD;
   }
 
   private DelaysFile measure(PrintWriter out) {
@@ -89,23 +67,24 @@ public final class CalibrateCommand implements Callable<Integer> {
 
   private DelaysFile readLogs(Path runs) {
     if (!Files.isDirectory(runs)) {
-      throw new IllegalArgumentException("--from: " + runs + ": there is no such folder");
+      throw invalidInput("--from: " + runs + ": there is no such folder");
     }
     SortedMap<String, List<Long>> times = LoggedTimes.below(runs);
     if (times.isEmpty()) {
-      throw new IllegalArgumentException(
+      throw invalidInput(
           "--from: "
               + runs
-              + ": there is no PostgreSQL log below it; expected run folders of containers");
+              + ": no PostgreSQL logs found; specify a folder with runs that used containers");
     }
     DelaysFile before =
-        (Files.exists(into) ? SimulationDelays.of(into) : SimulationDelays.shipped()).delays();
+        TrialOptions.readDelays("--into", Files.exists(into) ? into : null, errors).delays();
+    requireValidInput();
     return before.with(times, RealWorld.of(Seeds.random()).wallClock());
   }
 
   private static void print(Delays before, Delays measured, PrintWriter out) {
     out.printf(
-        "%-15s %9s %9s %9s   %9s%n", "milliseconds", "minimum", "median", "maximum", "shipped");
+        "%-15s %9s %9s %9s   %9s%n", "milliseconds", "minimum", "median", "maximum", "built-in");
     measured
         .byName()
         .forEach((name, delay) -> {
@@ -126,7 +105,7 @@ public final class CalibrateCommand implements Callable<Integer> {
       Files.createDirectories(into.toAbsolutePath().getParent());
       Files.writeString(into, text);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + into, e);
+      throw new UncheckedIOException("could not write " + into, e);
     }
   }
 }

@@ -23,9 +23,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Plays what is still needed of a certification, and prints how far it is. */
+/** Runs the remaining trials of a certification and prints the progress. */
 final class CertificationSession {
-  /** Trials of one scenario in a row, so that all scenarios meet the same load of the machine. */
+  /** Scenarios alternate after this many trials, so that all see the same machine load. */
   private static final int BLOCK = 10;
 
   private final CertificationState state;
@@ -37,7 +37,7 @@ final class CertificationSession {
 
   /**
    * @param sets the scenarios of the plan
-   * @param clocks of which nothing else is used
+   * @param clocks used only for its clocks
    */
   CertificationSession(
       CertificationState state, List<TrialSet> sets, World clocks, PrintWriter out) {
@@ -48,17 +48,17 @@ final class CertificationSession {
     printer = new CertificationPrinter(out, state.plan());
     CertificationPlan plan = state.plan();
     needed =
-        TrialOrder.interleaved(sets, plan.firstSeed(), plan.trials(), BLOCK).stops().stream()
+        TrialOrder.interleaved(sets, plan.firstSeed(), plan.trials(), BLOCK).trials().stream()
             .filter(next -> run.needs(next.set(), next.seed()))
             .toList();
   }
 
   /**
-   * Plays the trials, until every result stands.
+   * Runs the trials, until every result is decided.
    *
    * @return false if it was interrupted
    */
-  boolean play() {
+  boolean runTrials() {
     printer.printPlan();
     if (needed.isEmpty()) {
       return true;
@@ -75,13 +75,14 @@ final class CertificationSession {
     Runnable requestEnd =
         () -> {
           isEnding.set(true);
-          System.err.println("ordeal: the current trial is played to its end, since it counts");
+          System.err.println(
+              "ordeal: waiting for the current trial to finish, because its result counts");
         };
     try (var series =
             TrialSeries.withoutPages(
                 state.evidence(), state.plan().firstSeed(), state.plan().hasSameCluster());
         var _ = SignalHandler.install(requestEnd, () -> abandon(series))) {
-      return play(series, isEnding);
+      return runTrials(series, isEnding);
     }
   }
 
@@ -91,12 +92,12 @@ final class CertificationSession {
     series.close();
   }
 
-  private boolean play(TrialSeries series, AtomicBoolean isEnding) {
+  private boolean runTrials(TrialSeries series, AtomicBoolean isEnding) {
     var lines = new TrialLines(out, needed.size());
-    int played = 0;
+    int completed = 0;
     for (int i = 0; i < needed.size(); i++) {
       TrialOrder.NextTrial next = needed.get(i);
-      // A result may stand before the last trial.
+      // A result may be decided before the last trial.
       if (!run.needs(next.set(), next.seed())) {
         continue;
       }
@@ -108,24 +109,24 @@ final class CertificationSession {
               trial,
               SafetyFinding.ofTrial(
                   state.trials().getLast().trial(), state.plan().promiseNames())));
-      played++;
+      completed++;
       if (isEnding.get() || result.isEmpty()) {
         // Printed here, since the process ends with the signal handler.
         printer.printProgress(run.progress(), clocks.wallClock(), Duration.ZERO);
         printer.printSafety(state.trials());
-        out.println("Interrupted; the same command continues.");
+        out.println("Interrupted; run the same command again to continue.");
         out.flush();
         return false;
       }
       boolean isLast = run.progress().hasEnded() || i + 1 == needed.size();
-      if (!isLast && (played == 1 || played % BLOCK == 0)) {
+      if (!isLast && (completed == 1 || completed % BLOCK == 0)) {
         printer.printProgress(run.progress(), clocks.wallClock(), left(needed.size() - i - 1));
       }
     }
     return true;
   }
 
-  /** Once a day, since the certificate states the error of the same day. */
+  /** Once a day, since a certificate states the measurement error on the day of its trials. */
   private void measureInstrument() {
     Optional<LocalDate> last =
         CertificationState.instrument(state.folder())
@@ -133,19 +134,19 @@ final class CertificationSession {
     if (last.equals(Optional.of(LocalDate.ofInstant(clocks.wallClock(), ZoneOffset.UTC)))) {
       return;
     }
-    out.println("Measuring the instruments' error by outages of known length, about a minute ...");
+    out.println("Calibrating with outages of known length; this takes about a minute ...");
     out.flush();
     InstrumentError error = InstrumentCheck.measure(state.folder().resolve("instrument"));
     CertificationState.write(state.folder(), error);
     out.printf(
         Locale.ROOT,
-        "  at most %.1f ms in %d outages%n",
+        "  measurement error: at most %.1f ms in %d outages%n",
         Math.abs(error.worstSeconds()) * 1e3,
         error.outages());
     out.flush();
   }
 
-  /** How long {@code count} trials will take, by those that were played. */
+  /** How long {@code count} trials will take, estimated from the completed ones. */
   private Duration left(int count) {
     double each = state.trials().stream().mapToDouble(StoredTrial::seconds).average().orElse(0);
     return Duration.ofMillis(Math.round(each * count * 1e3));

@@ -36,27 +36,22 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** Plays the trials that show or refute an objective, and writes a certificate. */
+/** Runs the trials that show or refute an objective, and writes a certificate. */
 @Command(
     name = "certify",
-    mixinStandardHelpOptions = true,
     description = {
-      "Plays as many trials as it takes to show how often promises are kept, and writes a signed"
-          + " certificate.",
-      "The number is fixed before the first trial. After an interruption the same command"
-          + " continues.",
-      "Exit code 0: everything was shown, or all trials of a shard were played; 1: a promise was"
-          + " refuted; 3: something was neither shown nor refuted."
+      "Runs enough trials to show how often promises hold, and writes a signed certificate.",
+      "The number of trials is fixed in advance. After an interruption, run the same command again"
+          + " to continue.",
+      "Exit codes: 0 if all promises were shown or a shard is complete; 1 if a promise was"
+          + " refuted; 3 if a promise was neither shown nor refuted."
     })
-public final class CertifyCommand implements Callable<Integer> {
+public final class CertifyCommand extends Subcommand {
   @Mixin private ObjectiveArguments objectiveArguments = new ObjectiveArguments();
 
   @Mixin private EnvironmentOptions environmentOptions = new EnvironmentOptions();
@@ -66,21 +61,21 @@ public final class CertifyCommand implements Callable<Integer> {
   @Option(
       names = SimulationDelays.OPTION,
       paramLabel = "FILE",
-      description = "Delays of the simulation, from `ordeal calibrate`.")
+      description = "File with delays for the simulation, as written by `ordeal calibrate`.")
   private @Nullable Path delays;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "First seed, then counted up (default: random).")
+      description = "First random seed; each further run adds 1 (default: random).")
   private @Nullable Long seed;
 
   @Option(
       names = "--shard",
       paramLabel = "I/N",
       description =
-          "Plays every Nth trial only, beginning with the Ith. All shards need the same --seed;"
-              + " `ordeal merge` combines their folders.")
+          "Runs only part I of N of the trials. All shards need the same --seed; `ordeal merge`"
+              + " combines their folders.")
   private String shard = "1/1";
 
   @Option(
@@ -94,7 +89,7 @@ public final class CertifyCommand implements Callable<Integer> {
       names = "--key",
       paramLabel = "FILE",
       description =
-          "Private key that signs, created if missing (default:"
+          "Private key for signing the certificate; created if missing (default:"
               + " ~/.config/ordeal/certificate-key.pem).")
   private Path key = SigningKey.usualFile();
 
@@ -102,44 +97,39 @@ public final class CertifyCommand implements Callable<Integer> {
       names = "--earlier-attempt",
       paramLabel = "TEXT",
       description =
-          "How an earlier certification of this objective ended; the certificate states it."
-              + " Repeatable.")
+          "Records in the certificate how an earlier attempt at this objective ended. Can be"
+              + " repeated.")
   private List<String> earlierAttempts = List.of();
 
   private final SequencedSet<String> notes = new LinkedHashSet<>();
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
-    List<String> errors = new ArrayList<>();
+  ExitCode run() {
     var problems = new Problems();
     Optional<ChosenEnvironment> chosen = environmentOptions.chosenEnvironment(problems);
     problems.inOrder().stream().map(TrialOptions::line).forEach(errors::add);
     Optional<Objective> objective =
         errors.isEmpty() ? objectiveArguments.read(chosen, errors) : Optional.empty();
-    List<TrialSet> sets = objective.map(found -> sets(found, errors)).orElse(List.of());
+    List<TrialSet> sets = objective.map(found -> sets(found)).orElse(List.of());
     cluster.check(sets, errors);
     Optional<Shard> part = Shard.read(shard);
     if (part.isEmpty()) {
-      errors.add("--shard: `" + shard + "` is no shard; as 1/4, 2/4, 3/4 and 4/4");
+      errors.add(InputErrors.invalidShard(shard));
     } else if (part.get().of() > 1 && seed == null) {
-      errors.add("--seed: all shards need the same one; as --seed 1");
+      errors.add("--shard requires --seed; use the same seed for all shards, such as --seed 1");
     }
-    Path place =
+    Path target =
         folder == null ? Path.of("runs", "certification-" + objectiveArguments.name()) : folder;
-    OutputFolder.problem("--folder", place).ifPresent(errors::add);
-    if (!errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
-    }
-    Optional<CertificationState.Content> begun =
-        CertificationState.isIn(place)
-            ? Optional.of(CertificationState.read(place))
+    OutputFolder.problem("--folder", target).ifPresent(errors::add);
+    requireValidInput();
+    Optional<CertificationState.Content> existing =
+        CertificationState.isIn(target)
+            ? Optional.of(CertificationState.read(target))
             : Optional.empty();
     long first =
         seed != null
             ? seed
-            : begun.map(content -> content.plan().firstSeed()).orElseGet(Seeds::random);
+            : existing.map(content -> content.plan().firstSeed()).orElseGet(Seeds::random);
     World clocks = RealWorld.of(first);
     var plan =
         CertificationPlan.of(
@@ -149,79 +139,80 @@ public final class CertifyCommand implements Callable<Integer> {
             part.orElseThrow(),
             cluster.isSame(),
             earlierAttempts.isEmpty()
-                ? begun.flatMap(content -> content.plan().earlierAttempts()).orElse(List.of())
+                ? existing.flatMap(content -> content.plan().earlierAttempts()).orElse(List.of())
                 : earlierAttempts,
             clocks.wallClock());
-    Optional<String> difference = begun.flatMap(content -> content.refusalOf(plan));
+    Optional<String> difference = existing.flatMap(content -> content.refusalOf(plan));
     if (difference.isPresent()) {
-      return InputErrors.report(
-          spec.commandLine(),
-          List.of(
-              "%s: it holds another certification: %s; another --folder begins a new one"
-                  .formatted(place, difference.get())));
+      throw invalidInput(
+          ("%s: the folder contains a different certification: %s; use another --folder to start a"
+                  + " new one")
+              .formatted(target, difference.get()));
     }
-    if (begun.isPresent()) {
-      Shard stored = begun.get().plan().shard();
+    if (existing.isPresent()) {
+      Shard stored = existing.get().plan().shard();
       if (!stored.equals(plan.shard())) {
-        return InputErrors.report(
-            spec.commandLine(), List.of(otherShard(place, stored, plan.shard())));
+        throw invalidInput(otherShard(target, stored, plan.shard()));
       }
-      CertificationReport.requireConsistent(begun.get(), place);
-      KeptRuns.checked(begun.get(), place);
+      CertificationReport.requireConsistent(existing.get(), target);
+      KeptRuns.checked(existing.get(), target);
     }
-    // Read or made before hours of trials, not after them. Shards are signed when they are merged.
+    // Load the key now, so that an error does not come after hours of trials. Shards are signed
+    // when they are merged.
     Optional<SigningKey> signingKey =
         part.get().of() == 1 ? Optional.of(SigningKey.at(key)) : Optional.empty();
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     notes.forEach(out::println);
     try (var state =
-        begun.isPresent()
-            ? CertificationState.open(place)
-            : CertificationState.begin(place, plan)) {
-      if (!new CertificationSession(state, sets, clocks, out).play()) {
-        return ExitCode.INCONCLUSIVE.number();
+        existing.isPresent()
+            ? CertificationState.open(target)
+            : CertificationState.begin(target, plan)) {
+      if (!new CertificationSession(state, sets, clocks, out).runTrials()) {
+        return ExitCode.INCONCLUSIVE;
       }
       if (signingKey.isEmpty()) {
         new CertificationPrinter(out, state.plan()).printSafety(state.trials());
         out.println(
-            "Shard %s is complete; `ordeal merge FOLDER... --into FOLDER` combines all shards."
+            "Shard %s is complete. Combine all shards with `ordeal merge FOLDER... --into FOLDER`."
                 .formatted(state.plan().shard()));
-        return ExitCode.HELD.number();
+        return ExitCode.HELD;
       }
       var content = new CertificationState.Content(state.plan().locatedAs(plan), state.trials());
-      return CertificateOutput.write(content, place, signingKey.get(), out).number();
+      return CertificateOutput.write(content, target, signingKey.get(), out);
     }
   }
 
-  private static String otherShard(Path place, Shard stored, Shard asked) {
+  private static String otherShard(Path target, Shard stored, Shard requested) {
     if (stored.equals(Shard.ALL)) {
-      return "%s: it holds a whole certification, not shard %s; another --folder for each shard"
-          .formatted(place, asked);
+      return "%s: the folder contains an unsharded certification, not shard %s; use a separate --folder for each shard"
+          .formatted(target, requested);
     }
-    return asked.equals(Shard.ALL)
-        ? "%s: it holds only shard %s; --shard %s continues it, `ordeal merge` combines all shards"
-            .formatted(place, stored, stored)
-        : "%s: it holds shard %s, not %s; another --folder for each shard"
-            .formatted(place, stored, asked);
+    return requested.equals(Shard.ALL)
+        ? "%s: the folder contains only shard %s; continue it with --shard %s, or combine all shards with `ordeal merge`"
+            .formatted(target, stored, stored)
+        : "%s: the folder contains shard %s, not %s; use a separate --folder for each shard"
+            .formatted(target, stored, requested);
   }
 
   /** The scenarios of the objective under the chosen agent. */
-  private List<TrialSet> sets(Objective objective, List<String> errors) {
+  private List<TrialSet> sets(Objective objective) {
     var problems = new Problems();
     boolean simulated = environmentOptions.isSimulated(errors);
     Optional<SimulationDelays> delaysOfSets =
-        simulated ? Optional.of(TrialOptions.readDelays(delays, errors)) : Optional.empty();
+        simulated
+            ? Optional.of(TrialOptions.readDelays(SimulationDelays.OPTION, delays, errors))
+            : Optional.empty();
     List<TrialSet> sets = new ArrayList<>();
     for (Objective.ScenarioFile scenario : objective.scenarios()) {
       Scenario written = scenario.scenario();
       AgentChoice.under(environmentOptions.agent(), written, problems)
-          .filter(played -> !simulated || Simulation.takes(played, problems))
-          .ifPresent(played -> {
+          .filter(effective -> !simulated || Simulation.takes(effective, problems))
+          .ifPresent(effective -> {
             TrialSet set =
-                TrialSet.of(scenario.path(), played, delaysOfSets)
+                TrialSet.of(scenario.path(), effective, delaysOfSets)
                     .on(environmentOptions.environment());
             sets.add(set);
-            AgentDescription.replacedTimes(written, played)
+            AgentDescription.replacedTimes(written, effective)
                 .ifPresent(text ->
                     notes.add("note: %s under %s: %s".formatted(set.name(), set.agent(), text)));
           });

@@ -1,33 +1,27 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.InputErrors;
+import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.TrialOptions;
-import dev.ordeal.cli.options.TrialResultFiles;
 import dev.ordeal.cli.output.ComparisonPrinter;
+import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/**
- * Plays the same scenarios under several agents in alternating blocks, and compares the results.
- */
+/** Runs the same scenarios under several agents in alternating blocks, and compares the results. */
 @Command(
     name = "compare",
-    mixinStandardHelpOptions = true,
     description = {
-      "Runs scenarios under several agents and compares their times.",
-      "The agents take turns and get the same seeds. Without --agent they are reference:minimum and"
+      "Runs scenarios with several agents and compares the measured times.",
+      "The agents take turns and get the same seeds. The default agents are reference:minimum and"
           + " patroni:minimum."
     })
-public final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand extends Subcommand {
   private static final List<String> DEFAULT_AGENTS =
       List.of("reference:minimum", "patroni:minimum");
 
@@ -37,34 +31,27 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--block",
       paramLabel = "N",
       description = {
-        "Trials in a row under one agent (default: ${DEFAULT-VALUE}). Small blocks even out the"
-            + " machine's changing load, large ones save time."
+        "Consecutive trials per agent (default: ${DEFAULT-VALUE}). Small blocks even out changes"
+            + " in the machine's load; large blocks save time."
       })
   private int block = 5;
 
-  @Mixin private TrialResultFiles resultFiles = new TrialResultFiles();
-
-  @Spec private CommandLine.Model.CommandSpec spec;
+  @Mixin private ResultFiles resultFiles = new ResultFiles();
 
   @Override
-  public Integer call() {
-    List<String> errors = new ArrayList<>();
+  ExitCode run() {
     List<TrialSet> sets = options.sets(DEFAULT_AGENTS, errors);
-    if (block < 1) {
-      errors.add("--block: expected a positive number, not `" + block + "`");
-    }
+    InputErrors.checkPositive("--block", block, errors);
     errors.addAll(resultFiles.problems());
-    if (!errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
-    }
+    requireValidInput();
     long first = options.firstSeed();
     PrintWriter out = resultFiles.textOut(spec.commandLine());
     options.notes().forEach(out::println);
     var order = TrialOrder.interleaved(sets, first, options.count(), block);
     List<FinishedTrial> all =
-        order.play(first, options.folder("compare", first), options.isSameCluster(), out);
+        order.run(first, options.folder("compare", first), options.isSameCluster(), out);
     new ComparisonPrinter(out).print(all);
-    resultFiles.write(all, order.stops().size(), spec.commandLine());
-    return order.exitCode(all).number();
+    resultFiles.write(all, order.trials().size(), spec.commandLine());
+    return order.exitCode(all);
   }
 }

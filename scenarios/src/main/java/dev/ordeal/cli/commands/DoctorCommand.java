@@ -6,8 +6,7 @@ import dev.ordeal.benchmarks.SimulationRun;
 import dev.ordeal.benchmarks.SimulationUse;
 import dev.ordeal.benchmarks.Turnover;
 import dev.ordeal.benchmarks.TurnoverRun;
-import dev.ordeal.cli.options.InputErrors;
-import dev.ordeal.cli.options.OutputFolder;
+import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.output.EngineCheck;
 import dev.ordeal.cli.output.ImageCheck;
 import dev.ordeal.containers.EngineAbility;
@@ -21,14 +20,11 @@ import dev.ordeal.trials.JavaErrors;
 import dev.ordeal.world.RealWorld;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Checks whether this machine can run scenarios and prints the versions used; with an option,
@@ -36,69 +32,65 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "doctor",
-    mixinStandardHelpOptions = true,
     description = {
       "Checks whether this machine can run scenarios.",
-      "Prints the installed versions, and what the container engine can and cannot do. With an"
-          + " option it measures Ordeal itself instead, and ends with 1 if a limit is exceeded."
+      "Prints the installed versions, and what the container engine can and cannot do. The options"
+          + " benchmark Ordeal itself instead; the exit code is then 1 if a limit is exceeded."
     })
-public final class DoctorCommand implements Callable<Integer> {
-  @Option(names = "--calibrate", description = "Error of measured outages whose length is known.")
+public final class DoctorCommand extends Subcommand {
+  @Option(
+      names = "--calibrate",
+      description = "Measures the timing error, using outages of known length.")
   private boolean calibrate;
 
   @Option(
       names = "--at-rest",
       description = {
-        "Memory and CPU time of an idle environment and of the sensors; start time of an agent."
+        "Measures the memory and CPU use of an idle environment and of the sensors, and the"
+            + " startup time of an agent."
       })
   private boolean atRest;
 
   @Option(
       names = "--throughput",
       description =
-          "Writes per second with and without Toxiproxy; delays in the schedule of writes.")
+          "Measures writes per second with and without Toxiproxy, and how late scheduled writes"
+              + " are sent.")
   private boolean throughput;
 
   @Option(
       names = "--turnover",
       description = {
-        "Time to start, reset and remove an environment, and to switch to a spare one."
+        "Measures the time to start, reset and remove an environment, and to switch to a spare one."
       })
   private boolean turnover;
 
   @Option(
       names = "--simulation",
-      description = {"Speed and memory of the simulation."})
+      description = {"Measures the speed and memory use of the simulation."})
   private boolean simulation;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "FOLDER",
-      description = "Folder for the evidence of --calibrate (default: ${DEFAULT-VALUE}).")
-  private Path runs = Path.of("runs");
-
-  @Spec private CommandLine.Model.CommandSpec spec;
+  @Mixin private RunsOption runs = new RunsOption();
 
   @Override
-  public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
+  ExitCode run() {
+    PrintWriter out = out();
     boolean needsEnvironment = calibrate || atRest || throughput;
     if (Stream.of(needsEnvironment, turnover, simulation).filter(each -> each).count() > 1) {
       throw new CommandLine.ParameterException(
           spec.commandLine(),
-          "--simulation and --turnover cannot be combined with other measurements");
+          "--simulation and --turnover cannot be combined with other benchmarks; run them"
+              + " separately");
     }
     if (turnover) {
-      return measureTurnover(out).number();
+      return measureTurnover(out);
     }
     if (!needsEnvironment) {
-      return (simulation ? measureSimulation(out) : check(out)).number();
+      return simulation ? measureSimulation(out) : check(out);
     }
-    List<String> errors = OutputFolder.problem("--runs", runs).stream().toList();
-    if (!errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
-    }
-    return measure(out).number();
+    runs.check(errors);
+    requireValidInput();
+    return measure(out);
   }
 
   private ExitCode measure(PrintWriter out) {
@@ -107,7 +99,7 @@ public final class DoctorCommand implements Callable<Integer> {
       // First, since the other measurements write data.
       good &= !atRest || benchmarks.atRest();
       good &= !throughput || benchmarks.throughput();
-      good &= !calibrate || benchmarks.calibrate(runs);
+      good &= !calibrate || benchmarks.calibrate(runs.path());
     }
     return good ? ExitCode.HELD : ExitCode.BROKEN;
   }
@@ -129,7 +121,7 @@ public final class DoctorCommand implements Callable<Integer> {
     out.printf(
         "%d blocks of %d runs; in each run three nodes, 100 writes/s, all sensors, four server"
             + " crashes and four power losses …%n",
-        SimulationRun.BLOCKS, SimulationRun.PLAYS);
+        SimulationRun.BLOCKS, SimulationRun.RUNS);
     out.flush();
     SimulationUse found =
         SimulationRun.of(RealWorld.of(1), block -> MeasurePrinter.print(block, out));
@@ -139,7 +131,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private static ExitCode check(PrintWriter out) {
     out.println("java        " + Runtime.version());
-    out.println("processors  " + Runtime.getRuntime().availableProcessors());
+    out.println("CPUs        " + Runtime.getRuntime().availableProcessors());
     if (ManagementFactory.getOperatingSystemMXBean()
         instanceof com.sun.management.OperatingSystemMXBean system) {
       out.printf(

@@ -2,33 +2,26 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.EnvironmentSelection;
 import dev.ordeal.host.control.ControlRequest;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
+import dev.ordeal.terminal.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Ends a running environment. */
-@Command(
-    name = "down",
-    mixinStandardHelpOptions = true,
-    description = "Heals all faults and removes the environment that is up.")
-public final class DownCommand implements Callable<Integer> {
+@Command(name = "down", description = "Heals all faults and removes the running environment.")
+public final class DownCommand extends Subcommand {
   @Option(
       names = "--take-spare",
       description =
-          "Continues with the spare environment of `up --spare`, and prepares the next one.")
+          "Switches to the spare environment prepared by `up --spare`, and prepares a new spare.")
   private boolean takeSpare;
 
   @Mixin private EnvironmentSelection selection = new EnvironmentSelection();
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
-    return selection.ask(
-        ControlRequest.of(takeSpare ? ControlRequest.Ask.TAKE_SPARE : ControlRequest.Ask.END),
+  ExitCode run() {
+    return selection.send(
+        ControlRequest.of(takeSpare ? ControlRequest.Kind.TAKE_SPARE : ControlRequest.Kind.END),
         spec.commandLine());
   }
 }

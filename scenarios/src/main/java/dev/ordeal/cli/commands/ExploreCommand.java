@@ -1,48 +1,42 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.certify.Shard;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.options.ShippedEnvironments;
 import dev.ordeal.cli.output.ExplorationPrinter;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.explore.Exploration;
+import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.yaml.Quantity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** Plays random fault schedules in simulation until one breaks a promise. */
+/** Runs random fault schedules in simulation until one breaks a promise. */
 @Command(
     name = "explore",
-    mixinStandardHelpOptions = true,
     description = {
       "Runs random fault schedules in simulation until a promise breaks.",
-      "Shortens that schedule and writes it as a scenario file. An exploration that the folder"
-          + " already has is continued."
+      "Minimizes that schedule and writes it as a scenario file. If the folder already contains an"
+          + " exploration, it is continued."
     })
-public final class ExploreCommand implements Callable<Integer> {
-  private static final Pattern SHARD = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
-  private static final int SHRINKING_PLAYS = 400;
+public final class ExploreCommand extends Subcommand {
+  private static final int SHRINKING_RUNS = 400;
 
   @Option(
       names = "--environment",
       split = ",",
       paramLabel = "ENVIRONMENT,...",
       hideParamSyntax = true,
-      description = "Environments of the schedules (default: all shipped).")
+      description = "Environments to explore (default: all built-in ones).")
   private List<String> environments = EnvironmentLibrary.shippedNames();
 
   @Option(
@@ -58,7 +52,7 @@ public final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "First seed, then counted up (default: ${DEFAULT-VALUE}).")
+      description = "First random seed; each further schedule adds 1 (default: ${DEFAULT-VALUE}).")
   private long seed = 1;
 
   @Option(
@@ -76,60 +70,47 @@ public final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--jobs",
       paramLabel = "N",
-      description = "Schedules run in parallel (default: one per processor).")
+      description = "Schedules run in parallel (default: one per CPU).")
   private int jobs = Runtime.getRuntime().availableProcessors();
 
   @Option(names = "--keep-going", description = "Continues after a broken promise.")
   private boolean keepGoing;
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
-    List<String> errors = new ArrayList<>();
-    Optional<Exploration.Settings> settings = settings(errors);
-    if (settings.isEmpty() || !errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
-    }
-    PrintWriter out = spec.commandLine().getOut();
+  ExitCode run() {
+    Exploration.Settings settings = settings();
+    PrintWriter out = out();
     var printer = new ExplorationPrinter(out);
-    var exploration = new Exploration(settings.get(), Set.of());
+    var exploration = new Exploration(settings, Set.of());
     out.println("first seed: " + seed + ", folder: " + folder);
     try (var _ = SignalHandler.install(exploration::interrupt, () -> {})) {
-      return printer.print(exploration.explore(printer::line)).number();
+      return printer.print(exploration.explore(printer::line));
     }
   }
 
-  private Optional<Exploration.Settings> settings(List<String> errors) {
+  private Exploration.Settings settings() {
     errors.addAll(ShippedEnvironments.problems(environments));
     Optional<Duration> limit = Optional.ofNullable(time).flatMap(Quantity::duration);
     if (time != null && limit.isEmpty()) {
-      errors.add("--time: `" + time + "` is not a duration; such as 90s or 10m");
+      errors.add(InputErrors.invalidTime(time));
     }
     OutputFolder.problem("--folder", folder).ifPresent(errors::add);
-    if (runs < 1 || jobs < 1) {
-      errors.add("--runs, --jobs: expected positive numbers");
-    }
-    Matcher parts = SHARD.matcher(shard);
-    if (!parts.matches()
-        || Integer.parseInt(parts.group(1)) < 1
-        || Integer.parseInt(parts.group(1)) > Integer.parseInt(parts.group(2))) {
-      errors.add("--shard: `" + shard + "` is not a shard; such as 1/4, 2/4, 3/4 and 4/4");
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Exploration.Settings(
-            environments,
-            seed,
-            limit.isPresent() && !spec.commandLine().getParseResult().hasMatchedOption("--runs")
-                ? Long.MAX_VALUE
-                : runs,
-            limit,
-            Integer.parseInt(parts.group(1)),
-            Integer.parseInt(parts.group(2)),
-            jobs,
-            keepGoing,
-            SHRINKING_PLAYS,
-            folder));
+    InputErrors.checkPositive("--runs", runs, errors);
+    InputErrors.checkPositive("--jobs", jobs, errors);
+    Shard part = Shard.read(shard).orElseThrow(() -> invalidInput(InputErrors.invalidShard(shard)));
+    requireValidInput();
+    return new Exploration.Settings(
+        environments,
+        seed,
+        limit.isPresent() && !spec.commandLine().getParseResult().hasMatchedOption("--runs")
+            ? Long.MAX_VALUE
+            : runs,
+        limit,
+        part.number(),
+        part.of(),
+        jobs,
+        keepGoing,
+        SHRINKING_RUNS,
+        folder);
   }
 }

@@ -11,44 +11,35 @@ import dev.ordeal.yaml.Problems;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Lists the scenarios of a folder. */
-@Command(
-    name = "list",
-    mixinStandardHelpOptions = true,
-    description = "Lists the scenarios of the library, or of a folder.")
-public final class ListCommand implements Callable<Integer> {
+@Command(name = "list", description = "Lists the scenarios of the library, or of a folder.")
+public final class ListCommand extends Subcommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "FOLDER",
       description = "Folder with scenarios (default: the library).")
-  private Path folder = Path.of(System.getProperty("ordeal.home", "."), "scenarios", "library");
-
-  @Spec private CommandLine.Model.CommandSpec spec;
+  private Path folder = LibraryNames.library();
 
   @Override
-  public Integer call() {
+  ExitCode run() {
     if (!Files.isDirectory(folder)) {
-      spec.commandLine().getErr().println(folder + ":1:1: there is no such folder");
-      return ExitCode.BAD_INPUT.number();
+      throw invalidInput(folder + ":1:1: there is no such folder");
     }
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     for (Path file : ScenarioFiles.in(folder)) {
       out.println(LibraryNames.of(file));
       out.println(
           "    "
               + ScenarioReader.read(file, new Problems())
                   .map(ListCommand::describe)
-                  .orElse("(invalid; `ordeal validate` lists the errors)"));
+                  .orElse("(invalid; run `ordeal validate` to see the errors)"));
     }
-    return ExitCode.HELD.number();
+    return ExitCode.HELD;
   }
 
   private static String describe(Scenario scenario) {

@@ -1,13 +1,13 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.certificate.SigningKey;
+import dev.ordeal.certify.CertificationPage;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.JoinedShards;
 import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.Progress;
 import dev.ordeal.certify.StoredTrial;
-import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.output.CertificateOutput;
 import dev.ordeal.cli.output.CertificationPrinter;
@@ -21,19 +21,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Merges the shards of an exploration, or of a certification. */
 @Command(
     name = "merge",
-    mixinStandardHelpOptions = true,
     description = "Combines the shards of an exploration or a certification and prints the result.")
-public final class MergeCommand implements Callable<Integer> {
+public final class MergeCommand extends Subcommand {
   @Parameters(arity = "1..*", paramLabel = "FOLDER", description = "Folders written with --shard.")
   private List<Path> folders = List.of();
 
@@ -41,49 +37,50 @@ public final class MergeCommand implements Callable<Integer> {
       names = "--into",
       paramLabel = "FOLDER",
       description =
-          "Also writes the combined folder here, with the certificate of a certification.")
+          "Also writes the merged result to this folder; for a certification, with its"
+              + " certificate.")
   private Optional<Path> into = Optional.empty();
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "Private key that signs a certificate, as in `ordeal certify`.")
+      description = "Private key for signing the certificate, as in `ordeal certify`.")
   private Path key = SigningKey.usualFile();
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
+  ExitCode run() {
     if (folders.stream().anyMatch(CertificationState::isIn)) {
-      return certification().number();
+      return certification();
     }
-    List<String> errors = new ArrayList<>();
     folders.stream()
         .filter(folder -> !ExplorationState.isIn(folder))
-        .forEach(folder -> errors.add(folder + ": there is no exploration in this folder"));
+        .forEach(folder ->
+            errors.add(
+                folder
+                    + ": no exploration found; specify folders written by `ordeal explore` or"
+                    + " `ordeal certify`"));
     into.flatMap(folder -> OutputFolder.problem("--into", folder)).ifPresent(errors::add);
-    if (!errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
-    }
+    requireValidInput();
     ExplorationState sum =
         folders.stream().map(ExplorationState::read).reduce(ExplorationState::and).orElseThrow();
     into.ifPresent(sum::write);
-    return new ExplorationPrinter(spec.commandLine().getOut()).print(sum).number();
+    return new ExplorationPrinter(out()).print(sum);
   }
 
   private ExitCode certification() {
-    List<String> errors = new ArrayList<>();
     folders.stream()
         .filter(folder -> !CertificationState.isIn(folder))
-        .forEach(folder -> errors.add(folder + ": there is no certification in this folder"));
+        .forEach(folder ->
+            errors.add(
+                folder
+                    + ": no certification found; specify only folders written by `ordeal"
+                    + " certify`"));
     into.flatMap(folder -> OutputFolder.problem("--into", folder)).ifPresent(errors::add);
     into.filter(CertificationState::isIn)
         .ifPresent(folder ->
-            errors.add("--into: " + folder + " already holds a certification; a new folder"));
-    if (!errors.isEmpty()) {
-      InputErrors.report(spec.commandLine(), errors);
-      return ExitCode.BAD_INPUT;
-    }
+            errors.add(
+                "--into: " + folder + " already contains a certification; specify a new folder"));
+    requireValidInput();
     JoinedShards joined = JoinedShards.of(folders);
     List<StoredTrial> checked = new ArrayList<>();
     for (Path folder : folders) {
@@ -92,7 +89,7 @@ public final class MergeCommand implements Callable<Integer> {
       checked.addAll(shard.trials());
     }
     CertificationState.Content content = joined.content();
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     var printer = new CertificationPrinter(out, content.plan());
     printer.printPlan();
     var progress = new Progress(content.plan(), content.trials());
@@ -102,7 +99,7 @@ public final class MergeCommand implements Callable<Integer> {
       printer.printSafety(checked);
       out.println(
           "Trials are missing, so there is no result yet; "
-              + into.map(folder -> "`ordeal certify` with --folder " + folder + " plays them")
+              + into.map(folder -> "run them with `ordeal certify` and --folder " + folder)
                   .orElse("merge all shards"));
       return ExitCode.INCONCLUSIVE;
     }
@@ -115,7 +112,7 @@ public final class MergeCommand implements Callable<Integer> {
       content = KeptRuns.checked(content, folder);
     }
     printer.printResults(CertificationReport.of(content, Path.of(""), Optional.empty()));
-    out.println("No certificate was written; --into FOLDER writes one.");
-    return CertificateOutput.exitCode(progress.result());
+    out.println("No certificate was written; add --into FOLDER to write one.");
+    return ExitCode.of(CertificationPage.outcome(progress.result()));
   }
 }

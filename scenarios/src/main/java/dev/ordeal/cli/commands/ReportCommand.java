@@ -3,7 +3,6 @@ package dev.ordeal.cli.commands;
 import dev.ordeal.allure.AllureWriter;
 import dev.ordeal.allure.ReportConfiguration;
 import dev.ordeal.allure.ReportPage;
-import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.results.JudgedRun;
 import dev.ordeal.evidence.RunFolder;
@@ -17,29 +16,25 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Makes an Allure report of stored runs and of the results of tests. */
 @Command(
     name = "report",
-    mixinStandardHelpOptions = true,
     description = {
-      "Makes an Allure report, one HTML file, with the times of earlier reports.",
-      "Needs Allure 3, or npm to fetch it."
+      "Generates an Allure report as one HTML file, with trends from earlier reports.",
+      "Requires Allure 3, or npm to download it."
     })
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends Subcommand {
   private static final Path RESULTS_OF_TESTS = Path.of("target", "allure-results");
 
   @Parameters(
       arity = "0..*",
       paramLabel = "FOLDER",
       description = {
-        "Run folders, folders of such, or folders of Allure results (default:"
+        "Run folders, their parent folders, or folders with Allure results (default:"
             + " target/allure-results, which `mvn verify` writes)."
       })
   private List<Path> folders = List.of(RESULTS_OF_TESTS);
@@ -47,23 +42,20 @@ public final class ReportCommand implements Callable<Integer> {
   @Option(
       names = "--output",
       paramLabel = "FILE",
-      description = "The report (default: ${DEFAULT-VALUE}).")
+      description = "Report file to write (default: ${DEFAULT-VALUE}).")
   private Path output = Path.of("allure-report.html");
 
   @Option(
       names = "--history",
       paramLabel = "FILE",
       description = {
-        "The results of earlier reports, to which this one is added (default: ${DEFAULT-VALUE})."
-            + " Keep it between builds."
+        "History file to which each report adds its results (default: ${DEFAULT-VALUE}). Keep it"
+            + " between builds."
       })
   private Path history = Path.of("allure-history.jsonl");
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() throws IOException {
-    List<String> errors = new ArrayList<>();
+  ExitCode run() throws IOException {
     List<Path> runs = new ArrayList<>();
     List<Path> results = new ArrayList<>();
     for (Path folder : folders) {
@@ -73,24 +65,24 @@ public final class ReportCommand implements Callable<Integer> {
         List<Path> found = runsIn(folder);
         runs.addAll(found);
         if (found.isEmpty()) {
-          errors.add(folder + ":1:1: there is neither a run nor an Allure result");
+          errors.add(
+              folder
+                  + ":1:1: no runs or Allure results found; specify a run folder, or run `mvn"
+                  + " verify` first");
         }
       }
     }
     ResultFiles.problem("--output", output).ifPresent(errors::add);
     ResultFiles.problem("--history", history).ifPresent(errors::add);
-    if (!errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
-    }
+    requireValidInput();
     Optional<AllureTool> allure = AllureTool.find();
     if (allure.isEmpty()) {
-      spec.commandLine()
-          .getErr()
+      err()
           .println(
-              "ordeal: Allure 3 is needed; `npm install --global "
+              "ordeal: could not find Allure 3 or npx; install Allure with `npm install --global "
                   + AllureTool.PACKAGE
-                  + "` installs it");
-      return ExitCode.COULD_NOT_RUN.number();
+                  + "`");
+      return ExitCode.COULD_NOT_RUN;
     }
     Path work = Files.createTempDirectory("ordeal-report-");
     try {
@@ -101,22 +93,20 @@ public final class ReportCommand implements Callable<Integer> {
       if (!runs.isEmpty()) {
         results.add(ofRuns);
       }
-      if (!errors.isEmpty()) {
-        return InputErrors.report(spec.commandLine(), errors);
-      }
+      requireValidInput();
       generate(allure.get(), results, work);
     } finally {
       delete(work);
     }
-    spec.commandLine().getOut().println("Report: " + output);
-    return ExitCode.HELD.number();
+    out().println("Report: " + output);
+    return ExitCode.HELD;
   }
 
   private void generate(AllureTool allure, List<Path> results, Path work) throws IOException {
     Path configuration = work.resolve(ReportConfiguration.FILE);
     Files.writeString(configuration, ReportConfiguration.text(history.toAbsolutePath()));
-    spec.commandLine().getErr().println(allure.progress());
-    spec.commandLine().getErr().flush();
+    err().println(allure.progress());
+    err().flush();
     Path page = allure.generate(results, configuration, work);
     Files.writeString(page, ReportPage.adjusted(Files.readString(page)));
     Path target = output.toAbsolutePath();

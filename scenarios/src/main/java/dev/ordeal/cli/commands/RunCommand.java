@@ -2,10 +2,9 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.ChosenEnvironment;
 import dev.ordeal.cli.options.EnvironmentOptions;
-import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.LibraryNames;
-import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.options.ResultFiles;
+import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.cli.output.ProgressLines;
@@ -13,7 +12,6 @@ import dev.ordeal.cli.output.RunText;
 import dev.ordeal.cli.output.RunsPrinter;
 import dev.ordeal.cli.output.VerdictPrinter;
 import dev.ordeal.cli.results.RunResult;
-import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.cli.results.VerdictJson;
 import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.containers.engine.ContainerEngine;
@@ -30,7 +28,6 @@ import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.EnvironmentPool;
 import dev.ordeal.trials.FinishedTrial;
-import dev.ordeal.trials.FolderName;
 import dev.ordeal.trials.JavaErrors;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.Simulation;
@@ -43,25 +40,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
-/** Plays scenarios, in containers or in simulation, and judges them. */
+/** Runs scenarios, in containers or in simulation, and judges them. */
 @Command(
     name = "run",
-    mixinStandardHelpOptions = true,
     description = {
       "Runs a scenario and prints a verdict on each of its promises.",
-      "Of several, it skips those that the environment cannot play, and says why."
+      "With several scenarios, those that the environment does not support are skipped with a note."
     })
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand extends Subcommand {
   @Parameters(
       index = "0",
       paramLabel = "FILE",
@@ -71,7 +64,7 @@ public final class RunCommand implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "FILE",
-      description = "More of them, played one after the other.")
+      description = "Further scenarios, run one after another.")
   private List<Path> more = List.of();
 
   @Mixin private EnvironmentOptions environmentOptions = new EnvironmentOptions();
@@ -79,37 +72,28 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Seed of all random choices (default: random).")
+      description = "Seed for all random choices (default: random).")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "FOLDER",
-      description = "Folder for the evidence (default: ${DEFAULT-VALUE}).")
-  private Path runs = Path.of("runs");
+  @Mixin private RunsOption runs = new RunsOption();
 
   @Option(
       names = "--keep",
       description = "Keeps the environment up after the verdict, until Ctrl-C or `ordeal down`.")
   private boolean keep;
 
-  @Option(names = "--json", description = "Prints the verdicts as JSON instead of a table.")
-  private boolean json;
-
   @Mixin private ResultFiles resultFiles = new ResultFiles();
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
-    return more.isEmpty() ? playOne() : playAll();
+  ExitCode run() {
+    return more.isEmpty() ? runOne() : runAll();
   }
 
   /** One run of each scenario, on one environment where they need the same. */
-  private int playAll() {
+  private ExitCode runAll() {
     List<Path> files = new ArrayList<>(List.of(file));
     files.addAll(more);
-    long chosenSeed = seed == null ? Seeds.random() : seed;
+    long chosenSeed = Seeds.orRandom(seed);
     TrialOptions options =
         TrialOptions.oneOfEach(
             files,
@@ -118,32 +102,24 @@ public final class RunCommand implements Callable<Integer> {
             environmentOptions.world(),
             chosenSeed,
             runs);
-    List<String> errors = new ArrayList<>();
     List<TrialSet> sets = options.sets(List.of(), errors);
     if (keep) {
-      errors.add("--keep: it keeps the environment of one scenario, not of " + files.size());
+      errors.add("--keep cannot be used with several scenarios; omit it, or run only one");
     }
     errors.addAll(resultFiles.problems());
-    if (!errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
-    }
-    PrintWriter textOut = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    requireValidInput();
+    PrintWriter textOut = resultFiles.textOut(spec.commandLine());
     options.notes().forEach(textOut::println);
     var order = TrialOrder.interleaved(sets, chosenSeed, 1, 1);
     Path folder = options.folder("run", chosenSeed);
-    List<FinishedTrial> all = order.play(chosenSeed, folder, false, textOut);
+    List<FinishedTrial> all = order.run(chosenSeed, folder, false, textOut);
     new RunsPrinter(textOut).print(all, options.skipped(), folder);
-    List<RunResult> results = all.stream().map(RunResult::of).toList();
-    if (json) {
-      spec.commandLine().getOut().println(TrialResults.json(results, sets.size()));
-    }
-    resultFiles.write(results);
-    return order.exitCode(all).number();
+    resultFiles.write(all, sets.size(), spec.commandLine());
+    return order.exitCode(all);
   }
 
-  private int playOne() {
+  private ExitCode runOne() {
     file = LibraryNames.file(file);
-    List<String> errors = new ArrayList<>();
     boolean simulated = environmentOptions.isSimulated(errors);
     var problems = new Problems();
     Optional<ChosenEnvironment> chosen = environmentOptions.chosenEnvironment(problems);
@@ -153,72 +129,64 @@ public final class RunCommand implements Callable<Integer> {
         read.flatMap(found -> AgentChoice.under(environmentOptions.agent(), found, problems))
             .filter(found -> !simulated || Simulation.takes(found, problems));
     if (simulated && keep) {
-      errors.add("--keep: a simulated environment cannot be kept; --world containers");
+      errors.add("--keep is not supported in simulation; omit it, or use --world containers");
     }
-    OutputFolder.problem("--runs", runs).ifPresent(errors::add);
+    runs.check(errors);
     errors.addAll(resultFiles.problems());
     if (scenario.isPresent() && !simulated && errors.isEmpty() && problems.isEmpty()) {
       CopyRequirements.check(List.of(scenario.get().plan()), problems);
     }
     problems.inOrder().stream().map(TrialOptions::line).forEach(errors::add);
     if (scenario.isEmpty() || !errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
+      throw invalidInput();
     }
-    long chosenSeed = seed == null ? Seeds.random() : seed;
-    World real = JavaErrors.ofThisProcess().world(chosenSeed);
-    Path folder = runs.resolve(FolderName.of(real.wallClock(), name() + "-" + chosenSeed));
-    PrintWriter textOut = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    long chosenSeed = Seeds.orRandom(seed);
+    Path folder = runs.newFolder(LibraryNames.baseName(file), chosenSeed);
+    PrintWriter textOut = resultFiles.textOut(spec.commandLine());
     var runText = new RunText(read.orElseThrow(), scenario.get(), environmentOptions.world());
     runText.beginning(chosenSeed, folder).forEach(textOut::println);
     TerminalText.notes(problems).forEach(textOut::println);
     textOut.flush();
-    Function<Trial.Result, Integer> printResult =
+    Function<Trial.Result, ExitCode> printResult =
         result -> print(result, runText, chosenSeed, textOut);
-    return simulated
-        ? simulate(scenario.get(), chosenSeed, folder, textOut, printResult)
-        : play(scenario.get(), chosenSeed, real, folder, textOut, printResult);
+    if (simulated) {
+      var progress = new ProgressLines(textOut, false, scenario.get().steps());
+      return printResult.apply(
+          Simulation.run(scenario.get(), file, chosenSeed, folder, List.of(progress)));
+    }
+    return runInContainers(scenario.get(), chosenSeed, folder, textOut, printResult);
   }
 
-  private int simulate(
-      Scenario scenario,
-      long chosenSeed,
-      Path folder,
-      PrintWriter textOut,
-      Function<Trial.Result, Integer> printResult) {
-    var progress = new ProgressLines(textOut, false, scenario.steps());
-    return printResult.apply(Simulation.run(scenario, file, chosenSeed, folder, List.of(progress)));
-  }
-
-  private int print(Trial.Result result, RunText runText, long chosenSeed, PrintWriter textOut) {
-    if (json) {
-      spec.commandLine()
-          .getOut()
+  private ExitCode print(
+      Trial.Result result, RunText runText, long chosenSeed, PrintWriter textOut) {
+    if (resultFiles.isJson()) {
+      out()
           .println(
               VerdictJson.of(RunResult.of(result), result.judgement(), result.evidence().run()));
     } else {
       new VerdictPrinter(textOut, Terminal.ansi()).print(result.judgement(), result.evidence());
     }
-    String again =
+    String repeatCommand =
         ShellCommand.ofRun(
             file,
             environmentOptions.environment(),
             environmentOptions.agent(),
             environmentOptions.world().equals(Simulation.WORLD),
             chosenSeed);
-    runText.end(result.judgement(), result.folder(), again).forEach(textOut::println);
+    runText.end(result.judgement(), result.folder(), repeatCommand).forEach(textOut::println);
     textOut.flush();
     resultFiles.write(List.of(RunResult.of(result)));
-    return ExitCode.of(result.judgement().outcome()).number();
+    return ExitCode.of(result.judgement().outcome());
   }
 
-  private int play(
+  private ExitCode runInContainers(
       Scenario scenario,
       long chosenSeed,
-      World world,
       Path folder,
       PrintWriter textOut,
-      Function<Trial.Result, Integer> printResult) {
+      Function<Trial.Result, ExitCode> printResult) {
     var progress = new ProgressLines(textOut, Terminal.canClearLines(), scenario.steps());
+    World world = JavaErrors.ofThisProcess().world(chosenSeed);
     var pool = new EnvironmentPool(world);
     EnvironmentPool.Lease lease = pool.lease(scenario.plan());
     var trial =
@@ -236,7 +204,7 @@ public final class RunCommand implements Callable<Integer> {
         pool) {
       Trial.Result result = trial.run(lease.preparation());
       progress.end();
-      int code = printResult.apply(result);
+      ExitCode code = printResult.apply(result);
       if (keep && !host.isEndRequested()) {
         keepRunning(host, lease.environment());
       }
@@ -247,15 +215,14 @@ public final class RunCommand implements Callable<Integer> {
   private static void keepRunning(EnvironmentHost host, Environment environment) {
     try (var controlServer =
         ControlServer.open(ControlSocketFolder.userDefault(), environment.plan().name(), host)) {
-      String beginning = "\n" + controlServer.name() + " stays up, without faults and load.";
+      String beginning =
+          "\n"
+              + controlServer.name()
+              + " stays up, with all faults healed and the workload stopped.";
       host.hold(
           environment, EnvironmentIntroduction.of(beginning, controlServer.name(), environment));
     } finally {
       host.markEnded();
     }
-  }
-
-  private String name() {
-    return String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "");
   }
 }

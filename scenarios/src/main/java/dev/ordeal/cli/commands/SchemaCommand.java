@@ -12,21 +12,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.SequencedMap;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the JSON Schema of a kind of file: of input for editors, of results for programs. */
 @Command(
     name = "schema",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Prints the JSON Schema of scenario, environment or objective files, or of results: of one"
-          + " run (--json) or of trials (results.json)."
-    })
-public final class SchemaCommand implements Callable<Integer> {
+    description = {"Prints the JSON Schema of an input file or of the JSON results."})
+public final class SchemaCommand extends Subcommand {
   /** The kinds of file. */
   public enum Kind {
     SCENARIO,
@@ -36,15 +29,17 @@ public final class SchemaCommand implements Callable<Integer> {
     TRIALS
   }
 
-  @Parameters(paramLabel = "KIND", description = "scenario, environment, objective, run or trials.")
+  @Parameters(
+      paramLabel = "KIND",
+      description =
+          "scenario, environment, objective, run (output of `run --json`) or trials"
+              + " (results.json).")
   private Kind kind = Kind.SCENARIO;
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
-    spec.commandLine().getOut().println(text(kind));
-    return ExitCode.HELD.number();
+  ExitCode run() {
+    out().println(text(kind));
+    return ExitCode.HELD;
   }
 
   public static String text(Kind kind) {
@@ -71,11 +66,12 @@ public final class SchemaCommand implements Callable<Integer> {
   private static String stored(String name) {
     try (InputStream in = SchemaCommand.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IllegalStateException("Ordeal was built without " + name);
+        throw new IllegalStateException(
+            "the build is incomplete; rebuild Ordeal to restore " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).stripTrailing();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + name, e);
+      throw new UncheckedIOException("could not read " + name, e);
     }
   }
 }

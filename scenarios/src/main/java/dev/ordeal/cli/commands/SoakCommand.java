@@ -2,41 +2,36 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.ChosenEnvironment;
 import dev.ordeal.cli.options.InputErrors;
-import dev.ordeal.cli.options.OutputFolder;
+import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.cli.output.SoakPrinter;
 import dev.ordeal.explore.Exploration;
+import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
-import dev.ordeal.trials.FolderName;
 import dev.ordeal.trials.Soak;
 import dev.ordeal.trials.SoakRound;
-import dev.ordeal.world.RealWorld;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** Plays random schedules one after another in one environment that is never reset. */
+/** Runs random schedules one after another in one environment that is never reset. */
 @Command(
     name = "soak",
-    mixinStandardHelpOptions = true,
     description = {
       "Runs random fault schedules in one environment, without a reset.",
-      "Runs in containers and stops at the first broken promise. After each round all replicas must"
-          + " stream again. The end shows whether agents leak resources."
+      "Runs in containers and stops at the first broken promise. After each round all replicas"
+          + " must stream again. At the end, reports whether the agents leak resources."
     })
-public final class SoakCommand implements Callable<Integer> {
+public final class SoakCommand extends Subcommand {
   @Option(
       names = ChosenEnvironment.OPTION,
       paramLabel = "ENVIRONMENT",
@@ -47,7 +42,7 @@ public final class SoakCommand implements Callable<Integer> {
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "No round begins after this time (default: ${DEFAULT-VALUE}).")
+      description = "Time limit; no new round starts after it (default: ${DEFAULT-VALUE}).")
   private String time = "2h";
 
   @Option(
@@ -59,46 +54,34 @@ public final class SoakCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "First seed, then counted up (default: random).")
+      description = "First random seed; each further run adds 1 (default: random).")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "FOLDER",
-      description = "Folder for the evidence (default: ${DEFAULT-VALUE}).")
-  private Path runs = Path.of("runs");
+  @Mixin private RunsOption runs = new RunsOption();
 
   @Option(names = "--keep-going", description = "Continues after a broken promise.")
   private boolean keepGoing;
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
-    List<String> errors = new ArrayList<>();
+  ExitCode run() {
     var problems = new Problems();
     Optional<ChosenEnvironment> chosen = ChosenEnvironment.read(environment, problems);
     problems.inOrder().stream().map(TrialOptions::line).forEach(errors::add);
     if (chosen.filter(found -> found.plan().compose().isPresent()).isPresent()) {
       errors.add(
           ChosenEnvironment.OPTION
-              + ": drawn schedules have faults that the copy of a compose file lacks; `trials`"
-              + " plays scenarios on it");
+              + ": `soak` does not support Compose environments; use `ordeal trials` instead");
     }
     Optional<Duration> limit = Quantity.duration(time);
     if (limit.isEmpty()) {
-      errors.add("--time: `" + time + "` is not a duration; such as 90s or 10m");
+      errors.add(InputErrors.invalidTime(time));
     }
-    OutputFolder.problem("--runs", runs).ifPresent(errors::add);
-    if (rounds < 1) {
-      errors.add("--rounds: expected a positive number, not `" + rounds + "`");
-    }
-    if (!errors.isEmpty()) {
-      return InputErrors.report(spec.commandLine(), errors);
-    }
-    long first = seed == null ? Seeds.random() : seed;
-    Path folder = runs.resolve(FolderName.of(RealWorld.of(first).wallClock(), "soak-" + first));
-    PrintWriter out = spec.commandLine().getOut();
+    runs.check(errors);
+    InputErrors.checkPositive("--rounds", rounds, errors);
+    requireValidInput();
+    long first = Seeds.orRandom(seed);
+    Path folder = runs.newFolder("soak", first);
+    PrintWriter out = out();
     out.println("environment: " + environment + ", first seed: " + first + ", folder: " + folder);
     out.flush();
     var printer = new SoakPrinter(out);
@@ -115,7 +98,7 @@ public final class SoakCommand implements Callable<Integer> {
     try (var _ = SignalHandler.install(soak::interrupt, soak::close);
         soak) {
       List<SoakRound> rounds = soak.run(printer::line);
-      return printer.print(rounds).number();
+      return printer.print(rounds);
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.ordeal.cli.commands;
 
-import dev.ordeal.checks.Outcome;
 import dev.ordeal.cli.output.TrialLines;
 import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.evidence.Event;
@@ -20,61 +19,61 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A list of trials in the order in which they are played. */
-record TrialOrder(List<NextTrial> stops) {
+/** A list of trials in the order in which they are run. */
+record TrialOrder(List<NextTrial> trials) {
   TrialOrder {
-    stops = List.copyOf(stops);
+    trials = List.copyOf(trials);
   }
 
-  /** A trial that is still to be played. */
+  /** A trial that is still to be run. */
   record NextTrial(TrialSet set, long seed) {}
 
   /**
-   * Alternates between the sets after every {@code block} trials, until each has played {@code
-   * count}. All sets get the same seeds.
+   * Alternates between the sets after every {@code block} trials, until each has run {@code count}.
+   * All sets get the same seeds.
    *
-   * @param block at least 1; {@code count} to play one set to its end before the next
+   * @param block at least 1; {@code count} to run one set to its end before the next
    */
   static TrialOrder interleaved(List<TrialSet> sets, long first, int count, int block) {
-    List<NextTrial> stops = new ArrayList<>();
+    List<NextTrial> trials = new ArrayList<>();
     for (int blockStart = 0; blockStart < count; blockStart += block) {
       for (TrialSet set : sets) {
         for (int i = blockStart; i < Math.min(count, blockStart + block); i++) {
-          stops.add(new NextTrial(set, first + i));
+          trials.add(new NextTrial(set, first + i));
         }
       }
     }
-    return new TrialOrder(stops);
+    return new TrialOrder(trials);
   }
 
   /**
-   * Plays all trials, or those before an interruption, and writes their results.
+   * Runs all trials, or those before an interruption, and writes their results.
    *
    * @param isSameCluster as in {@link TrialSeries}
    */
-  List<FinishedTrial> play(long first, Path folder, boolean isSameCluster, PrintWriter out) {
-    out.println(stops.size() + " trials, first seed: " + first + ", folder: " + folder);
+  List<FinishedTrial> run(long first, Path folder, boolean isSameCluster, PrintWriter out) {
+    out.println(trials.size() + " trials, first seed: " + first + ", folder: " + folder);
     List<FinishedTrial> all = new ArrayList<>();
-    var lines = new TrialLines(out, stops.size());
+    var lines = new TrialLines(out, trials.size());
     var times = new PhaseTimes();
     World world = RealWorld.of(first);
     try (var series = new TrialSeries(folder, first, isSameCluster);
         var _ = SignalHandler.install(series::interrupt, series::close)) {
-      for (NextTrial stop : stops) {
+      for (NextTrial next : trials) {
         if (!series.isInterrupted()) {
-          lines.printStart(stop.set(), stop.seed());
-          List<Consumer<Event>> listeners = new ArrayList<>(lines.live(stop.set()));
+          lines.printStart(next.set(), next.seed());
+          List<Consumer<Event>> listeners = new ArrayList<>(lines.live(next.set()));
           listeners.add(times);
           Moment begun = world.monotonic();
-          FinishedTrial played = series.run(stop.set(), stop.seed(), listeners);
-          boolean inContainers = stop.set().delays().isEmpty();
+          FinishedTrial trial = series.run(next.set(), next.seed(), listeners);
+          boolean inContainers = next.set().delays().isEmpty();
           times.endTrial(
-              world.monotonic().since(begun), inContainers && played.judgement().isPresent());
-          lines.printEnd(played);
-          all.add(played);
+              world.monotonic().since(begun), inContainers && trial.judgement().isPresent());
+          lines.printEnd(trial);
+          all.add(trial);
         }
       }
-      TrialResults.write(all, stops.size(), folder);
+      TrialResults.write(all, trials.size(), folder);
       TrialsOverview.write(all, folder);
     }
     if (!times.text().isEmpty()) {
@@ -84,19 +83,12 @@ record TrialOrder(List<NextTrial> stops) {
   }
 
   /**
-   * The exit code of the worst outcome; {@link ExitCode#COULD_NOT_RUN} if a trial could not be
-   * played.
+   * The exit code of the worst outcome; {@link ExitCode#COULD_NOT_RUN} if a trial could not be run.
    */
   ExitCode exitCode(List<FinishedTrial> all) {
-    if (all.size() < stops.size()
-        || all.stream().anyMatch(played -> played.judgement().isEmpty())) {
+    if (all.size() < trials.size() || all.stream().anyMatch(trial -> trial.judgement().isEmpty())) {
       return ExitCode.COULD_NOT_RUN;
     }
-    return all.stream()
-        .flatMap(played -> played.judgement().stream())
-        .map(judgement -> judgement.outcome())
-        .reduce(Outcome::worse)
-        .map(ExitCode::of)
-        .orElse(ExitCode.HELD);
+    return ExitCode.ofWorst(all).orElse(ExitCode.HELD);
   }
 }

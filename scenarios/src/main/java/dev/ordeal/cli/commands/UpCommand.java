@@ -1,7 +1,6 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.ChosenEnvironment;
-import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.SpareEnvironment;
@@ -26,23 +25,19 @@ import dev.ordeal.yaml.Problems;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Starts an environment and keeps it running for interactive use. */
 @Command(
     name = "up",
-    mixinStandardHelpOptions = true,
     description = {
       "Starts an environment and keeps it up until Ctrl-C or `down`.",
       "Prints its addresses. If this process is killed, the environment is removed."
     })
-public final class UpCommand implements Callable<Integer> {
+public final class UpCommand extends Subcommand {
   @Parameters(
       paramLabel = "ENVIRONMENT",
       description = "Environment file, or a name from topology/environments.")
@@ -56,39 +51,35 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Seed of all random choices (default: random).")
+      description = "Seed for all random choices (default: random).")
   private @Nullable Long seed;
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
+  ExitCode run() {
     var problems = new Problems();
     // Interactive use includes every fault, so {@code skew} too.
     Optional<EnvironmentPlan> plan =
         ChosenEnvironment.plan(requested, new Position(requested, 1, 1), problems)
             .map(EnvironmentPlan::withSkewableClocks);
-    // A copy with a spare is refused below, without asking the engine or pulling images.
+    // A copy with a spare is refused below, without contacting the engine or pulling images.
     if (plan.isPresent() && problems.isEmpty() && !spare) {
       CopyRequirements.check(List.of(plan.get()), problems);
     }
     if (plan.isEmpty() || !problems.isEmpty()) {
-      problems.inOrder().forEach(spec.commandLine().getErr()::println);
-      return ExitCode.BAD_INPUT.number();
+      problems.inOrder().forEach(problem -> errors.add(problem.toString()));
+      throw invalidInput();
     }
     if (spare && plan.get().compose().isPresent()) {
-      return InputErrors.report(
-          spec.commandLine(),
-          List.of("--spare: the copy of a compose file has no spare; without --spare"));
+      throw invalidInput("--spare is not supported for Compose environments; omit it");
     }
-    TerminalText.notes(problems).forEach(spec.commandLine().getOut()::println);
-    hold(plan.get(), seed == null ? Seeds.random() : seed);
-    return ExitCode.HELD.number();
+    TerminalText.notes(problems).forEach(out()::println);
+    hold(plan.get(), Seeds.orRandom(seed));
+    return ExitCode.HELD;
   }
 
   private void hold(EnvironmentPlan plan, long chosenSeed) {
     World world = JavaErrors.ofThisProcess().world(chosenSeed);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     Environment environment = Environments.of(plan, world);
     Optional<SpareEnvironment> spareEnvironment =
         spare ? Optional.of(new SpareEnvironment(plan, world)) : Optional.empty();

@@ -12,19 +12,15 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Reads files and prints their problems; starts nothing. */
 @Command(
     name = "validate",
-    mixinStandardHelpOptions = true,
     description = "Checks scenario, environment and objective files; starts nothing.")
-public final class ValidateCommand implements Callable<Integer> {
+public final class ValidateCommand extends Subcommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
@@ -33,14 +29,12 @@ public final class ValidateCommand implements Callable<Integer> {
 
   @Option(
       names = "--environments",
-      description = "Reads all files as environments (default: by content).")
+      description = "Reads all files as environments (default: detects the kind from the content).")
   private boolean environments;
 
-  @Spec private CommandLine.Model.CommandSpec spec;
-
   @Override
-  public Integer call() {
-    boolean good = true;
+  ExitCode run() {
+    boolean allValid = true;
     for (Path file : files) {
       var problems = new Problems();
       Optional<String> title =
@@ -50,16 +44,16 @@ public final class ValidateCommand implements Callable<Integer> {
                   ? objective(file, problems)
                   : ScenarioReader.read(file, problems).map(scenario -> scenario.title());
       for (Problem problem : problems.inOrder()) {
-        spec.commandLine().getErr().println(problem);
+        err().println(problem);
       }
-      title.ifPresent(words -> {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(file + ": valid: " + TerminalText.line(words));
+      title.ifPresent(text -> {
+        PrintWriter out = out();
+        out.println(file + ": valid: " + TerminalText.line(text));
         TerminalText.notes(problems).forEach(out::println);
       });
-      good &= title.isPresent();
+      allValid &= title.isPresent();
     }
-    return (good ? ExitCode.HELD : ExitCode.BAD_INPUT).number();
+    return allValid ? ExitCode.HELD : ExitCode.BAD_INPUT;
   }
 
   private static Optional<String> objective(Path file, Problems problems) {

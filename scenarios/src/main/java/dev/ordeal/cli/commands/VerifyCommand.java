@@ -5,6 +5,7 @@ import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.StoredCertificate;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.certificate.VerificationKey;
+import dev.ordeal.certify.CertificationPage;
 import dev.ordeal.certify.CertifiedEvidence;
 import dev.ordeal.certify.CertifiedState;
 import dev.ordeal.certify.ObjectiveChecks;
@@ -24,26 +25,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
-/** Verifies a certificate, and what lies beside it; needs no container engine. */
+/** Verifies a certificate, and the files next to it; needs no container engine. */
 @Command(
     name = "verify",
-    mixinStandardHelpOptions = true,
     description = {
-      "Verifies a certificate, its page or its data; starts nothing.",
-      "Files and evidence that it names are compared and judged again where they lie beside it.",
-      "Exit code 0: genuine, in date, and everything was shown; 1: genuine, and a promise was"
-          + " refuted; 2: changed, inconsistent, or signed by somebody else; 3: out of date,"
-          + " something was not shown, kept evidence is missing, or no --key was given."
+      "Verifies the signature and contents of a certificate; starts nothing.",
+      "If the certified files and evidence are next to it, also checks them for changes and judges"
+          + " the runs again.",
+      "Exit codes: 0 if it is genuine and up to date, and all promises were shown; 1 if it is"
+          + " genuine and a promise was refuted; 2 if it was modified, is inconsistent or was"
+          + " signed with another key; 3 if it is out of date, a promise was not shown, evidence"
+          + " is missing, or no --key was given."
     })
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand extends Subcommand {
   private final InstantSource clock;
 
   @Parameters(paramLabel = "FILE", description = "The certificate: NAME.html or NAME.json.")
@@ -53,27 +52,25 @@ public final class VerifyCommand implements Callable<Integer> {
       names = "--key",
       paramLabel = "PUBLIC",
       description =
-          "The signer's public key, a PEM file, or its fingerprint; from the signer, not from the"
-              + " certificate.")
+          "The signer's public key, as a PEM file or a fingerprint. Get it from the signer, not"
+              + " from the certificate.")
   private @Nullable String key;
 
   @Option(
       names = "--run",
       paramLabel = "FOLDER",
       description =
-          "The folder of a run of today: says which versions and settings are no longer those that"
-              + " were certified.")
-  private @Nullable Path today;
+          "Folder of a recent run; reports the versions and settings that differ from the"
+              + " certified ones.")
+  private @Nullable Path recentRun;
 
   @Option(
       names = "--page",
       paramLabel = "FILE",
       description =
-          "Also writes the page of this release from the unchanged signed data, to a new file; for"
-              + " certificates of older releases.")
+          "Also renders the signed data in the current page layout, to a new file. Useful for"
+              + " certificates from older releases.")
   private @Nullable Path newPage;
-
-  @Spec private CommandLine.Model.CommandSpec spec;
 
   VerifyCommand() {
     this(InstantSource.system());
@@ -87,50 +84,45 @@ public final class VerifyCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException {
-    Optional<String> problem = problemOfNewPage();
-    if (problem.isPresent()) {
-      return refuse(List.of(problem.get()));
-    }
+  ExitCode run() throws IOException {
+    problemOfNewPage().ifPresent(errors::add);
+    requireValidInput();
     StoredCertificate certificate = StoredCertificate.read(file);
     Certification certification = certificate.certification();
-    List<String> changes =
+    errors.addAll(
         certificate.changes(
             key(certificate),
-            () -> Optional.of(SignedResults.of(certification, file).derived().objectives()));
-    if (!changes.isEmpty()) {
-      return refuse(changes);
-    }
+            () -> Optional.of(SignedResults.of(certification, file).derived().objectives())));
+    requireValidInput();
     Path folder = file.resolveSibling("");
     SignedResults results = SignedResults.of(certification, file);
     CertifiedEvidence evidence =
         CertifiedEvidence.of(certification, ObjectiveChecks.of(results.plan(), file), folder);
-    if (!evidence.changes().isEmpty()) {
-      return refuse(evidence.changes());
-    }
+    errors.addAll(evidence.changes());
+    requireValidInput();
     CertifiedState.Comparison files = CertifiedState.compare(certification, folder);
     List<String> outOfDate = new ArrayList<>(files.changes());
     if (certification.validUntil().isBefore(clock.instant())) {
       outOfDate.add(
-          "it was valid until " + CertificateText.time(certification.validUntil()) + " only");
+          "the certificate expired on " + CertificateText.time(certification.validUntil()));
     }
-    Optional.ofNullable(today)
+    Optional.ofNullable(recentRun)
         .map(run -> CertifiedState.changes(certification, new RunFolder(run).read().run()))
         .ifPresent(outOfDate::addAll);
     printClaims(certification, results, evidence);
     if (newPage != null) {
       Files.createDirectories(newPage.toAbsolutePath().resolveSibling(""));
       Files.writeString(newPage, certificate.currentPage(results.derived().objectives()));
-      new ResultLines(spec.commandLine().getOut()).line("new page", newPage.toString());
+      new ResultLines(out()).line("new page", newPage.toString());
     }
     printState(certificate, evidence, files, outOfDate);
-    return ExitCode.of(outcome(certification, evidence, outOfDate)).number();
+    return ExitCode.of(outcome(certification, evidence, outOfDate));
   }
 
-  /** The page that was signed cannot be made again, so none is overwritten. */
+  /** Never overwrites a file, since the originally signed page cannot be recreated. */
   private Optional<String> problemOfNewPage() {
     return newPage != null && Files.exists(newPage)
-        ? Optional.of("--page: " + newPage + " already exists; a new file")
+        ? Optional.of("--page: " + newPage + " already exists; specify a new file")
         : ResultFiles.problem("--page", newPage);
   }
 
@@ -145,22 +137,12 @@ public final class VerifyCommand implements Callable<Integer> {
         : VerificationKey.read(Path.of(key));
   }
 
-  private int refuse(List<String> changes) {
-    changes.forEach(spec.commandLine().getErr()::println);
-    return ExitCode.BAD_INPUT.number();
-  }
-
   private Outcome outcome(
       Certification certification, CertifiedEvidence evidence, List<String> outOfDate) {
     if (key == null) {
       return Outcome.INCONCLUSIVE;
     }
-    Outcome result =
-        switch (certification.result()) {
-          case SHOWN -> Outcome.PASS;
-          case NOT_SHOWN -> Outcome.INCONCLUSIVE;
-          case REFUTED -> Outcome.FAIL;
-        };
+    Outcome result = CertificationPage.outcome(certification.result());
     return outOfDate.isEmpty()
             && evidence.contradictions().isEmpty()
             && evidence.deleted().isEmpty()
@@ -170,7 +152,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
   private void printClaims(
       Certification certification, SignedResults results, CertifiedEvidence evidence) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     out.println(TerminalText.line(CertificateText.title(certification)));
     var lines = new ResultLines(out);
     lines.print(certification, results.derived().objectives(), evidence.trials());
@@ -178,11 +160,11 @@ public final class VerifyCommand implements Callable<Integer> {
     lines.line("agent", setup.agent());
     lines.line("environment", setup.environment());
     lines.line("load", setup.load());
-    lines.line("played in", setup.world());
+    lines.line("run in", setup.world());
     lines.line("attempts", setup.attempts());
-    certification.notShown().forEach(words -> lines.line("not covered", words));
+    certification.notShown().forEach(text -> lines.line("not covered", text));
     lines.line(
-        "tried",
+        "tested",
         "until %s, valid until %s"
             .formatted(
                 CertificateText.time(certification.ended()),
@@ -194,28 +176,29 @@ public final class VerifyCommand implements Callable<Integer> {
       CertifiedEvidence evidence,
       CertifiedState.Comparison files,
       List<String> outOfDate) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     var lines = new ResultLines(out);
-    lines.line("evidence", evidence.words());
+    lines.line("evidence", evidence.describe());
     evidence.deleted().forEach(run -> lines.line("missing", run.toString()));
-    evidence.contradictions().forEach(words -> lines.line("contradicts", words));
+    evidence.contradictions().forEach(text -> lines.line("contradicts", text));
     if (!files.absent().isEmpty()) {
-      lines.line("files", "not here, so not compared: " + String.join(", ", files.absent()));
+      lines.line(
+          "files", "not found, so not checked for changes: " + String.join(", ", files.absent()));
     }
     if (certificate.hasPageOfOtherVersion()) {
       lines.line(
           "page",
-          "as it was signed; another version of Ordeal made it, so go by the lines above, or write"
-              + " a new one with --page FILE");
+          "unchanged, but written by another version of Ordeal; rely on the lines above, or write"
+              + " a current page with --page FILE");
     }
-    outOfDate.forEach(words -> lines.line("out of date", words));
-    lines.line("signed", "by the key " + certificate.keyInside().fingerprint());
+    outOfDate.forEach(text -> lines.line("out of date", text));
+    lines.line("signed", "with the key " + certificate.keyInside().fingerprint());
     if (key == null) {
       out.println(
-          "Inconclusive: the key inside proves nothing, since anybody can make one. --key PUBLIC"
-              + " checks against the one that the signer gave you.");
+          "Inconclusive: the signer was not verified, because anyone can embed a key in a"
+              + " certificate. Pass the key that the signer gave you with --key PUBLIC.");
     } else if (!evidence.contradictions().isEmpty()) {
-      out.println("Genuine, but its evidence says something else now.");
+      out.println("Genuine, but its evidence now contradicts it.");
     } else if (!evidence.deleted().isEmpty()) {
       out.println("Genuine, but some of its evidence is missing.");
     } else if (!outOfDate.isEmpty()) {
@@ -223,9 +206,9 @@ public final class VerifyCommand implements Callable<Integer> {
     } else {
       out.println(
           switch (certificate.certification().result()) {
-            case SHOWN -> "Genuine and in date.";
-            case NOT_SHOWN -> "Genuine and in date, but a promise was not shown (exit code 3).";
-            case REFUTED -> "Genuine and in date, but a promise was refuted (exit code 1).";
+            case SHOWN -> "Genuine and up to date.";
+            case NOT_SHOWN -> "Genuine and up to date, but a promise was not shown (exit code 3).";
+            case REFUTED -> "Genuine and up to date, but a promise was refuted (exit code 1).";
           });
     }
   }

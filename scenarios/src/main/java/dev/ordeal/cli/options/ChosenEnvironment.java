@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The environment of {@code --environment}, on which scenarios are played instead of their own.
+ * The environment of {@code --environment}, on which scenarios are run instead of their own.
  *
  * @param given the file or name on the command line
  * @param reference the same for a scenario in any folder
@@ -18,7 +18,7 @@ import java.util.Optional;
 public record ChosenEnvironment(String given, Located<String> reference, EnvironmentPlan plan) {
   public static final String OPTION = "--environment";
   static final String ABOUT =
-      "Environment file, or a name from topology/environments, instead of the scenario's own.";
+      "Overrides the scenario's environment: a file, or a name from topology/environments.";
 
   /** The environment with this name or path; empty, with the problems noted, if there is none. */
   public static Optional<ChosenEnvironment> read(String given, Problems problems) {
@@ -34,7 +34,7 @@ public record ChosenEnvironment(String given, Located<String> reference, Environ
         plan -> new ChosenEnvironment(given, new Located<>(position, reference), plan));
   }
 
-  /** The plan of the environment with this name or path, which leads from the working directory. */
+  /** The plan of the environment with this name or path, relative to the working directory. */
   public static Optional<EnvironmentPlan> plan(String given, Position position, Problems problems) {
     return given.endsWith(".yaml") || given.endsWith(".yml") || given.contains("/")
         ? EnvironmentReader.read(Path.of(given), problems)

@@ -11,10 +11,9 @@ public final class ClusterOption {
   @Option(
       names = OPTION,
       description = {
-        "Each trial goes on with the cluster of the one before once that is steady, without its"
-            + " warm-up, which saves two fifths of the time. There is a new one after twenty"
-            + " trials, and after a trial that broke a promise, was inconclusive or changed"
-            + " settings."
+        "Reuses the previous trial's cluster once it is healthy and skips the warm-up, which saves"
+            + " about 40%% of the time. A new cluster is created after 20 trials, and after a"
+            + " trial that broke a promise, was inconclusive or changed settings."
       })
   private boolean isSame;
 
@@ -25,7 +24,7 @@ public final class ClusterOption {
   /** Adds an error if the choice has no effect on {@code sets}. */
   public void check(List<TrialSet> sets, List<String> errors) {
     if (isSame && sets.stream().anyMatch(set -> set.delays().isPresent())) {
-      errors.add(OPTION + ": a simulated trial always begins with a new cluster");
+      errors.add(OPTION + " is not supported in simulation; omit it, or use --world containers");
     }
   }
 }

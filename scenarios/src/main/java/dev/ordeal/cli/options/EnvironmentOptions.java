@@ -19,7 +19,7 @@ public final class EnvironmentOptions {
       names = AgentChoice.OPTION,
       paramLabel = "AGENT",
       description = {
-        "reference or patroni (default: the environment's agent).",
+        "HA agent: reference or patroni (default: the environment's agent).",
         TrialOptions.AGENT_TIMING
       })
   private @Nullable String agent;
@@ -28,8 +28,8 @@ public final class EnvironmentOptions {
       names = "--world",
       paramLabel = "WORLD",
       description = {
-        "containers (default) or simulated: without a container engine, and for the reference agent"
-            + " only."
+        "Where to run: containers (default) or simulated. Simulation needs no container engine,"
+            + " but supports only the reference agent."
       })
   private String world = TrialOptions.CONTAINERS;
 

@@ -21,28 +21,31 @@ public final class EnvironmentSelection {
   private @Nullable String requested;
 
   /** Sends the request and prints the answer, or one line why no environment was selected. */
-  public int ask(ControlRequest request, CommandLine commandLine) {
+  public ExitCode send(ControlRequest request, CommandLine commandLine) {
     ControlSocketFolder folder = ControlSocketFolder.userDefault();
     List<String> up = folder.names();
     String name = requested == null && up.size() == 1 ? up.getFirst() : requested;
     if (name == null || !up.contains(name)) {
       commandLine.getErr().println("ordeal: " + selectionError(up));
-      return ExitCode.BAD_INPUT.number();
+      return ExitCode.BAD_INPUT;
     }
     OptionalInt code =
-        new ControlClient(folder, name).ask(request, commandLine.getOut(), commandLine.getErr());
+        new ControlClient(folder, name).send(request, commandLine.getOut(), commandLine.getErr());
     if (code.isEmpty()) {
-      commandLine.getErr().println("ordeal: " + name + " ended before it answered");
+      commandLine
+          .getErr()
+          .println(
+              "ordeal: " + name + " exited without replying; see the output of its `ordeal up`");
     }
-    return code.orElse(ExitCode.COULD_NOT_RUN.number());
+    return ExitCode.of(code.orElse(ExitCode.COULD_NOT_RUN.number()));
   }
 
   private String selectionError(List<String> up) {
     if (up.isEmpty()) {
-      return "no environment is up; " + ShellCommand.of("up", "three-nodes") + " starts one";
+      return "no environment is up; start one with " + ShellCommand.of("up", "three-nodes");
     }
     if (requested == null) {
-      return up.size() + " environments are up; name one: --of " + String.join(", --of ", up);
+      return up.size() + " environments are up; choose one with --of " + String.join(", --of ", up);
     }
     return "no environment `" + requested + "` is up; " + Suggestion.words(requested, up);
   }

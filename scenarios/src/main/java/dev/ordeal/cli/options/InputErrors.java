@@ -23,7 +23,7 @@ public final class InputErrors {
    * The message for an unknown command. Checked here since the parser ignores it if help is
    * requested.
    */
-  public static Optional<String> unknownVerb(CommandLine ordeal, String... arguments) {
+  public static Optional<String> unknownCommand(CommandLine ordeal, String... arguments) {
     return Arrays.stream(arguments)
         .filter(argument -> !ordeal.getCommandSpec().optionsMap().containsKey(argument))
         .dropWhile(HELP::equals)
@@ -37,10 +37,19 @@ public final class InputErrors {
                     Suggestion.words(argument, ordeal.getSubcommands().keySet())));
   }
 
-  /** Prints the errors, one in each line. */
-  public static int report(CommandLine command, List<String> errors) {
-    errors.forEach(command.getErr()::println);
-    return ExitCode.BAD_INPUT.number();
+  /** Adds an error unless the value of {@code option} is at least 1. */
+  public static void checkPositive(String option, long value, List<String> errors) {
+    if (value < 1) {
+      errors.add(option + ": expected a positive number, not `" + value + "`");
+    }
+  }
+
+  public static String invalidTime(String time) {
+    return "--time: invalid duration `" + time + "`; use a number with a unit, such as 90s or 10m";
+  }
+
+  public static String invalidShard(String shard) {
+    return "--shard: invalid shard `" + shard + "`; use I/N with I from 1 to N, such as 2/4";
   }
 
   /** Prints the error, with the full usage only if there were no arguments. */
@@ -53,12 +62,12 @@ public final class InputErrors {
       String name = command.getCommandSpec().qualifiedName();
       String help =
           ShellCommand.of((name + " --help").substring("ordeal ".length()).split(" ", -1));
-      command.getErr().println(name + ": " + words(errors, command) + "; see " + help);
+      command.getErr().println(name + ": " + describe(errors, command) + "; see " + help);
     }
     return ExitCode.BAD_INPUT.number();
   }
 
-  private static String words(ParameterException errors, CommandLine command) {
+  private static String describe(ParameterException errors, CommandLine command) {
     if (errors instanceof UnmatchedArgumentException unmatched) {
       String argument = unmatched.getUnmatched().getFirst();
       return argument.startsWith("-")

@@ -66,7 +66,7 @@ public final class LibraryNames {
         nearest.map(each -> "meant `" + each + "`?").orElse(""));
   }
 
-  /** What the copy of a compose file has for its data is known to the engine alone. */
+  /** Only the container engine knows what storage a Compose environment uses. */
   private static boolean findsItsDisks(Scenario scenario, Problems problems) {
     int before = problems.size();
     scenario.steps().stream()
@@ -89,7 +89,7 @@ public final class LibraryNames {
           .sorted()
           .toList();
     } catch (IOException unreadable) {
-      throw new UncheckedIOException("cannot read " + library(), unreadable);
+      throw new UncheckedIOException("could not read " + library(), unreadable);
     }
   }
 
@@ -97,5 +97,10 @@ public final class LibraryNames {
   public static String of(Path file) {
     Path name = file.startsWith(library()) ? library().relativize(file) : file;
     return file(name).equals(file) ? name.toString() : file.toString();
+  }
+
+  /** The name of a YAML file without its folder and extension. */
+  public static String baseName(Path file) {
+    return String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "");
   }
 }

@@ -11,35 +11,33 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The arguments that say what is to be certified: an objective file, or a scenario with options.
- */
+/** The arguments that define what to certify: an objective file, or a scenario with options. */
 public final class ObjectiveArguments {
   @Parameters(
       paramLabel = "FILE",
-      description = "Objective file; or a scenario file or name, with --promise.")
+      description = "Objective file, or a scenario (file or name) together with --promise.")
   private Path file = Path.of("");
 
   @Option(
       names = "--promise",
       paramLabel = "PROMISE",
       description =
-          "For a scenario: a promise to certify, as 'writes-out: { at-most: 30s, in: 99%% }'."
-              + " Without `in` it must hold in every trial. Repeatable.")
+          "For a scenario: a promise to certify, such as 'writes-out: { at-most: 30s, in: 99%% }'."
+              + " Without `in`, it must hold in every trial. Can be repeated.")
   private List<String> promises = List.of();
 
   @Option(
       names = "--confidence",
       paramLabel = "SHARE",
-      description = "For a scenario: confidence of the certificate (default: 95%%).")
+      description = "For a scenario: confidence level of the certificate (default: 95%%).")
   private @Nullable String confidence;
 
   @Option(
       names = "--misses-allowed",
       paramLabel = "N",
       description =
-          "For a scenario: trials that may miss the strictest promise (default: 0). More misses"
-              + " need more trials.")
+          "For a scenario: how many trials may miss the strictest promise (default: 0). Allowing"
+              + " more misses requires more trials.")
   private @Nullable String missesAllowed;
 
   @Option(
@@ -50,7 +48,7 @@ public final class ObjectiveArguments {
 
   /** The file name without extension. */
   public String name() {
-    return String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "");
+    return LibraryNames.baseName(file);
   }
 
   /**
@@ -66,9 +64,9 @@ public final class ObjectiveArguments {
     if (ObjectiveReader.declaresOne(file)) {
       if (!promises.isEmpty() || confidence != null || missesAllowed != null || validFor != null) {
         errors.add(
-            "--promise, --confidence, --misses-allowed, --valid-for: they are for a scenario; "
-                + file
-                + " is an objective file, which says all of that");
+            "--promise, --confidence, --misses-allowed and --valid-for cannot be used with an"
+                + " objective file; set these values in "
+                + file);
       }
       objective = reader.read(file, problems);
     } else if (promises.isEmpty()) {
@@ -76,9 +74,10 @@ public final class ObjectiveArguments {
       LibraryNames.read(scenario, problems)
           .ifPresent(_ ->
               errors.add(
-                  "--promise: it is missing, and "
+                  "--promise is required because "
                       + scenario
-                      + " is a scenario; as --promise 'writes-out: { at-most: 30s, in: 99% }'"));
+                      + " is a scenario; for example, add --promise 'writes-out: { at-most: 30s,"
+                      + " in: 99% }'"));
     } else {
       var options =
           new ObjectiveOptions(

@@ -23,6 +23,10 @@ public final class OutputFolder {
     }
     return Files.isWritable(existing)
         ? Optional.empty()
-        : Optional.of(option + ": no permission to write in " + existing + "; another folder");
+        : Optional.of(
+            option
+                + ": cannot write to "
+                + existing
+                + ": permission denied; choose another folder");
   }
 }

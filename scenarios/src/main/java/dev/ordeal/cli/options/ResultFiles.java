@@ -2,16 +2,20 @@ package dev.ordeal.cli.options;
 
 import dev.ordeal.cli.results.ResultWriter;
 import dev.ordeal.cli.results.RunResult;
+import dev.ordeal.cli.results.TrialResults;
+import dev.ordeal.trials.FinishedTrial;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The options that write the results into files for other programs. */
-public class ResultFiles {
+public final class ResultFiles {
   private static final String JUNIT_XML = "--junit-xml";
   private static final String METRICS = "--metrics";
 
@@ -24,11 +28,25 @@ public class ResultFiles {
   @Option(
       names = METRICS,
       paramLabel = "FILE",
-      description = "Also writes the figures as OpenMetrics text, for Prometheus.")
+      description = "Also writes the measurements as OpenMetrics text, for Prometheus.")
   private @Nullable Path metrics;
 
+  @Option(
+      names = "--json",
+      description = "Prints the results as JSON. All other text goes to standard error.")
+  private boolean json;
+
+  public boolean isJson() {
+    return json;
+  }
+
+  /** The stream for text that people read. */
+  public PrintWriter textOut(CommandLine command) {
+    return json ? command.getErr() : command.getOut();
+  }
+
   /** A line for each file that cannot be written. */
-  public final List<String> problems() {
+  public List<String> problems() {
     List<String> problems = new ArrayList<>();
     problem(JUNIT_XML, junitXml).ifPresent(problems::add);
     problem(METRICS, metrics).ifPresent(problems::add);
@@ -49,13 +67,22 @@ public class ResultFiles {
         : OutputFolder.problem(option, folder);
   }
 
-  /** Writes the files that were asked for. */
-  public final void write(List<RunResult> results) {
+  /** Writes the requested files. */
+  public void write(List<RunResult> results) {
     if (junitXml != null) {
       ResultWriter.writeJUnitXml(junitXml, results);
     }
     if (metrics != null) {
       ResultWriter.writeMetrics(metrics, results);
     }
+  }
+
+  /** Prints the results of {@code planned} trials as JSON if requested, and writes the files. */
+  public void write(List<FinishedTrial> all, int planned, CommandLine command) {
+    List<RunResult> results = all.stream().map(RunResult::of).toList();
+    if (json) {
+      command.getOut().println(TrialResults.json(results, planned));
+    }
+    write(results);
   }
 }

@@ -13,7 +13,7 @@ public final class ShippedEnvironments {
     return names.stream()
         .filter(name -> !known.contains(name))
         .map(name ->
-            "--environment: there is no environment `%s`; one of %s"
+            "--environment: there is no built-in environment `%s`; use one of %s"
                 .formatted(name, String.join(", ", known)))
         .toList();
   }

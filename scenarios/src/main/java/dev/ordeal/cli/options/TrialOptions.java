@@ -5,17 +5,14 @@ import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.cli.output.RunText;
-import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.AgentDescription;
-import dev.ordeal.trials.FolderName;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
 import dev.ordeal.trials.TrialSet;
-import dev.ordeal.world.RealWorld;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
@@ -29,13 +26,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options of the commands that play scenarios many times. */
+/** The options of the commands that run scenarios many times. */
 public final class TrialOptions {
   /** The help on the timing of an agent. */
   static final String AGENT_TIMING =
-      "Timing may follow, as in patroni:30/10/10: the seconds of ttl/loop_wait/retry_timeout, or"
-          + " minimum, or default. Without it, another agent than the file's gets 20/1/3 (patroni)"
-          + " or 5/1/2 (reference).";
+      "To set its timing, append ttl/loop_wait/retry_timeout in seconds (patroni:30/10/10),"
+          + " :minimum or :default. An agent other than the environment's defaults to 20/1/3"
+          + " (patroni) or 5/1/2 (reference).";
 
   static final String CONTAINERS = "containers";
 
@@ -48,7 +45,7 @@ public final class TrialOptions {
   @Option(
       names = "--count",
       paramLabel = "N",
-      description = "Trials of each scenario and agent (default: ${DEFAULT-VALUE}).")
+      description = "Number of trials per scenario and agent (default: ${DEFAULT-VALUE}).")
   private int count = 10;
 
   @Option(
@@ -56,10 +53,7 @@ public final class TrialOptions {
       split = ",",
       paramLabel = "ENVIRONMENT,...",
       hideParamSyntax = true,
-      description = {
-        ChosenEnvironment.ABOUT,
-        "Several with a comma in between take turns, which compares them."
-      })
+      description = {ChosenEnvironment.ABOUT, "To compare several, separate them with commas."})
   private List<String> environments = List.of();
 
   @Option(
@@ -67,7 +61,7 @@ public final class TrialOptions {
       split = ",",
       paramLabel = "AGENT,...",
       hideParamSyntax = true,
-      description = {"reference, patroni, or both with a comma in between.", AGENT_TIMING})
+      description = {"HA agent: reference, patroni, or both separated by a comma.", AGENT_TIMING})
   private List<String> agents = List.of();
 
   @Option(
@@ -76,15 +70,15 @@ public final class TrialOptions {
       paramLabel = "WORLD,...",
       hideParamSyntax = true,
       description = {
-        "containers (default), simulated, or both with a comma in between, to compare them."
-            + " Simulation runs only the reference agent."
+        "Where to run: containers (default), simulated, or both separated by a comma to compare"
+            + " them. Simulation supports only the reference agent."
       })
   private List<String> worlds = List.of(CONTAINERS);
 
   @Option(
       names = SimulationDelays.OPTION,
       paramLabel = "FILE",
-      description = "Delays of the simulation, from `ordeal calibrate`.")
+      description = "File with delays for the simulation, as written by `ordeal calibrate`.")
   private @Nullable Path delays;
 
   @Mixin private ClusterOption cluster = new ClusterOption();
@@ -92,14 +86,10 @@ public final class TrialOptions {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "First seed, then counted up (default: random).")
+      description = "First random seed; each further run adds 1 (default: random).")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "FOLDER",
-      description = "Folder for the evidence (default: ${DEFAULT-VALUE}).")
-  private Path runs = Path.of("runs");
+  @Mixin private RunsOption runs = new RunsOption();
 
   private final SequencedSet<String> notes = new LinkedHashSet<>();
 
@@ -119,7 +109,7 @@ public final class TrialOptions {
       Optional<String> agent,
       String world,
       long seed,
-      Path runs) {
+      RunsOption runs) {
     var options = new TrialOptions();
     options.files = files;
     options.count = 1;
@@ -150,7 +140,7 @@ public final class TrialOptions {
     chosenAgents.forEach(text ->
         AgentChoice.read(text, problems).ifPresent(choice -> choices.add(Optional.of(choice))));
     skipsUnsupported |= worlds.contains(CONTAINERS) || agents.isEmpty() && !defaultAgents.isEmpty();
-    SimulationDelays delaysOfSet = readDelays(delays, errors);
+    SimulationDelays delaysOfSet = readDelays(SimulationDelays.OPTION, delays, errors);
     Optional<SimulationDelays> none = Optional.empty();
     List<Optional<ChosenEnvironment>> chosenEnvironments = readEnvironments(problems);
     for (String world : worlds) {
@@ -172,21 +162,21 @@ public final class TrialOptions {
     if (sets.isEmpty() && errors.isEmpty() && problems.isEmpty()) {
       errors.add(
           environments.isEmpty()
-              ? "--world: nothing to simulate; only the reference agent can be simulated"
-              : ChosenEnvironment.OPTION + ": none of these scenarios can be played on it");
+              ? "--world: nothing to run, because only the reference agent can be simulated; use --agent reference or --world containers"
+              : ChosenEnvironment.OPTION
+                  + ": this environment supports none of these scenarios; run one of them alone to"
+                  + " see why");
     }
     checkCopies(sets, errors, problems);
     cluster.check(sets, errors);
     problems.inOrder().stream().map(TrialOptions::line).distinct().forEach(errors::add);
     problems.notes().stream().map(TerminalText::note).forEach(notes::add);
-    OutputFolder.problem("--runs", runs).ifPresent(errors::add);
-    if (count < 1) {
-      errors.add("--count: expected a positive number, not `" + count + "`");
-    }
+    runs.check(errors);
+    InputErrors.checkPositive("--count", count, errors);
     return sets;
   }
 
-  /** Asks the engine for what copies of compose files need, if nothing else is wrong. */
+  /** Checks with the container engine what Compose environments need, if nothing else is wrong. */
   public static void checkCopies(List<TrialSet> sets, List<String> errors, Problems problems) {
     if (errors.isEmpty() && problems.isEmpty()) {
       CopyRequirements.check(
@@ -198,7 +188,7 @@ public final class TrialOptions {
     }
   }
 
-  /** One that is empty, for the scenarios' own, if none is chosen. */
+  /** A single empty element, meaning the scenarios' own environments, if none was chosen. */
   private List<Optional<ChosenEnvironment>> readEnvironments(Problems problems) {
     return environments.isEmpty()
         ? List.of(Optional.empty())
@@ -208,7 +198,7 @@ public final class TrialOptions {
             .toList();
   }
 
-  /** The copy of a compose file keeps its agents, so that it can be compared with other agents. */
+  /** The copy of a Compose file keeps its agents, so that it can be compared with other agents. */
   private List<Optional<AgentChoice>> choicesOn(
       Optional<ChosenEnvironment> environment, List<Optional<AgentChoice>> choices) {
     return environment.filter(TrialOptions::isCopy).isPresent()
@@ -237,24 +227,25 @@ public final class TrialOptions {
       }
     }
     Optional<Scenario> read = readScenario(file, environment, problems);
-    Optional<Scenario> played = read.flatMap(scenario -> withAgent(choice, scenario, problems));
-    if (played.isEmpty()) {
+    Optional<Scenario> effective = read.flatMap(scenario -> withAgent(choice, scenario, problems));
+    if (effective.isEmpty()) {
       return Optional.empty();
     }
     if (delaysOfSet.isPresent()) {
       var unsupported = new Problems();
-      if (!Simulation.takes(played.get(), skipsUnsupported ? unsupported : problems)) {
+      if (!Simulation.takes(effective.get(), skipsUnsupported ? unsupported : problems)) {
         unsupported.inOrder().forEach(problem -> notes.add("skipped: " + problem));
         skipped++;
         return Optional.empty();
       }
     }
-    if (!played.get().plan().takesReads()) {
+    if (!effective.get().plan().takesReads()) {
       notes.add(RunText.NO_READS);
     }
     TrialSet set =
-        TrialSet.of(file, played.get(), delaysOfSet).on(environment.map(ChosenEnvironment::given));
-    AgentDescription.replacedTimes(read.get(), played.get())
+        TrialSet.of(file, effective.get(), delaysOfSet)
+            .on(environment.map(ChosenEnvironment::given));
+    AgentDescription.replacedTimes(read.get(), effective.get())
         .ifPresent(text -> notes.add("%s under %s: %s".formatted(set.name(), set.agent(), text)));
     return Optional.of(set);
   }
@@ -265,10 +256,7 @@ public final class TrialOptions {
     Optional<CertificationPlan> plan =
         KeptRuns.certificationOf(file.toAbsolutePath().resolveSibling(""))
             .map(CertificationState::readPlan)
-            .filter(found ->
-                found
-                    .scenarios()
-                    .contains(TrialResults.nameOf(file).replaceFirst("\\.ya?ml$", "")));
+            .filter(found -> found.scenarios().contains(LibraryNames.baseName(file)));
     if (plan.isEmpty()) {
       return LibraryNames.read(file, environment, problems);
     }
@@ -280,7 +268,7 @@ public final class TrialOptions {
         .readKept(plan.get(), file, problems);
   }
 
-  /** Notes to print before the sets are played. */
+  /** Notes to print before the sets are run. */
   public List<String> notes() {
     return notes.stream().map(text -> "note: " + text).toList();
   }
@@ -289,20 +277,21 @@ public final class TrialOptions {
   static boolean isSimulated(String world, List<String> errors) {
     boolean simulated = world.equals(Simulation.WORLD);
     if (!simulated && !world.equals(CONTAINERS)) {
-      errors.add("--world: there is no world `" + world + "`; containers or simulated");
+      errors.add("--world: invalid value `" + world + "`; use containers or simulated");
     }
     return simulated;
   }
 
   /** The delays in {@code delays}, or those that Ordeal ships. */
-  public static SimulationDelays readDelays(@Nullable Path delays, List<String> errors) {
+  public static SimulationDelays readDelays(
+      String option, @Nullable Path delays, List<String> errors) {
     if (delays == null) {
       return SimulationDelays.shipped();
     }
     try {
       return SimulationDelays.of(delays);
     } catch (IllegalArgumentException e) {
-      errors.add(SimulationDelays.OPTION + ": " + delays + ": " + e.getMessage());
+      errors.add(option + ": " + delays + ": " + e.getMessage());
       return SimulationDelays.shipped();
     }
   }
@@ -317,12 +306,12 @@ public final class TrialOptions {
     return problem.toString().replaceFirst("^(--[a-z]+):\\d+:\\d+:", "$1:");
   }
 
-  /** How many scenarios are not played because the environment cannot do what they need. */
+  /** How many scenarios are not run because the environment cannot do what they need. */
   public int skipped() {
     return skipped;
   }
 
-  /** Whether trials go on with the cluster of the one before. */
+  /** Whether a trial reuses the previous trial's cluster. */
   public boolean isSameCluster() {
     return cluster.isSame();
   }
@@ -332,11 +321,11 @@ public final class TrialOptions {
   }
 
   public long firstSeed() {
-    return seed == null ? Seeds.random() : seed;
+    return Seeds.orRandom(seed);
   }
 
   /** A new folder for all runs of one call. */
-  public Path folder(String verb, long first) {
-    return runs.resolve(FolderName.of(RealWorld.of(first).wallClock(), verb + "-" + first));
+  public Path folder(String command, long first) {
+    return runs.newFolder(command, first);
   }
 }

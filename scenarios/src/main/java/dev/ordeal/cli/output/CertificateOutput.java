@@ -32,14 +32,6 @@ public final class CertificateOutput {
     new CertificationPrinter(out, content.plan()).printResults(certification);
     out.println("Certificate: " + page);
     out.println("Signed with the key " + key.publicKey().fingerprint());
-    return exitCode(certification.result());
-  }
-
-  public static ExitCode exitCode(Certification.Result result) {
-    return switch (result) {
-      case SHOWN -> ExitCode.HELD;
-      case NOT_SHOWN -> ExitCode.INCONCLUSIVE;
-      case REFUTED -> ExitCode.BROKEN;
-    };
+    return ExitCode.of(CertificationPage.outcome(certification.result()));
   }
 }

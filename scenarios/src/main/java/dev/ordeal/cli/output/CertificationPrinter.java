@@ -49,7 +49,7 @@ public final class CertificationPrinter {
       SamplingPlan limits = promise.plan();
       out.printf(
           Locale.ROOT,
-          "  %s %s in %s: shown with up to %d missed, refuted with %d%n",
+          "  %s %s in %s: shown if at most %d trials miss it, refuted if %d do%n",
           promise.name(),
           promise.bound(),
           promise.share().map(CertificationPrinter::percent).orElse("every trial"),
@@ -97,7 +97,9 @@ public final class CertificationPrinter {
         count.misses(),
         count.inconclusive(),
         Math.floor(shown * 1000) / 10,
-        against > promise.plan().missesAllowed() ? "; no longer enough for the promise" : "");
+        against > promise.plan().missesAllowed()
+            ? "; too many misses to certify this promise"
+            : "");
   }
 
   private static String percent(double share) {

@@ -1,9 +1,9 @@
 package dev.ordeal.cli.output;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
+import static dev.ordeal.terminal.TextTable.number;
+import static dev.ordeal.terminal.TextTable.text;
+
 import com.github.freva.asciitable.ColumnData;
-import com.github.freva.asciitable.HorizontalAlign;
 import dev.ordeal.terminal.TextTable;
 import dev.ordeal.trials.FigureSummary;
 import dev.ordeal.trials.FinishedTrial;
@@ -29,31 +29,31 @@ public final class ComparisonPrinter {
   /**
    * One measured time of one scenario.
    *
-   * @param byPlayer in the order of the agents; empty if no trial of an agent measured it
+   * @param byAgent in the order of the agents; empty if no trial of an agent measured it
    */
-  private record Row(String scenario, String figure, List<Optional<FigureSummary>> byPlayer) {}
+  private record Row(String scenario, String figure, List<Optional<FigureSummary>> byAgent) {}
 
   public void print(List<FinishedTrial> all) {
     List<TrialSetSummary> summaries = TrialSetSummary.each(all);
-    List<String> players =
+    List<String> agents =
         summaries.stream().map(summary -> summary.set().label()).distinct().toList();
-    List<Row> rows = rows(summaries, players);
+    List<Row> rows = rows(summaries, agents);
     out.println();
     if (!rows.isEmpty()) {
       out.println("minimum / median / maximum (trials)");
-      out.println(table(rows, players));
+      out.println(table(rows, agents));
     }
     summaries.forEach(summary -> out.println(TrialText.outcomes(summary)));
-    TrialText.again(all).forEach(out::println);
+    TrialText.repeatCommands(all).forEach(out::println);
   }
 
-  private static List<Row> rows(List<TrialSetSummary> summaries, List<String> players) {
+  private static List<Row> rows(List<TrialSetSummary> summaries, List<String> agents) {
     List<Row> rows = new ArrayList<>();
     for (String scenario : summaries.stream().map(each -> each.set().name()).distinct().toList()) {
-      List<TrialSetSummary> those =
+      List<TrialSetSummary> ofScenario =
           summaries.stream().filter(each -> each.set().name().equals(scenario)).toList();
       List<String> figures =
-          those.stream()
+          ofScenario.stream()
               .flatMap(ComparisonPrinter::times)
               .map(FigureSummary::figure)
               .distinct()
@@ -64,7 +64,7 @@ public final class ComparisonPrinter {
             new Row(
                 named,
                 figure,
-                players.stream().map(player -> find(those, player, figure)).toList()));
+                agents.stream().map(agent -> find(ofScenario, agent, figure)).toList()));
         named = "";
       }
     }
@@ -72,9 +72,9 @@ public final class ComparisonPrinter {
   }
 
   private static Optional<FigureSummary> find(
-      List<TrialSetSummary> summaries, String player, String figure) {
+      List<TrialSetSummary> summaries, String agent, String figure) {
     return summaries.stream()
-        .filter(summary -> summary.set().label().equals(player))
+        .filter(summary -> summary.set().label().equals(agent))
         .flatMap(ComparisonPrinter::times)
         .filter(each -> each.figure().equals(figure))
         .findFirst();
@@ -84,25 +84,23 @@ public final class ComparisonPrinter {
     return summary.figures().stream().filter(figure -> figure.unit().equals(TrialText.SECONDS));
   }
 
-  private static String table(List<Row> rows, List<String> players) {
-    List<ColumnData<Row>> columns = new ArrayList<>();
-    columns.add(
-        new Column().header("scenario").dataAlign(HorizontalAlign.LEFT).with(Row::scenario));
-    columns.add(new Column().header("time").dataAlign(HorizontalAlign.LEFT).with(Row::figure));
-    for (int i = 0; i < players.size(); i++) {
+  private static String table(List<Row> rows, List<String> agents) {
+    List<ColumnData<Row>> columns =
+        new ArrayList<>(List.of(text("scenario", Row::scenario), text("time", Row::figure)));
+    for (int i = 0; i < agents.size(); i++) {
       int agent = i;
       columns.add(
-          new Column()
-              .header(players.get(i))
-              .with(row -> row.byPlayer().get(agent).map(ComparisonPrinter::words).orElse("-")));
+          number(
+              agents.get(i),
+              row -> row.byAgent().get(agent).map(ComparisonPrinter::spread).orElse("-")));
       if (i > 0) {
-        columns.add(new Column().header("ratio").with(row -> ratio(row, agent)));
+        columns.add(number("ratio", row -> ratio(row, agent)));
       }
     }
-    return TextTable.of(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, rows, columns);
+    return TextTable.bordered(rows, columns);
   }
 
-  private static String words(FigureSummary figure) {
+  private static String spread(FigureSummary figure) {
     return String.format(
         Locale.ROOT,
         "%.3f / %.3f / %.3f s (%d)",
@@ -114,9 +112,8 @@ public final class ComparisonPrinter {
 
   /** The median of another agent divided by that of the first. */
   private static String ratio(Row row, int agent) {
-    Optional<FigureSummary> baseline =
-        row.byPlayer().getFirst().filter(first -> first.median() > 0);
-    Optional<FigureSummary> other = row.byPlayer().get(agent);
+    Optional<FigureSummary> baseline = row.byAgent().getFirst().filter(first -> first.median() > 0);
+    Optional<FigureSummary> other = row.byAgent().get(agent);
     return baseline.isPresent() && other.isPresent()
         ? String.format(Locale.ROOT, "%.1f", other.get().median() / baseline.get().median())
         : "";

@@ -18,11 +18,11 @@ public final class EngineCheck {
         "engine      %s, API %s%s, at %s%n",
         version.getVersion(),
         version.getApiVersion(),
-        RootlessEngine.is(engine.client().infoCmd().exec()) ? ", without root" : "",
+        RootlessEngine.is(engine.client().infoCmd().exec()) ? ", rootless" : "",
         ContainerEngine.address());
   }
 
-  /** All that it can do in one line, and a line for each thing that it cannot. */
+  /** One line with the supported features, and one for each unsupported feature. */
   public static void printAbilities(List<EngineAbility> abilities, PrintWriter out) {
     out.println(
         "can         "

@@ -38,8 +38,8 @@ public final class ExplorationPrinter {
     out.println();
     out.printf(
         Locale.ROOT,
-        "%d schedules (%s) in %d runs and %.0f s: %d broken, %d inconclusive.%n%d"
-            + " distinct cluster states; %d schedules repeated with the same evidence.%n",
+        "%d schedules (%s) in %d runs and %.0f s: %d broken, %d inconclusive.%n%d distinct cluster"
+            + " states; %d schedules were run twice and gave identical evidence.%n",
         state.runs(),
         seeds(state),
         state.plays(),
@@ -51,7 +51,9 @@ public final class ExplorationPrinter {
     rules(state);
     for (ExplorationState.Found found : state.found()) {
       out.println();
-      out.printf("%s: broken, in %d steps: %s%n", found.promise(), found.steps(), found.words());
+      out.printf(
+          "%s: broken by a schedule of %d steps: %s%n",
+          found.promise(), found.steps(), found.words());
       out.println("File: " + found.file());
       out.println("Repeat: " + found.command());
     }
@@ -62,7 +64,7 @@ public final class ExplorationPrinter {
     return state.found().isEmpty() ? ExitCode.HELD : ExitCode.BROKEN;
   }
 
-  /** Merged shards have come differently far, so no seed is the last one. */
+  /** Merged shards may have stopped at different seeds, so there is no last seed. */
   private static String seeds(ExplorationState state) {
     return state.hasSeveralShards()
         ? "seeds from " + state.first()
@@ -74,12 +76,11 @@ public final class ExplorationPrinter {
         state.rules().entrySet().stream()
             .sorted(Map.Entry.comparingByValue(Comparator.naturalOrder()))
             .limit(RARE_RULES)
-            .map(entry -> entry.getKey() + " in " + entry.getValue())
+            .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
             .toList();
-    out.println("Agent rules applied in the fewest schedules: " + String.join(", ", rare));
+    out.println("Least used agent rules (number of schedules): " + String.join(", ", rare));
     List<String> never =
         Simulation.rules().stream().filter(name -> !state.rules().containsKey(name)).toList();
-    out.println(
-        "Agent rules never applied: " + (never.isEmpty() ? "none" : String.join(", ", never)));
+    out.println("Agent rules never used: " + (never.isEmpty() ? "none" : String.join(", ", never)));
   }
 }

@@ -23,10 +23,10 @@ public final class FailureText {
   private static String message(Throwable failure) {
     return switch (failure) {
       case OutOfMemoryError full -> "Java ran out of memory (" + full.getMessage() + ")";
-      case StackOverflowError _ -> "Java ran out of stack (" + location(failure) + ")";
-      case AccessDeniedException denied -> "no permission for " + denied.getFile();
+      case StackOverflowError _ -> "Java stack overflow (" + location(failure) + ")";
+      case AccessDeniedException denied -> "permission denied: " + denied.getFile();
       case NoSuchFileException missing -> "no such file: " + missing.getFile();
-      case FileAlreadyExistsException there -> there.getFile() + " exists already";
+      case FileAlreadyExistsException there -> there.getFile() + " already exists";
       default -> {
         String message = failure.getMessage();
         yield message == null || failure instanceof Error

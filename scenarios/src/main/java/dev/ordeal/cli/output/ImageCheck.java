@@ -39,7 +39,7 @@ public record ImageCheck(
 
   private boolean checkImage(String image, SortedMap<String, String> found, PrintWriter out) {
     Optional<String> missing = findMissing(image, found, out);
-    missing.ifPresent(words -> out.println("image       " + image + " is missing: " + words));
+    missing.ifPresent(reason -> out.println("image       " + image + " is missing: " + reason));
     return missing.isEmpty();
   }
 

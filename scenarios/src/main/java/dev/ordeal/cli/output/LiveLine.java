@@ -69,8 +69,8 @@ final class LiveLine {
               case WARM_UP -> "warming up";
               case FAULTS -> started == 0 ? "before the first step" : "between steps";
               case HEAL -> "healing all faults";
-              case SETTLE -> "waiting until all nodes stream again";
-              case COLLECT -> "collecting the rows of all nodes";
+              case SETTLE -> "waiting until all replicas stream again";
+              case COLLECT -> "reading the data of all nodes";
             });
   }
 
@@ -78,8 +78,8 @@ final class LiveLine {
     return switch (phase) {
       case START -> "warming up";
       case WARM_UP, FAULTS -> started < steps.size() ? steps.get(started) : "healing all faults";
-      case HEAL -> "settling";
-      case SETTLE -> "collecting the rows of all nodes";
+      case HEAL -> "waiting for recovery";
+      case SETTLE -> "reading the data of all nodes";
       case COLLECT -> "the verdict";
     };
   }

@@ -34,13 +34,13 @@ public final class ProgressLines implements Consumer<Event> {
   @Override
   public synchronized void accept(Event event) {
     live.accept(event);
-    EventText.of(event).ifPresent(words -> line(event, words));
+    EventText.of(event).ifPresent(text -> line(event, text));
     status(event);
   }
 
-  private void line(Event event, String words) {
+  private void line(Event event, String text) {
     clearLine();
-    out.println(EventText.withTime(event.atNs(), words));
+    out.println(EventText.withTime(event.atNs(), text));
     out.flush();
   }
 

@@ -11,8 +11,8 @@ import java.io.PrintWriter;
 import java.util.List;
 
 /**
- * The results of a certification on the terminal, with what must be known next to them. {@code
- * certify}, {@code merge} and {@code verify} print the same lines.
+ * The results of a certification on the terminal, with their caveats. {@code certify}, {@code
+ * merge} and {@code verify} print the same lines.
  */
 public final class ResultLines {
   private final PrintWriter out;
@@ -42,7 +42,7 @@ public final class ResultLines {
                 CertificateText.result(promise.result()),
                 CertificateText.inEveryTrial(promise) + world));
     print(SafetyFinding.of(certification, trials));
-    CertificateText.gaps(certification).ifPresent(gaps -> line("left out", gaps));
+    CertificateText.gaps(certification).ifPresent(gaps -> line("omitted", gaps));
     line("replaced", new TestedSetup(certification).replacedPromises());
     objectives.stream()
         .flatMap(objective -> CertificateText.upperLimit(objective).stream())

@@ -15,21 +15,21 @@ import java.util.List;
  * The text before and after a run's verdict.
  *
  * @param read the scenario as in its file
- * @param played the same under the chosen agent
+ * @param effective the same under the chosen agent
  */
-public record RunText(Scenario read, Scenario played, String world) {
-  /** What is missing where the proxy of a compose file has no port for reads. */
+public record RunText(Scenario read, Scenario effective, String world) {
+  /** What is missing where the proxy of a Compose file has no port for reads. */
   public static final String NO_READS =
-      "the proxy has no port for reads, so promises about them are not judged";
+      "the proxy has no port for reads, so promises about reads are not judged";
 
   public List<String> beginning(long seed, Path folder) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "\"%s\", world: %s, seed: %d, folder: %s"
-            .formatted(TerminalText.line(played.title()), world, seed, folder));
-    lines.add("agent: " + AgentDescription.explained(played.plan()));
+            .formatted(TerminalText.line(effective.title()), world, seed, folder));
+    lines.add("agent: " + AgentDescription.explained(effective.plan()));
     lines.addAll(replacedTimes());
-    if (!played.plan().takesReads()) {
+    if (!effective.plan().takesReads()) {
       lines.add("note: " + NO_READS);
     }
     return lines;
@@ -50,9 +50,9 @@ public record RunText(Scenario read, Scenario played, String world) {
         lines.add(
             "%s: %s, as expected of %s; the exit code is still %d."
                 .formatted(
-                    TrialLines.those(judgement, judgement.outcome()),
+                    TrialLines.promisesWith(judgement, judgement.outcome()),
                     judgement.outcome().text(),
-                    AgentDescription.names(played.plan()),
+                    AgentDescription.names(effective.plan()),
                     ExitCode.of(judgement.outcome()).number()));
       }
     }
@@ -60,7 +60,7 @@ public record RunText(Scenario read, Scenario played, String world) {
   }
 
   private List<String> replacedTimes() {
-    return AgentDescription.replacedTimes(read, played).map(words -> "note: " + words).stream()
+    return AgentDescription.replacedTimes(read, effective).map(text -> "note: " + text).stream()
         .toList();
   }
 }

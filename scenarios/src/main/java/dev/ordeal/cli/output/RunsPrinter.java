@@ -1,9 +1,7 @@
 package dev.ordeal.cli.output;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.ColumnData;
-import com.github.freva.asciitable.HorizontalAlign;
+import static dev.ordeal.terminal.TextTable.text;
+
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.VerdictTable;
 import dev.ordeal.evidence.RunFolder;
@@ -14,11 +12,10 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
-/** Prints the verdicts of several scenarios that were played once each. */
+/** Prints the verdicts of several scenarios that were run once each. */
 public final class RunsPrinter {
-  /** Readers want this time even where it is as promised. */
+  /** Shown even if it held, since it is the main result. */
   private static final String MAIN_PROMISE = "writes-out";
 
   private static final String STORY = "story";
@@ -33,31 +30,30 @@ public final class RunsPrinter {
   private record Row(String scenario, VerdictTable.Row promise) {}
 
   /**
-   * @param skipped how many scenarios could not be played on the environment
+   * @param skipped how many scenarios could not be run on the environment
    * @param folder the folder of the run folders
    */
   public void print(List<FinishedTrial> all, int skipped, Path folder) {
-    List<Row> rows = all.stream().flatMap(played -> rows(played).stream()).toList();
+    List<Row> rows = all.stream().flatMap(trial -> rows(trial).stream()).toList();
     out.println();
     if (!rows.isEmpty()) {
       out.println(
-          TextTable.of(
-              AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS,
+          TextTable.bordered(
               rows,
               List.of(
-                  column("scenario", Row::scenario),
-                  column("promise", row -> row.promise().promise()),
-                  column("promised", row -> row.promise().bound()),
-                  column("verdict", row -> row.promise().outcome().text()),
-                  column("measured", row -> measured(row.promise())))));
+                  text("scenario", Row::scenario),
+                  text("promise", row -> row.promise().promise()),
+                  text("promised", row -> row.promise().bound()),
+                  text("verdict", row -> row.promise().outcome().text()),
+                  text("measured", row -> measured(row.promise())))));
     }
-    TrialText.again(all).forEach(out::println);
+    TrialText.repeatCommands(all).forEach(out::println);
     List<String> counts = new ArrayList<>();
     for (Outcome outcome : Outcome.values()) {
-      count(counts, played(all, outcome), outcome.text());
+      count(counts, countWith(all, outcome), outcome.text());
     }
     count(counts, all.stream().filter(each -> each.judgement().isEmpty()).count(), "failed to run");
-    count(counts, skipped, "skipped, for the reasons above");
+    count(counts, skipped, "skipped (see the notes above)");
     out.println("%s. All verdicts: %s".formatted(String.join(", ", counts), page(folder)));
     out.flush();
   }
@@ -66,29 +62,29 @@ public final class RunsPrinter {
     return folder.resolve(RunFolder.PAGE);
   }
 
-  private static long played(List<FinishedTrial> all, Outcome outcome) {
+  private static long countWith(List<FinishedTrial> all, Outcome outcome) {
     return all.stream()
-        .flatMap(played -> played.judgement().stream())
+        .flatMap(trial -> trial.judgement().stream())
         .filter(judgement -> judgement.outcome() == outcome)
         .count();
   }
 
-  private static void count(List<String> counts, long number, String words) {
+  private static void count(List<String> counts, long number, String label) {
     if (number > 0) {
-      counts.add(number + " " + words);
+      counts.add(number + " " + label);
     }
   }
 
   /**
-   * The promises that did not hold, and the time without writes; else the first promise. Where the
-   * story was not played as written, that is why others are inconclusive.
+   * The promises that did not hold, and the time without writes; else the first promise. If the
+   * steps did not complete, other inconclusive promises are omitted, since that is their cause.
    */
   private static List<Row> rows(FinishedTrial trial) {
     List<VerdictTable.Row> promises =
         trial.judgement().stream()
             .flatMap(judgement -> VerdictTable.of(judgement.verdicts()).rows().stream())
             .toList();
-    boolean hasRun =
+    boolean stepsCompleted =
         promises.stream()
             .noneMatch(row -> row.promise().equals(STORY) && row.outcome() == Outcome.INCONCLUSIVE);
     List<VerdictTable.Row> shown =
@@ -96,7 +92,7 @@ public final class RunsPrinter {
             .filter(row ->
                 switch (row.outcome()) {
                   case PASS -> row.promise().equals(MAIN_PROMISE);
-                  case INCONCLUSIVE -> hasRun || row.promise().equals(STORY);
+                  case INCONCLUSIVE -> stepsCompleted || row.promise().equals(STORY);
                   case FAIL -> true;
                 })
             .toList();
@@ -107,16 +103,8 @@ public final class RunsPrinter {
     return rows;
   }
 
-  /** What is no figure, such as a step that could not be done, is told in words. */
+  /** Falls back to the explanation if there is no figure, as for a step that failed. */
   private static String measured(VerdictTable.Row promise) {
     return promise.measured().isEmpty() ? TerminalText.line(promise.words()) : promise.measured();
-  }
-
-  private static ColumnData<Row> column(String header, Function<Row, String> cell) {
-    return new Column()
-        .header(header)
-        .headerAlign(HorizontalAlign.LEFT)
-        .dataAlign(HorizontalAlign.LEFT)
-        .with(cell);
   }
 }

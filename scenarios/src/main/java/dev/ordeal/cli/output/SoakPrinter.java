@@ -39,7 +39,7 @@ public final class SoakPrinter {
     Outcome outcome = round.judgement().outcome();
     return outcome == Outcome.PASS
         ? outcome.text()
-        : outcome.text() + ": " + TrialLines.those(round.judgement(), outcome);
+        : outcome.text() + ": " + TrialLines.promisesWith(round.judgement(), outcome);
   }
 
   /**
@@ -71,7 +71,8 @@ public final class SoakPrinter {
     growth.forEach(this::print);
     if (growth.isEmpty()) {
       out.printf(
-          "Leaks of the agents are judged after at least %d rounds.%n", AgentGrowth.LEAST_ROUNDS);
+          "Too few rounds to check the agents for leaks; at least %d are required.%n",
+          AgentGrowth.LEAST_ROUNDS);
     }
     out.flush();
     boolean held = broken.isEmpty() && growth.stream().noneMatch(AgentGrowth::isLeak);

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Prints a line for every trial: the scenario at the start, and the outcome at the end. On a
- * terminal it says meanwhile what happens now and what comes next.
+ * terminal it shows meanwhile what happens now and what comes next.
  */
 public final class TrialLines {
   private static final String MAIN_PROMISE = "writes-out";
@@ -63,23 +63,23 @@ public final class TrialLines {
         : List.of();
   }
 
-  /** A simulated trial is over before anybody could read. */
+  /** A simulated trial is over too quickly for a status line. */
   private boolean isLive(TrialSet set) {
     return terminal && set.delays().isEmpty();
   }
 
-  public void printEnd(FinishedTrial played) {
-    printEnd(played, List.of());
+  public void printEnd(FinishedTrial trial) {
+    printEnd(trial, List.of());
   }
 
   /** The same for a trial of a certification, with any lost writes and split brain. */
-  public void printEnd(FinishedTrial played, List<SafetyFinding> safety) {
-    if (isLive(played.set())) {
+  public void printEnd(FinishedTrial trial, List<SafetyFinding> safety) {
+    if (isLive(trial.set())) {
       clearLine();
       out.print(start);
     }
     out.println(
-        played.judgement().map(TrialLines::words).orElse("failed to run: " + played.failure())
+        trial.judgement().map(TrialLines::describe).orElse("failed to run: " + trial.failure())
             + SafetyFinding.suffix(safety));
     out.flush();
   }
@@ -113,7 +113,7 @@ public final class TrialLines {
     }
   }
 
-  static String words(Judgement judgement) {
+  static String describe(Judgement judgement) {
     String asExpected = judgement.surprises().isEmpty() ? " as expected" : "";
     String outcome =
         switch (judgement.outcome()) {
@@ -122,22 +122,22 @@ public final class TrialLines {
               judgement.outcome().text()
                   + asExpected
                   + ": "
-                  + those(judgement, judgement.outcome());
+                  + promisesWith(judgement, judgement.outcome());
         };
     return judgement.verdicts().stream()
         .filter(verdict -> verdict.promise().equals(MAIN_PROMISE))
         .flatMap(verdict -> verdict.figures().stream())
         .findFirst()
-        .map(figure -> outcome + ", " + words(figure))
+        .map(figure -> outcome + ", " + describe(figure))
         .orElse(outcome);
   }
 
-  private static String words(Figure figure) {
+  private static String describe(Figure figure) {
     return String.format(Locale.ROOT, "%s %.3f %s", figure.name(), figure.value(), figure.unit());
   }
 
   /** The promises with this outcome, in their order. */
-  static String those(Judgement judgement, Outcome outcome) {
+  static String promisesWith(Judgement judgement, Outcome outcome) {
     List<Verdict> found =
         judgement.verdicts().stream().filter(verdict -> verdict.outcome() == outcome).toList();
     return found.stream().map(Verdict::promise).collect(Collectors.joining(", "));

@@ -33,8 +33,8 @@ final class TrialText {
   /**
    * The commands that repeat the trials that did not hold; one for each range of consecutive seeds.
    */
-  static List<String> again(List<FinishedTrial> all) {
-    List<FinishedTrial> notHeld = all.stream().filter(played -> !played.held()).toList();
+  static List<String> repeatCommands(List<FinishedTrial> all) {
+    List<FinishedTrial> notHeld = all.stream().filter(trial -> !trial.held()).toList();
     List<String> lines = new ArrayList<>();
     int first = 0;
     for (int next = 1; next <= notHeld.size(); next++) {
@@ -51,9 +51,9 @@ final class TrialText {
     return next.set().equals(last.set()) && next.seed() == last.seed() + 1;
   }
 
-  private static void count(List<String> counts, int trials, String words) {
+  private static void count(List<String> counts, int trials, String label) {
     if (trials > 0) {
-      counts.add(trials + " " + words);
+      counts.add(trials + " " + label);
     }
   }
 }

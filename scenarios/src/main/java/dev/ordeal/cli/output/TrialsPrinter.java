@@ -1,9 +1,8 @@
 package dev.ordeal.cli.output;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.ColumnData;
-import com.github.freva.asciitable.HorizontalAlign;
+import static dev.ordeal.terminal.TextTable.number;
+import static dev.ordeal.terminal.TextTable.text;
+
 import dev.ordeal.terminal.TextTable;
 import dev.ordeal.trials.FigureSummary;
 import dev.ordeal.trials.FinishedTrial;
@@ -12,7 +11,6 @@ import dev.ordeal.world.DurationText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** Prints the summary of trials. */
 public final class TrialsPrinter {
@@ -33,7 +31,7 @@ public final class TrialsPrinter {
       out.println(table(rows));
     }
     summaries.forEach(summary -> out.println(TrialText.outcomes(summary)));
-    TrialText.again(all).forEach(out::println);
+    TrialText.repeatCommands(all).forEach(out::println);
   }
 
   private static List<Row> rows(List<TrialSetSummary> summaries) {
@@ -53,25 +51,19 @@ public final class TrialsPrinter {
   }
 
   private static String table(List<Row> rows) {
-    return TextTable.of(
-        AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS,
+    return TextTable.bordered(
         rows,
         List.of(
-            column("scenario", HorizontalAlign.LEFT, Row::scenario),
-            column("agent", HorizontalAlign.LEFT, Row::agent),
-            column("time", HorizontalAlign.LEFT, row -> row.figure().figure()),
-            column("trials", HorizontalAlign.RIGHT, row -> Integer.toString(row.figure().trials())),
-            column("minimum", HorizontalAlign.RIGHT, row -> seconds(row.figure().min())),
-            column("median", HorizontalAlign.RIGHT, row -> seconds(row.figure().median())),
-            column("maximum", HorizontalAlign.RIGHT, row -> seconds(row.figure().max()))));
+            text("scenario", Row::scenario),
+            text("agent", Row::agent),
+            text("time", row -> row.figure().figure()),
+            number("trials", row -> Integer.toString(row.figure().trials())),
+            number("minimum", row -> seconds(row.figure().min())),
+            number("median", row -> seconds(row.figure().median())),
+            number("maximum", row -> seconds(row.figure().max()))));
   }
 
   private static String seconds(double value) {
     return DurationText.seconds(Math.round(value * 1e9));
-  }
-
-  private static ColumnData<Row> column(
-      String header, HorizontalAlign align, Function<Row, String> cell) {
-    return new Column().header(header).headerAlign(align).dataAlign(align).with(cell);
   }
 }

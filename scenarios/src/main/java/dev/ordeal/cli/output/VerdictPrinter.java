@@ -1,10 +1,7 @@
 package dev.ordeal.cli.output;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.ColumnData;
-import com.github.freva.asciitable.HorizontalAlign;
-import com.github.freva.asciitable.OverflowBehaviour;
+import static dev.ordeal.terminal.TextTable.text;
+
 import dev.ordeal.analysis.WriteLatency;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
@@ -16,15 +13,11 @@ import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.terminal.TextTable;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi;
 
 /** Prints the verdicts at the end of a run. */
 public final class VerdictPrinter {
-  private static final int WIDEST_CELL = 64;
-
   private final PrintWriter out;
   private final Ansi ansi;
 
@@ -45,15 +38,14 @@ public final class VerdictPrinter {
   public void print(Judgement judgement, Evidence evidence, List<SafetyFinding> safety) {
     out.println();
     out.println(
-        TextTable.of(
-            AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS,
+        TextTable.bordered(
             VerdictTable.of(judgement.verdicts()).rows(),
             List.of(
-                column("promise", VerdictTable.Row::promise),
-                column("promised", VerdictTable.Row::bound),
-                column("verdict", row -> row.outcome().text()),
-                column("expected", row -> words(judgement.expected().of(row.promise()))),
-                column("measured", VerdictTable.Row::measured))));
+                text("promise", VerdictTable.Row::promise),
+                text("promised", VerdictTable.Row::bound),
+                text("verdict", row -> row.outcome().text()),
+                text("expected", row -> alternatives(judgement.expected().of(row.promise()))),
+                text("measured", VerdictTable.Row::measured))));
     out.println(WriteLatency.of(evidence).words());
     for (Verdict verdict : judgement.verdicts()) {
       if (verdict.outcome() != Outcome.PASS) {
@@ -65,7 +57,7 @@ public final class VerdictPrinter {
     }
     if (!judgement.expected().because().isEmpty()) {
       out.println(
-          "Expected because: " + TerminalText.lines(judgement.expected().because().strip()));
+          "Why this is expected: " + TerminalText.lines(judgement.expected().because().strip()));
     }
     new ResultLines(out).print(safety);
     out.println(summary(judgement, safety));
@@ -79,7 +71,9 @@ public final class VerdictPrinter {
           case FAIL -> "A promise was broken.";
         };
     String surprise =
-        judgement.surprises().isEmpty() ? "" : " This was not expected of this agent.";
+        judgement.surprises().isEmpty()
+            ? ""
+            : " The scenario expects a different result for this agent.";
     return coloured(SafetyFinding.colour(judgement.outcome(), safety), summary) + surprise;
   }
 
@@ -93,17 +87,7 @@ public final class VerdictPrinter {
     return ansi.string("@|" + style + " " + text.replace("|", "") + "|@");
   }
 
-  private static String words(List<Outcome> outcomes) {
+  private static String alternatives(List<Outcome> outcomes) {
     return outcomes.stream().map(Outcome::text).collect(Collectors.joining(" or "));
-  }
-
-  private static ColumnData<VerdictTable.Row> column(
-      String header, Function<VerdictTable.Row, String> cell) {
-    return new Column()
-        .header(header.toLowerCase(Locale.ROOT))
-        .headerAlign(HorizontalAlign.LEFT)
-        .dataAlign(HorizontalAlign.LEFT)
-        .maxWidth(WIDEST_CELL, OverflowBehaviour.NEWLINE)
-        .with(cell);
   }
 }

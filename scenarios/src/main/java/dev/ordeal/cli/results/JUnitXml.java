@@ -44,7 +44,7 @@ final class JUnitXml {
     try {
       document = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().newDocument();
     } catch (ParserConfigurationException e) {
-      throw new IllegalStateException("every Java platform can create a document", e);
+      throw new IllegalStateException("could not create an XML document", e);
     }
     document.setXmlStandalone(true);
     root = document.createElement("testsuites");
@@ -122,15 +122,16 @@ final class JUnitXml {
   }
 
   /** GitLab shows the text of the element, Jenkins also the message. */
-  private void problem(Element test, String kind, String outcome, String words, RunResult result) {
+  private void problem(
+      Element test, String kind, String outcome, String message, RunResult result) {
     Element problem = child(test, kind);
     set(problem, "type", outcome);
-    set(problem, "message", outcome + ": " + words);
+    set(problem, "message", outcome + ": " + message);
     problem.setTextContent(
         Markup.readable(
             outcome
                 + ": "
-                + words
+                + message
                 + "\nEvidence: "
                 + result.folder()
                 + "\nRepeat: "
@@ -146,7 +147,7 @@ final class JUnitXml {
   }
 
   private static String className(RunResult result) {
-    return result.scenario() + " under " + result.player();
+    return result.scenario() + " under " + result.agentLabel();
   }
 
   private static void count(Element element) {
@@ -190,7 +191,7 @@ final class JUnitXml {
       transformer.transform(new DOMSource(document), new StreamResult(text));
       return text.toString();
     } catch (TransformerException e) {
-      throw new IllegalStateException("cannot write XML", e);
+      throw new IllegalStateException("could not write the JUnit XML", e);
     }
   }
 }

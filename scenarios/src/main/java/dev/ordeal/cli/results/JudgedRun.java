@@ -24,7 +24,7 @@ import java.util.Optional;
  * A stored run that was judged again.
  *
  * @param file the scenario file with the promises
- * @param judgedByOther the scenario with the promises, if it is not the one that was played
+ * @param judgedByOther the scenario with the promises, if it is not the one that was run
  * @param note on the promises, if the run is a trial of a certification
  * @param safety lost writes and split brain, if it is one
  */
@@ -75,7 +75,7 @@ public record JudgedRun(
     Optional<ReplacementScenario> judgedByOther =
         ReplacementScenario.of(file, scenario.get(), evidence.run());
     if (judgedByOther.isPresent() && replacement.isEmpty()) {
-      errors.add(judgedByOther.get().refused());
+      errors.add(judgedByOther.get().changedError());
       return Optional.empty();
     }
     Scenario read = scenario.get();
@@ -111,7 +111,7 @@ public record JudgedRun(
         : Optional.empty();
   }
 
-  /** Writes the page of the run anew, and returns it. */
+  /** Rewrites the page of the run and returns its path. */
   public Path writePage() {
     return StoredPage.write(
         new RunFolder(folder), scenario, evidence, judgement, StoredPage.details(scenario, safety));

@@ -32,10 +32,10 @@ import tools.jackson.databind.json.JsonMapper;
  * The trials in folders of {@code trials} or {@code compare}, judged again from the evidence of
  * each.
  *
- * @param planned the number of trials that were to be played
- * @param unplayed the number of trials without evidence, because they could not be played
+ * @param planned the number of trials that were to be run
+ * @param failed the number of trials without evidence, because they could not be run
  */
-public record JudgedTrials(int planned, int unplayed, List<FinishedTrial> all) {
+public record JudgedTrials(int planned, int failed, List<FinishedTrial> all) {
   /**
    * The name of a trial's run folder: scenario, agent with its times, world, seed. Those of single
    * runs begin with their time.
@@ -74,7 +74,7 @@ public record JudgedTrials(int planned, int unplayed, List<FinishedTrial> all) {
           .sorted()
           .toList();
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + folder, error);
+      throw new UncheckedIOException("could not read " + folder, error);
     }
   }
 
@@ -82,7 +82,7 @@ public record JudgedTrials(int planned, int unplayed, List<FinishedTrial> all) {
     return Files.isRegularFile(new RunFolder(folder).description());
   }
 
-  /** What the results would say. Trials that left no run folder are unknown. */
+  /** Reconstructs the results. Trials that left no run folder are unknown. */
   private static TrialResults.Stored withoutResults(Path folder) {
     List<TrialResults.StoredTrial> trials = new ArrayList<>();
     for (Path path : runsWithoutResults(folder)) {
@@ -117,17 +117,17 @@ public record JudgedTrials(int planned, int unplayed, List<FinishedTrial> all) {
     List<FinishedTrial> all = new ArrayList<>();
     Map<SetKey, TrialSet> sets = new HashMap<>();
     int planned = 0;
-    int unplayed = 0;
+    int failed = 0;
     for (Path folder : folders) {
       TrialResults.Stored stored =
           hasResults(folder) ? TrialResults.read(folder) : withoutResults(folder);
       planned += stored.planned();
       for (TrialResults.StoredTrial trial : stored.trials()) {
         if (trial.failure().isPresent()) {
-          unplayed++;
+          failed++;
           continue;
         }
-        // Only the name counts, so that a damaged file leads nowhere else.
+        // Only the name counts, so that a damaged file cannot point outside the folder.
         Path run = folder.resolve(Path.of(trial.folder()).getFileName());
         Optional<JudgedRun> judged = JudgedRun.of(run, replacement, errors);
         if (judged.isPresent()) {
@@ -139,10 +139,10 @@ public record JudgedTrials(int planned, int unplayed, List<FinishedTrial> all) {
         }
       }
     }
-    return new JudgedTrials(planned, unplayed, all);
+    return new JudgedTrials(planned, failed, all);
   }
 
-  /** Trials with the same key were played under the same conditions. */
+  /** Trials with the same key were run under the same conditions. */
   private record SetKey(String scenario, String agent, String text, EnvironmentPlan plan) {
     static SetKey of(TrialResults.StoredTrial trial, JudgedRun judged) throws IOException {
       Path file = judged.folder().resolve(judged.evidence().run().scenarioFile());
@@ -151,7 +151,7 @@ public record JudgedTrials(int planned, int unplayed, List<FinishedTrial> all) {
     }
   }
 
-  /** The set to which the trial belongs, under the agent that played it. */
+  /** The set to which the trial belongs, under the agent that run it. */
   private static TrialSet set(JudgedRun judged) {
     var run = judged.evidence().run();
     Optional<SimulationDelays> delays =

@@ -35,7 +35,7 @@ final class LastEvent {
     } catch (UnreadableEvidence damaged) {
       return Duration.ZERO;
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + events, error);
+      throw new UncheckedIOException("could not read " + events, error);
     }
   }
 }

@@ -24,23 +24,23 @@ import java.util.TreeMap;
  * The promises of the objective, for a run that was a trial of a certification. The scenario file
  * in its folder has the scenario's own promises, which the objective replaced.
  *
- * @param scenario the played scenario with the promises of the objective
- * @param note says so, below the verdicts
+ * @param scenario the run scenario with the promises of the objective
+ * @param note explains this below the verdicts
  */
 record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
   /**
    * Empty if the run was judged by the promises of its scenario.
    *
-   * @param played the scenario in the run folder
+   * @param original the scenario in the run folder
    */
-  static Optional<ObjectiveOfRun> of(Path run, Scenario played, Evidence evidence) {
+  static Optional<ObjectiveOfRun> of(Path run, Scenario original, Evidence evidence) {
     Optional<Path> keptBy = KeptRuns.certificationOf(run);
     if (keptBy.isPresent()) {
       Path certification = keptBy.get();
       CertificationPlan plan = CertificationState.readPlan(certification);
       Scenario scenario =
           with(
-              played,
+              original,
               ObjectiveChecks.of(plan, certification.resolve(RepeatCommand.CERTIFICATION))
                   .promises());
       return Optional.of(
@@ -50,7 +50,7 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
               "Judged by the promises of the objective \"%s\"."
                   .formatted(TerminalText.line(plan.title()))));
     }
-    // The run was copied out of its certification; only its verdicts say what was promised.
+    // The run was copied out of its certification; only its verdicts record what was promised.
     List<Verdict> recorded = KeptRuns.recordedVerdicts(new RunFolder(run));
     List<String> judged =
         recorded.stream()
@@ -58,17 +58,19 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
             .map(verdict -> verdict.promise() + " " + verdict.bound())
             .toList();
     if (judged.isEmpty()
-        || judged.equals(played.promises().stream().map(ObjectiveOfRun::text).toList())) {
+        || judged.equals(original.promises().stream().map(ObjectiveOfRun::text).toList())) {
       return Optional.empty();
     }
     return Optional.of(
         new ObjectiveOfRun(
             with(
-                played,
-                played.promises().stream().filter(check -> judged.contains(text(check))).toList()),
+                original,
+                original.promises().stream()
+                    .filter(check -> judged.contains(text(check)))
+                    .toList()),
             new Judgement(recorded, Expected.HOLDS),
-            "Not judged again: these are the recorded verdicts, by the promises of an objective"
-                + " that is not here."));
+            "Not judged again: the objective that this run was judged by is not available, so its"
+                + " recorded verdicts are shown."));
   }
 
   /** Lost writes and split brain in the run, whatever the objective promises. */
@@ -87,22 +89,22 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
   }
 
   /** What a scenario expects is about its own promises, and is dropped with them. */
-  private static Scenario with(Scenario played, List<Check> promises) {
+  private static Scenario with(Scenario original, List<Check> promises) {
     return new Scenario(
-        played.position(),
-        played.text(),
-        played.title(),
-        played.about(),
-        played.incident(),
-        played.basedOn(),
-        played.plan(),
-        played.workload(),
-        played.warmUp(),
-        played.offset(),
-        played.settle(),
-        played.skipsMissingTargets(),
-        played.sensorsOff(),
-        played.steps(),
+        original.position(),
+        original.text(),
+        original.title(),
+        original.about(),
+        original.incident(),
+        original.basedOn(),
+        original.plan(),
+        original.workload(),
+        original.warmUp(),
+        original.offset(),
+        original.settle(),
+        original.skipsMissingTargets(),
+        original.sensorsOff(),
+        original.steps(),
         promises,
         new TreeMap<>());
   }

@@ -23,7 +23,7 @@ import org.apache.commons.statistics.descriptive.Median;
  * since each one would begin a new time series.
  */
 final class OpenMetrics {
-  private static final String UNPLAYED = "failed to run";
+  private static final String FAILED_TO_RUN = "failed to run";
   private static final Pattern OF_A_NODE = Pattern.compile("(connections) to (.*)", Pattern.DOTALL);
 
   private final Map<String, Family> families = new TreeMap<>();
@@ -45,12 +45,12 @@ final class OpenMetrics {
     labels.put("agent", result.agent());
     labels.put("world", result.world());
     String outcome =
-        result.judgement().map(judgement -> judgement.outcome().text()).orElse(UNPLAYED);
+        result.judgement().map(judgement -> judgement.outcome().text()).orElse(FAILED_TO_RUN);
     Family runs = family("ordeal_runs", Type.GAUGE, "", "Runs by verdict.");
     for (Outcome each : Outcome.values()) {
       runs.add(with(labels, "verdict", each.text()), outcome.equals(each.text()) ? 1 : 0);
     }
-    runs.add(with(labels, "verdict", UNPLAYED), outcome.equals(UNPLAYED) ? 1 : 0);
+    runs.add(with(labels, "verdict", FAILED_TO_RUN), outcome.equals(FAILED_TO_RUN) ? 1 : 0);
     result.judgement().stream()
         .flatMap(judgement -> judgement.verdicts().stream())
         .forEach(verdict -> add(verdict, with(labels, "promise", verdict.promise())));
@@ -83,8 +83,8 @@ final class OpenMetrics {
   }
 
   private static String metricName(String figure, Unit unit) {
-    String words = figure.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
-    return "ordeal_" + words + (unit.word.isEmpty() ? "" : "_" + unit.word);
+    String name = figure.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
+    return "ordeal_" + name + (unit.word.isEmpty() ? "" : "_" + unit.word);
   }
 
   private static Map<String, String> with(Map<String, String> labels, String name, String value) {

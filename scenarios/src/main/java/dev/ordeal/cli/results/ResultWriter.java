@@ -1,11 +1,10 @@
 package dev.ordeal.cli.results;
 
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** Writes results into files that other programs read. */
@@ -32,9 +31,9 @@ public final class ResultWriter {
    */
   private static void write(Path file, String text) {
     try {
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+
       if (Files.exists(file) && !Files.isRegularFile(file)) {
-        Files.write(file, bytes);
+        Files.writeString(file, text);
         return;
       }
       Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
@@ -42,16 +41,9 @@ public final class ResultWriter {
       if (folder != null) {
         Files.createDirectories(folder);
       }
-      // Collectors look for files by extension, so this one gets another.
-      Path draft = target.resolveSibling("." + target.getFileName() + ".draft");
-      try {
-        Files.write(draft, bytes);
-        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(draft);
-      }
+      AtomicFile.write(target, text);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write " + file, error);
+      throw new UncheckedIOException("could not write " + file, error);
     }
   }
 }

@@ -22,8 +22,8 @@ import java.util.Optional;
  * @param world {@code containers} or {@code simulated}
  * @param folder the run folder
  * @param duration from the first event to the last, in the time of the run's world
- * @param judgement empty if the run could not be played
- * @param failure why it could not be played; empty if it was
+ * @param judgement empty if the run could not be run
+ * @param failure why it could not be run; empty if it was
  * @param repeat the command that repeats the run
  */
 public record RunResult(
@@ -62,24 +62,24 @@ public record RunResult(
   }
 
   /** The result of one of several trials. */
-  public static RunResult of(FinishedTrial played) {
-    var plan = played.set().scenario().plan();
+  public static RunResult of(FinishedTrial trial) {
+    var plan = trial.set().scenario().plan();
     return new RunResult(
-        played.set().name(),
-        played.set().scenario().title(),
+        trial.set().name(),
+        trial.set().scenario().title(),
         plan.name(),
         AgentDescription.of(plan),
-        played.set().delays().isPresent() ? Simulation.WORLD : "containers",
-        played.seed(),
-        played.folder(),
-        LastEvent.time(new RunFolder(played.folder()).events()),
-        played.judgement(),
-        played.failure(),
-        played.set().again(1, played.seed()));
+        trial.set().delays().isPresent() ? Simulation.WORLD : "containers",
+        trial.seed(),
+        trial.folder(),
+        LastEvent.time(new RunFolder(trial.folder()).events()),
+        trial.judgement(),
+        trial.failure(),
+        trial.set().again(1, trial.seed()));
   }
 
   /** The agent, and the world unless it is containers: {@code reference:5/1/2, simulated}. */
-  public String player() {
+  public String agentLabel() {
     return agent + (world.equals(Simulation.WORLD) ? ", " + world : "");
   }
 

@@ -45,8 +45,8 @@ public final class TrialResults {
    *
    * @param agent the agent with its times, and the world unless it is containers
    * @param folder the name of its run folder; its path where several folders were judged together
-   * @param outcome empty if it could not be played, for the reason in {@code failure}
-   * @param verdict the outcome in the words of all output for users
+   * @param outcome empty if it could not be run, for the reason in {@code failure}
+   * @param verdict the outcome as printed for users
    */
   private record Row(
       String scenario,
@@ -69,7 +69,7 @@ public final class TrialResults {
           result.scenario(),
           result.title(),
           result.environment(),
-          result.player(),
+          result.agentLabel(),
           result.world(),
           result.seed(),
           folder,
@@ -107,7 +107,7 @@ public final class TrialResults {
   /**
    * The content of the file.
    *
-   * @param planned the number of trials that were to be played
+   * @param planned the number of trials that were to be run
    */
   public static String json(List<RunResult> all, int planned) {
     return json(all, planned, TrialResults::nameOf);
@@ -136,7 +136,7 @@ public final class TrialResults {
   /**
    * Writes the file.
    *
-   * @param planned the number of trials that were to be played
+   * @param planned the number of trials that were to be run
    * @param folder the folder of the run folders
    */
   public static void write(List<FinishedTrial> all, int planned, Path folder) {
@@ -145,7 +145,7 @@ public final class TrialResults {
       String json = json(all.stream().map(RunResult::of).toList(), planned);
       Files.writeString(folder.resolve(FILE), json + "\n");
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write " + folder.resolve(FILE), error);
+      throw new UncheckedIOException("could not write " + folder.resolve(FILE), error);
     }
   }
 
@@ -156,7 +156,7 @@ public final class TrialResults {
     }
   }
 
-  /** One trial of the file; {@code failure} says why it could not be played. */
+  /** One trial of the file; {@code failure} explains why it could not be run. */
   record StoredTrial(
       String scenario, String agent, long seed, String folder, Optional<String> failure) {}
 

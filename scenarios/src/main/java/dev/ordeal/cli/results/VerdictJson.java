@@ -29,8 +29,7 @@ public final class VerdictJson {
   }
 
   /**
-   * @param judgedBy the scenario with the promises, if it is not the one that the run was played
-   *     with
+   * @param judgedBy the scenario with the promises, if it is not the one that the run was run with
    * @param safety lost writes and split brain, if the run is a trial of a certification
    */
   public static String of(
@@ -85,7 +84,7 @@ public final class VerdictJson {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("file", scenario.file().toString());
     values.put("sha256", scenario.sha256());
-    values.put("played_sha256", scenario.played());
+    values.put("played_sha256", scenario.original());
     return values;
   }
 }

@@ -17,7 +17,7 @@ public record ControlClient(ControlSocketFolder folder, String name) {
    *
    * @return the exit code of the request; empty if the other process ended first
    */
-  public OptionalInt ask(ControlRequest request, PrintWriter out, PrintWriter errors) {
+  public OptionalInt send(ControlRequest request, PrintWriter out, PrintWriter errors) {
     try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(folder.socket(name)));
         var lines = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
         var requests = new PrintWriter(Channels.newWriter(channel, StandardCharsets.UTF_8))) {

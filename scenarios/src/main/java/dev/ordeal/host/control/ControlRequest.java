@@ -1,22 +1,23 @@
 package dev.ordeal.host.control;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A request to the process that hosts an environment, one line of JSON.
  *
- * @param text the step to play; empty for other requests
+ * @param text the step to run; empty for other requests
  */
-public record ControlRequest(Ask ask, String text) {
+public record ControlRequest(@JsonProperty("ask") Kind kind, String text) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   /** The kinds of request. */
-  public enum Ask {
-    /** Plays a step. */
+  public enum Kind {
+    /** Runs a step. */
     STEP,
-    /** Heals all faults in force. */
+    /** Heals all active faults. */
     HEAL,
-    /** Lists the faults in force. */
+    /** Lists the active faults. */
     LIST,
     /** Ends the environment and continues with the spare. */
     TAKE_SPARE,
@@ -24,8 +25,8 @@ public record ControlRequest(Ask ask, String text) {
     END
   }
 
-  public static ControlRequest of(Ask ask) {
-    return new ControlRequest(ask, "");
+  public static ControlRequest of(Kind kind) {
+    return new ControlRequest(kind, "");
   }
 
   String line() {

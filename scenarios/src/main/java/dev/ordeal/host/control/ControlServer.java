@@ -81,7 +81,7 @@ public final class ControlServer implements AutoCloseable {
       server.clientThreads.execute(server::acceptClients);
       return server;
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot create a socket in " + folder.path(), e);
+      throw new UncheckedIOException("could not create a control socket in " + folder.path(), e);
     }
   }
 
@@ -99,7 +99,7 @@ public final class ControlServer implements AutoCloseable {
     } catch (ClosedChannelException closed) {
       // The server was closed.
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot accept connections at " + socket, e);
+      throw new UncheckedIOException("could not accept connections at " + socket, e);
     }
   }
 
@@ -155,7 +155,7 @@ public final class ControlServer implements AutoCloseable {
         clientThreads.shutdownNow();
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot close " + socket, e);
+      throw new UncheckedIOException("could not close " + socket, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

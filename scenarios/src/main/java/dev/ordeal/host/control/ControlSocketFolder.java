@@ -45,7 +45,9 @@ public record ControlSocketFolder(Path path) {
     } catch (FileAlreadyExistsException e) {
       if (!isPrivate()) {
         throw new IllegalStateException(
-            path + " has to be a folder of this user with mode 700; remove or rename it");
+            path
+                + " must be a folder owned by the current user, with mode 700; remove or rename"
+                + " it");
       }
     }
   }
@@ -84,7 +86,7 @@ public record ControlSocketFolder(Path path) {
           .sorted()
           .toList();
     } catch (IOException unreadable) {
-      throw new UncheckedIOException("cannot read " + path, unreadable);
+      throw new UncheckedIOException("could not read " + path, unreadable);
     }
   }
 
@@ -100,7 +102,7 @@ public record ControlSocketFolder(Path path) {
       try {
         Files.deleteIfExists(socket);
       } catch (IOException e) {
-        throw new UncheckedIOException("cannot remove " + socket, e);
+        throw new UncheckedIOException("could not remove " + socket, e);
       }
       return false;
     }

@@ -26,7 +26,7 @@ class CalibrateCommandIT {
     Path file = Path.of("target", "calibrate", "delays.json");
     var called = Called.with("calibrate", "--into", file.toString());
     assertThat(called.exitCode()).as(called.output() + called.error()).isZero();
-    assertThat(called.output()).contains("written: " + file);
+    assertThat(called.output()).contains("Delays written to " + file);
 
     DelaysFile measured = DelaysFile.parse(Files.readString(file));
     assertThat(LocalDate.parse(measured.measured())).isAfter(LocalDate.of(2026, 1, 1));

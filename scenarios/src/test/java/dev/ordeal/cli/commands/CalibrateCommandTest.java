@@ -54,7 +54,7 @@ class CalibrateCommandTest {
     assertThat(from(missing, file))
         .isEqualTo(new Called(2, "", "--from: " + missing + ": there is no such folder\n"));
     assertThat(from(temporary, file).error())
-        .startsWith("--from: " + temporary + ": there is no PostgreSQL log below it");
+        .startsWith("--from: " + temporary + ": no PostgreSQL logs found");
     assertThat(file).doesNotExist();
   }
 

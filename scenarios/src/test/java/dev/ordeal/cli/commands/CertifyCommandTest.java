@@ -75,7 +75,7 @@ class CertifyCommandTest {
     Called verified = Called.with("verify", page, "--key", folder.resolve("key.pub") + "");
     assertThat(verified.error()).isEmpty();
     assertThat(verified.exitCode()).as(verified.output()).isZero();
-    assertThat(verified.output()).contains("kept runs are here, unchanged");
+    assertThat(verified.output()).contains("kept runs are present and unchanged");
   }
 
   private void assertPageLeadsToKeptRuns() throws IOException {
@@ -107,7 +107,7 @@ class CertifyCommandTest {
     assertThat(called.error()).isEmpty();
     assertThat(called.exitCode()).isZero();
     assertThat(called.output())
-        .contains("writes-out at most 15 s in 80 %: shown with up to 0 missed, refuted with ")
+        .contains("writes-out at most 15 s in 80 %: shown if at most 0 trials miss it, refuted if ")
         .contains(
             "so far: crash, writes-out at most 15 s: 1 of 8 trials, 0 missed, 0 inconclusive;")
         .contains("done by ", "lost writes  none in 8 trials", "split brain  none in 8 trials")
@@ -211,7 +211,7 @@ class CertifyCommandTest {
     Called called = certify("--folder", state + "", "--same-cluster");
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(called.error())
-        .contains("--same-cluster: a simulated trial always begins with a new cluster")
+        .contains("--same-cluster is not supported in simulation")
         .hasLineCount(1);
     assertThat(state).doesNotExist();
   }
@@ -224,8 +224,9 @@ class CertifyCommandTest {
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(called.output()).isEmpty();
     assertThat(called.error())
-        .startsWith(state + ": it holds another certification: ")
-        .endsWith("orders.yaml was changed since it began; another --folder begins a new one\n")
+        .startsWith(state + ": the folder contains a different certification: ")
+        .endsWith(
+            "orders.yaml was changed since it began; use another --folder to start a new one\n")
         .hasLineCount(1);
   }
 
@@ -242,10 +243,12 @@ class CertifyCommandTest {
     }
     Called otherShard = certify("--folder", merge.get(1), "--seed", "5", "--shard", "2/3");
     assertThat(otherShard.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-    assertThat(otherShard.error()).contains("it holds shard 1/3, not 2/3").hasLineCount(1);
+    assertThat(otherShard.error())
+        .contains("the folder contains shard 1/3, not 2/3")
+        .hasLineCount(1);
     Called noShard = certify("--folder", merge.get(1));
     assertThat(noShard.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-    assertThat(noShard.error()).contains("it holds only shard 1/3").hasLineCount(1);
+    assertThat(noShard.error()).contains("the folder contains only shard 1/3").hasLineCount(1);
     assertThat(Path.of(merge.get(1), "certificate.html")).doesNotExist();
 
     Called incomplete = Called.with("merge", merge.get(1), merge.get(2));
@@ -257,7 +260,8 @@ class CertifyCommandTest {
 
     Path parts = folder.resolve("parts");
     Called kept = Called.with("merge", merge.get(1), merge.get(2), "--into", parts + "");
-    assertThat(kept.output()).contains("with --folder " + parts + " plays them");
+    assertThat(kept.output())
+        .contains("run them with `ordeal certify` and --folder " + parts + "\n");
     Called completed = certify("--folder", parts + "");
     assertThat(completed.exitCode()).as(completed.error()).isZero();
     assertThat(completed.output()).contains("2 trials left");
@@ -275,7 +279,7 @@ class CertifyCommandTest {
   @Test
   void bad_input_starts_nothing() throws IOException {
     String crash = folder.resolve("crash.yaml").toString();
-    assertBadInput("--promise: it is missing", "certify", crash);
+    assertBadInput("--promise is required", "certify", crash);
     Path untitled =
         Files.writeString(
             folder.resolve("untitled.yaml"), Files.readString(objective).replaceFirst(".*\n", ""));
@@ -287,14 +291,9 @@ class CertifyCommandTest {
         "--promise",
         "writes-out: { at-most: 5, in: 95% }");
     assertBadInput(
-        "is an objective file, which says all of that",
-        "certify",
-        objective + "",
-        "--confidence",
-        "99%");
-    assertBadInput(
-        "--seed: all shards need the same one", "certify", objective + "", "--shard", "1/2");
-    assertBadInput("`5/2` is no shard", "certify", objective + "", "--shard", "5/2");
+        "cannot be used with an objective file", "certify", objective + "", "--confidence", "99%");
+    assertBadInput("--shard requires --seed", "certify", objective + "", "--shard", "1/2");
+    assertBadInput("invalid shard `5/2`", "certify", objective + "", "--shard", "5/2");
     assertBadInput(
         "only the reference agent can be simulated",
         "certify",

@@ -58,7 +58,7 @@ class JudgedTrialTest {
   @Test
   void the_kept_runs_are_not_added_up_as_if_they_were_all_trials() {
     assertThat(Called.with("judge", sample.state().toString()).error())
-        .contains("this is a certification")
+        .contains("cannot judge a certification folder")
         .hasLineCount(1);
     assertThat(Called.with("judge", sample.state().resolve("evidence").toString()).exitCode())
         .isEqualTo(ExitCode.BAD_INPUT.number());

@@ -29,7 +29,9 @@ class ReportCommandTest {
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(called.error().lines())
         .containsExactly(
-            empty + ":1:1: there is neither a run nor an Allure result",
+            empty
+                + ":1:1: no runs or Allure results found; specify a run folder, or run `mvn"
+                + " verify` first",
             "--output: " + folder + " is a folder; expected a file");
   }
 

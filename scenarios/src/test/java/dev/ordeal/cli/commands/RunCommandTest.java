@@ -116,7 +116,7 @@ class RunCommandTest {
         .containsPattern("\\| quiet +\\| \\S+ +\\| .*\\| held ")
         .containsPattern("\\| writers +\\| leaders-at-once +\\| at most 1 +\\| broken ")
         .containsPattern(
-            "1 held, 1 broken, 1 skipped, for the reasons above. All verdicts: .*page");
+            "1 held, 1 broken, 1 skipped \\(see the notes above\\). All verdicts: .*page");
   }
 
   @Test

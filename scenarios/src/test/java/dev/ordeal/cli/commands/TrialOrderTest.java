@@ -38,7 +38,7 @@ class TrialOrderTest {
 
   @Test
   void agents_alternate_and_get_the_same_seeds() {
-    assertThat(TrialOrder.interleaved(List.of(reference, patroni), 10, 3, 2).stops())
+    assertThat(TrialOrder.interleaved(List.of(reference, patroni), 10, 3, 2).trials())
         .containsExactly(
             new TrialOrder.NextTrial(reference, 10),
             new TrialOrder.NextTrial(reference, 11),

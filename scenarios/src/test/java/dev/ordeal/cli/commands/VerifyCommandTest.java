@@ -188,9 +188,9 @@ class VerifyCommandTest {
           .startsWith(
               "Title, in the signer's own words and not checked: \"Crashes\"\n"
                   + "shown        crash: writes-out at most 20 s, in 50 % of trials")
-          .contains("1 of 1 kept runs are here, unchanged, and were judged again")
+          .contains("1 of 1 kept runs are present and unchanged, and were judged again")
           .contains("not covered  Anything about disks.")
-          .endsWith("Genuine and in date.\n");
+          .endsWith("Genuine and up to date.\n");
       assertThat(called.exitCode()).isZero();
     }
     assertThat(Called.with("verify", "" + page, "--key", key.publicKey().fingerprint()).exitCode())
@@ -210,7 +210,7 @@ class VerifyCommandTest {
   void without_a_key_it_is_inconclusive() {
     Called called = Called.with("verify", certificate().toString());
     assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
-    assertThat(called.output()).contains("the key inside proves nothing");
+    assertThat(called.output()).contains("the signer was not verified");
   }
 
   @Test
@@ -292,7 +292,7 @@ class VerifyCommandTest {
     Called called = verify(page);
     assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(called.output())
-        .contains("out of date  " + scenario + ":1:1: it was changed since")
+        .contains("out of date  " + scenario + ":1:1: the file has changed since certification")
         .endsWith("Genuine, but out of date.\n");
   }
 
@@ -300,7 +300,8 @@ class VerifyCommandTest {
   void an_old_certificate_is_out_of_date() {
     Called called = verify(certificate(Result.SHOWN, Instant.parse("2026-12-22T08:02:00Z")));
     assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
-    assertThat(called.output()).contains("out of date  it was valid until 2026-12-22 08:02 UTC");
+    assertThat(called.output())
+        .contains("out of date  the certificate expired on 2026-12-22 08:02 UTC");
   }
 
   @Test
@@ -315,8 +316,8 @@ class VerifyCommandTest {
     Called called = verify(page, "--run", today.toString());
     assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(called.output())
-        .contains("agent is another agent now, certified was reference agent")
-        .contains("out of date  ttl is 1");
+        .contains("agent is now another agent, but the certificate states reference agent")
+        .contains("out of date  ttl is now 1");
   }
 
   @Test
@@ -326,7 +327,7 @@ class VerifyCommandTest {
     Files.copy(page, elsewhere);
     Called called = verify(elsewhere);
     assertThat(called.exitCode()).isZero();
-    assertThat(called.output()).contains("not here; 1 runs were kept");
+    assertThat(called.output()).contains("not found next to the certificate (run folders kept: 1)");
   }
 
   @Test
@@ -358,7 +359,7 @@ class VerifyCommandTest {
         .contains(
             "contradicts  "
                 + run
-                + ": leaders-at-once is held with 1.0, certified was held with 0.0")
-        .endsWith("Genuine, but its evidence says something else now.\n");
+                + ": leaders-at-once is held with 1.0, but the certificate states held with 0.0")
+        .endsWith("Genuine, but its evidence now contradicts it.\n");
   }
 }

@@ -134,7 +134,9 @@ class ChosenEnvironmentTest {
         .contains("the images of a compose file have no clock that can be bent")
         .hasLineCount(1);
     assertThat(Called.with("trials", clock, clock, "--environment", copy).error())
-        .isEqualTo("--environment: none of these scenarios can be played on it\n");
+        .isEqualTo(
+            "--environment: this environment supports none of these scenarios; run one of them"
+                + " alone to see why\n");
   }
 
   /** On another environment a verdict would say nothing of what the scenario is about. */

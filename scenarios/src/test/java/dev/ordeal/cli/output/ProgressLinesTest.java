@@ -76,7 +76,7 @@ class ProgressLinesTest {
     assertThat(live.text(0, 200)).endsWith("| step 2 of 2: wait: 2s | next: healing all faults");
     live.accept(new Event.PhaseStarted(0, Phase.SETTLE));
     live.accept(new Event.StepEnded(0, 1, true, ""));
-    assertThat(live.text(0, 200)).contains("| waiting until all nodes stream again | next: ");
+    assertThat(live.text(0, 200)).contains("| waiting until all replicas stream again | next: ");
     assertThat(live.text(0, 30)).hasSize(30).endsWith("…");
   }
 }

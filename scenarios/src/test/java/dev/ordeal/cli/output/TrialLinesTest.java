@@ -47,7 +47,7 @@ class TrialLinesTest {
     var figure = new Figure("writes out", 17.351, "s");
     var verdict =
         new Verdict("writes-out", "at most 10 s", outcome, "", List.of(), List.of(figure));
-    return TrialLines.words(new Judgement(List.of(verdict), expected));
+    return TrialLines.describe(new Judgement(List.of(verdict), expected));
   }
 
   @Test

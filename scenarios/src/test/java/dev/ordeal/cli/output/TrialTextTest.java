@@ -27,7 +27,7 @@ class TrialTextTest {
     return new FinishedTrial(SET, seed, Path.of("run"), Optional.of(judgement), "");
   }
 
-  private static FinishedTrial unplayed(long seed) {
+  private static FinishedTrial notRun(long seed) {
     return new FinishedTrial(
         SET, seed, Path.of("run"), Optional.empty(), "no container engine answers");
   }
@@ -35,9 +35,9 @@ class TrialTextTest {
   @Test
   void consecutive_seeds_are_repeated_by_one_command() {
     assertThat(
-            TrialText.again(
-                List.of(unplayed(5), unplayed(6), held(7), unplayed(8), unplayed(9), unplayed(10))))
+            TrialText.repeatCommands(
+                List.of(notRun(5), notRun(6), held(7), notRun(8), notRun(9), notRun(10))))
         .containsExactly("Repeat: " + SET.again(2, 5), "Repeat: " + SET.again(3, 8));
-    assertThat(TrialText.again(List.of(held(5)))).isEmpty();
+    assertThat(TrialText.repeatCommands(List.of(held(5)))).isEmpty();
   }
 }

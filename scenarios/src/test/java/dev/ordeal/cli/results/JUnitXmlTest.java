@@ -29,7 +29,7 @@ class JUnitXmlTest {
   void any_text_stays_text(@ForAll("texts") String text) throws Exception {
     var broken = new Verdict("writes-out", text, Outcome.FAIL, text, List.of(), List.of());
     String readable = Markup.readable(text);
-    Element root = parsed(OddResults.of(text, broken), OddResults.unplayed(text));
+    Element root = parsed(OddResults.of(text, broken), OddResults.notRun(text));
 
     Element test = only(elements(root, "testcase"), "writes-out");
     assertThat(test.getAttribute("classname")).isEqualTo(readable + " under patroni:20/1/3");

@@ -65,7 +65,7 @@ final class OddResults {
         "./ordeal run " + text);
   }
 
-  static RunResult unplayed(String failure) {
+  static RunResult notRun(String failure) {
     return new RunResult(
         "server-crashes",
         "a title",

@@ -67,7 +67,7 @@ class OpenMetricsTest {
             List.of(
                 OddResults.of("it", OddResults.HELD),
                 OddResults.of("it", other),
-                OddResults.unplayed("no engine")));
+                OddResults.notRun("no engine")));
     String labels =
         "{scenario=\"it\",environment=\"it\",agent=\"patroni:20/1/3\",world=\"containers\"";
     assertThat(text)

@@ -38,7 +38,7 @@ class ControlServerTest {
 
   private OptionalInt ask(String name, ControlRequest request) {
     return new ControlClient(folder, name)
-        .ask(request, new PrintWriter(out, true), new PrintWriter(errors, true));
+        .send(request, new PrintWriter(out, true), new PrintWriter(errors, true));
   }
 
   @Test
@@ -46,7 +46,7 @@ class ControlServerTest {
     ControlServer.Handler handler =
         (request, replies) -> {
           replies.accept(
-              new ControlReply(ControlReply.Kind.LINE, request.ask() + " " + request.text(), 0));
+              new ControlReply(ControlReply.Kind.LINE, request.kind() + " " + request.text(), 0));
           replies.accept(new ControlReply(ControlReply.Kind.PROBLEM, "two\nlines → é", 0));
           return 3;
         };
@@ -54,7 +54,7 @@ class ControlServerTest {
       assertThat(
               ask(
                   server.name(),
-                  new ControlRequest(ControlRequest.Ask.STEP, "kill: \"x\"\nfor: 1s")))
+                  new ControlRequest(ControlRequest.Kind.STEP, "kill: \"x\"\nfor: 1s")))
           .hasValue(3);
     }
     assertThat(out).hasToString("STEP kill: \"x\"\nfor: 1s\n");
@@ -69,7 +69,7 @@ class ControlServerTest {
     }
     Files.setPosixFilePermissions(folder.path(), PosixFilePermissions.fromString("rwxr-xr-x"));
     assertThatThrownBy(() -> ControlServer.open(folder, "a", (_, _) -> 0))
-        .hasMessageContaining("has to be a folder of this user");
+        .hasMessageContaining("must be a folder owned by the current user");
   }
 
   @Test
@@ -77,7 +77,7 @@ class ControlServerTest {
     Path elsewhere = Files.createDirectory(temporary.resolve("elsewhere"));
     Files.createSymbolicLink(folder.path(), elsewhere);
     assertThatThrownBy(() -> ControlServer.open(folder, "a", (_, _) -> 0))
-        .hasMessageContaining("has to be a folder of this user");
+        .hasMessageContaining("must be a folder owned by the current user");
   }
 
   @Test
@@ -87,7 +87,7 @@ class ControlServerTest {
       assertThat(first.name()).isEqualTo("a");
       assertThat(second.name()).isEqualTo("a-2");
       assertThat(folder.names()).containsExactly("a", "a-2");
-      assertThat(ask("a-2", ControlRequest.of(ControlRequest.Ask.LIST))).hasValue(5);
+      assertThat(ask("a-2", ControlRequest.of(ControlRequest.Kind.LIST))).hasValue(5);
     }
     assertThat(folder.names()).isEmpty();
   }
@@ -110,7 +110,7 @@ class ControlServerTest {
           throw new IllegalStateException("it broke");
         };
     try (var server = ControlServer.open(folder, "a", broken)) {
-      assertThat(ask(server.name(), ControlRequest.of(ControlRequest.Ask.HEAL))).hasValue(4);
+      assertThat(ask(server.name(), ControlRequest.of(ControlRequest.Kind.HEAL))).hasValue(4);
     }
     assertThat(errors.toString()).contains("it broke");
   }
@@ -146,7 +146,7 @@ class ControlServerTest {
     var code = new int[] {-1};
     Thread client =
         Thread.ofVirtual()
-            .start(() -> code[0] = ask("a", ControlRequest.of(ControlRequest.Ask.END)).orElse(-2));
+            .start(() -> code[0] = ask("a", ControlRequest.of(ControlRequest.Kind.END)).orElse(-2));
     assertThat(accepted.await(10, TimeUnit.SECONDS)).isTrue();
     Thread closing = Thread.ofVirtual().start(server::close);
     end.countDown();
@@ -157,7 +157,7 @@ class ControlServerTest {
 
   @Test
   void without_an_answer_there_is_no_exit_code() {
-    assertThat(ask("nobody", ControlRequest.of(ControlRequest.Ask.LIST))).isEmpty();
+    assertThat(ask("nobody", ControlRequest.of(ControlRequest.Kind.LIST))).isEmpty();
   }
 
   private static void await(CountDownLatch latch) {

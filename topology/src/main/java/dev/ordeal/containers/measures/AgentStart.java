@@ -18,7 +18,7 @@ public final class AgentStart {
 
   /**
    * Prints how many microseconds passed from the command that starts the agent until {@code GET
-   * /readiness} said 200: the server is a primary that leads, or a replica that streams.
+   * /readiness} returned 200: the server is the leader or a streaming replica.
    */
   private static final String SCRIPT =
       """
@@ -62,7 +62,8 @@ public final class AgentStart {
             String.valueOf(ServicePorts.REST),
             String.valueOf(LIMIT.toNanos() / 1_000));
     if (!answer.ok()) {
-      throw new EnvironmentFailed("the agent of " + node.name() + ": " + answer.words());
+      throw new EnvironmentFailed(
+          "could not restart the agent of " + node.name() + ": " + answer.words());
     }
     return Duration.of(Long.parseLong(answer.output().strip()), ChronoUnit.MICROS);
   }

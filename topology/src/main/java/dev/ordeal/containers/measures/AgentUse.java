@@ -1,9 +1,9 @@
 package dev.ordeal.containers.measures;
 
 /**
- * What the process of a node's agent uses, its guardian not counted.
+ * The resource use of a node's agent process, excluding its guardian.
  *
- * @param use its resident memory and its processor time
+ * @param use its resident memory and its CPU time
  * @param threads of the operating system
  * @param openFiles files, sockets and pipes
  */

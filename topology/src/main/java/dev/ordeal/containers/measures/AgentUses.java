@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Asks the kernel what the process of each node's agent uses, its guardian not counted. */
+/** Reads the resource use of each node's agent process, excluding its guardian, from /proc. */
 public final class AgentUses {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   /**
-   * Prints resident memory in KiB, processor time and the instant, both in milliseconds, threads,
-   * and open files.
+   * Prints resident memory in KiB, CPU time and the instant, both in milliseconds, threads, and
+   * open files.
    */
   private static final String SCRIPT =
       """
@@ -43,15 +43,16 @@ public final class AgentUses {
   private static AgentUse use(MemberContainer node) {
     ExecAnswer answer = node.exec("postgres", LIMIT, "bash", "-c", SCRIPT);
     if (!answer.ok()) {
-      throw new EnvironmentFailed("the agent of " + node.name() + ": " + answer.words());
+      throw new EnvironmentFailed(
+          "could not read the resource use of the agent of " + node.name() + ": " + answer.words());
     }
-    String[] words = answer.output().strip().split(" ", -1);
+    String[] fields = answer.output().strip().split(" ", -1);
     var use =
         new PartUse(
             "agent of " + node.name().value(),
-            Long.parseLong(words[0]) << 10,
-            Duration.ofMillis(Long.parseLong(words[1])),
-            Instant.ofEpochMilli(Long.parseLong(words[2])));
-    return new AgentUse(use, Integer.parseInt(words[3]), Integer.parseInt(words[4]));
+            Long.parseLong(fields[0]) << 10,
+            Duration.ofMillis(Long.parseLong(fields[1])),
+            Instant.ofEpochMilli(Long.parseLong(fields[2])));
+    return new AgentUse(use, Integer.parseInt(fields[3]), Integer.parseInt(fields[4]));
   }
 }

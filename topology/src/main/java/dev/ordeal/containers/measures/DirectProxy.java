@@ -7,6 +7,7 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
+import java.util.regex.Pattern;
 
 /**
  * A second proxy in the proxy's container with the same configuration except for its ports and the
@@ -43,7 +44,7 @@ public final class DirectProxy {
               " " + node + ":" + ServicePorts.POSTGRESQL,
               " " + addresses.of(node) + ":" + ServicePorts.POSTGRESQL);
     }
-    return java.util.regex.Pattern.compile("(?<=0\\.0\\.0\\.0:)\\d+")
+    return Pattern.compile("(?<=0\\.0\\.0\\.0:)\\d+")
         .matcher(direct)
         .replaceAll(port -> Integer.toString(Integer.parseInt(port.group()) + PORT_OFFSET));
   }

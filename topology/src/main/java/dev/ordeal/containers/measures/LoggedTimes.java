@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How long a PostgreSQL server took for starts, recoveries, promotions and stops, and its agent for
  * its steps, by the lines that both log. Unlike a measurement of one step alone, this includes the
- * competition for processors during a failover.
+ * competition for CPUs during a failover.
  */
 public final class LoggedTimes {
   private static final Pattern LINE =
@@ -34,9 +34,9 @@ public final class LoggedTimes {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
 
   /**
-   * Lines between which an agent takes steps, by the beginning of the first line. A handover takes
-   * three steps: checking that the last checkpoint is written, releasing the leader key, and
-   * handing it over.
+   * Lines between which an agent takes steps, by the beginning of the first line. A switchover
+   * takes three steps: checking that the last checkpoint is written, releasing the leader key, and
+   * transferring it.
    */
   private static final Map<String, AgentSteps> AGENT_STEPS =
       Map.of(
@@ -96,7 +96,7 @@ public final class LoggedTimes {
                 times.computeIfAbsent(name, key -> new ArrayList<>()).addAll(found));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the logs in " + folder, e);
+      throw new UncheckedIOException("could not read the logs in " + folder, e);
     }
     return times;
   }

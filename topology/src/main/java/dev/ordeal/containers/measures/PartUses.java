@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the engine what containers use. */
+/** Queries the container engine for the resource use of containers. */
 public final class PartUses {
   private PartUses() {}
 
@@ -37,15 +37,15 @@ public final class PartUses {
 
   private static PartUse use(MemberContainer container, Statistics statistics) {
     MemoryStatsConfig memory = statistics.getMemoryStats();
-    var processor = statistics.getCpuStats().getCpuUsage();
-    if (memory == null || memory.getUsage() == null || processor == null) {
+    var cpu = statistics.getCpuStats().getCpuUsage();
+    if (memory == null || memory.getUsage() == null || cpu == null) {
       throw new EnvironmentFailed(
-          container.name() + " is missing in the engine's statistics; is it running?");
+          container.name() + " is missing from the container statistics; check that it is running");
     }
     return new PartUse(
         container.name().value(),
         memory.getUsage() - inactiveFileBytes(memory),
-        Duration.ofNanos(processor.getTotalUsage()),
+        Duration.ofNanos(cpu.getTotalUsage()),
         Instant.parse(statistics.getRead()));
   }
 
@@ -80,12 +80,13 @@ public final class PartUses {
         if (completed && answer != null) {
           return answer;
         }
-        throw new EnvironmentFailed("the engine returned no statistics of containers");
+        throw new EnvironmentFailed("could not get container statistics from the container engine");
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new EnvironmentFailed("interrupted", e);
       } catch (IOException e) {
-        throw new EnvironmentFailed("the engine returned no statistics of containers", e);
+        throw new EnvironmentFailed(
+            "could not get container statistics from the container engine", e);
       }
     }
   }

@@ -55,7 +55,7 @@ public final class ProcessStates {
       Files.createDirectories(folder);
       Files.writeString(folder.resolve(name + ".processes"), states(container));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write into " + folder, e);
+      throw new UncheckedIOException("could not write to " + folder, e);
     }
   }
 

@@ -29,17 +29,18 @@ public final class ServerTimes {
     ExecAnswer answer =
         node.exec("postgres", limit, "bash", "-c", script(), "server-times", FOLDER);
     if (!answer.ok()) {
-      throw new EnvironmentFailed("the times of " + node.name() + ": " + answer.words());
+      throw new EnvironmentFailed(
+          "could not measure the server times on " + node.name() + ": " + answer.words());
     }
     SortedMap<String, List<Long>> times = new TreeMap<>();
     answer
         .output()
         .lines()
         .map(line -> line.split(" ", -1))
-        .forEach(words ->
+        .forEach(fields ->
             times
-                .computeIfAbsent(words[0], name -> new ArrayList<>())
-                .add(Long.parseLong(words[1])));
+                .computeIfAbsent(fields[0], name -> new ArrayList<>())
+                .add(Long.parseLong(fields[1])));
     return times;
   }
 

@@ -3,12 +3,12 @@ package dev.ordeal.benchmarks;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
-/** The processor time of Ordeal's own process. */
-final class ProcessorTime {
-  private ProcessorTime() {}
+/** The CPU time of Ordeal's own process. */
+final class CpuTime {
+  private CpuTime() {}
 
   /**
-   * The time used so far on all processors.
+   * The time used so far on all CPUs.
    *
    * @throws UnsupportedOperationException if the Java platform does not provide it
    */
@@ -17,6 +17,7 @@ final class ProcessorTime {
         instanceof com.sun.management.OperatingSystemMXBean system) {
       return Duration.ofNanos(system.getProcessCpuTime());
     }
-    throw new UnsupportedOperationException("this Java platform does not count processor time");
+    throw new UnsupportedOperationException(
+        "this Java runtime does not report CPU time; use an OpenJDK build");
   }
 }
