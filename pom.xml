@@ -85,6 +85,11 @@
     <!-- In so many processes test classes run side by side; more than two environments at once overload two processors. -->
     <test.processes>2</test.processes>
     <skipTests>false</skipTests>
+    <!-- The container tests that this tier omits; see the profile full. -->
+    <test.omitted>full</test.omitted>
+    <ordeal.library>gate</ordeal.library>
+    <!-- For processes that live a minute or less: the optimizing compiler would cost more CPU time than it saves. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
   </properties>
 
   <dependencyManagement>
@@ -167,7 +172,7 @@
           <version>${surefire-plugin.version}</version>
           <configuration>
             <forkCount>${test.processes}</forkCount>
-            <argLine>@{argLine} ${ordeal.jvm.arguments} -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
+            <argLine>@{argLine} ${ordeal.jvm.arguments} ${test.jit} -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
             <excludedGroups>container | packaged</excludedGroups>
             <systemPropertyVariables>
               <allure.results.directory>${allure.results.directory}</allure.results.directory>
@@ -184,8 +189,9 @@
             <forkCount>${test.processes}</forkCount>
             <!-- The longest come first, so that both processes end at about the same time. -->
             <runOrder>reversealphabetical</runOrder>
-            <argLine>@{argLine} ${ordeal.jvm.arguments} -Djdk.virtualThreadScheduler.parallelism=8</argLine>
+            <argLine>@{argLine} ${ordeal.jvm.arguments} -XX:TieredStopAtLevel=1 -Djdk.virtualThreadScheduler.parallelism=8</argLine>
             <groups>container | packaged</groups>
+            <excludedGroups>${test.omitted}</excludedGroups>
             <!-- Failsafe itself no longer listens to it. -->
             <skipTests>${skipTests}</skipTests>
             <systemPropertyVariables>
@@ -241,6 +247,14 @@
   </build>
 
   <profiles>
+    <!-- The full tier: the tests tagged `full` too, and the whole library under both agents. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <test.omitted>nothing</test.omitted>
+        <ordeal.library>all</ordeal.library>
+      </properties>
+    </profile>
     <!-- Error Prone with NullAway, and the rules on the dependency graph; `-Dfast` leaves both out for a quick inner loop. -->
     <profile>
       <id>strict</id>

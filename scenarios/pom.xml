@@ -47,6 +47,7 @@
           <!-- The jar has no configuration for logs, and libraries then tell all that they do. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <systemPropertyVariables>
+            <ordeal.library>${ordeal.library}</ordeal.library>
             <!-- For a build that depends on this one: OwnProjectIT. -->
             <maven.home>${maven.home}</maven.home>
             <maven.repository>${settings.localRepository}</maven.repository>
@@ -60,7 +61,7 @@
         <executions>
           <execution>
             <id>default</id>
-            <configuration><excludedGroups>alone</excludedGroups></configuration>
+            <configuration><excludedGroups>alone | ${test.omitted}</excludedGroups></configuration>
           </execution>
           <execution>
             <!-- Tests that fail when another one takes the CPUs. The goal verify above covers their results too. -->

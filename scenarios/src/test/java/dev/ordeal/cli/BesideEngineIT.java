@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ordeal's image, started by the engine that it then uses, with files that only the caller has. */
 @Tag("container")
+@Tag("full")
 class BesideEngineIT {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final String IMAGE = "ordeal/ordeal:local";

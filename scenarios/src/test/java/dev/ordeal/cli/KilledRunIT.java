@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills the process of a run in each of its phases: nothing is left of the environment, and the
  * evidence so far can be judged.
  *
- * <p>Each phase takes about 20 s, half of which the reaper waits for the process to reconnect; all
- * tests together take about two minutes.
+ * <p>Each phase takes about 20 s, half of which the reaper waits for the process to reconnect.
  */
 @Tag("container")
 class KilledRunIT {
@@ -91,9 +90,16 @@ class KilledRunIT {
     return CommandLineProcess.start(folder, "run", "short.yaml", "--seed", "1");
   }
 
+  @Test
+  void nothing_is_left_of_a_run_that_was_killed_during_a_fault() throws Exception {
+    killedAt(Moment.FAULT_IN_FORCE);
+  }
+
   @TestFactory
-  Stream<DynamicTest> nothing_is_left_of_a_run_whose_process_was_killed() {
+  @Tag("full")
+  Stream<DynamicTest> nothing_is_left_of_a_run_that_was_killed_in_another_phase() {
     return Arrays.stream(Moment.values())
+        .filter(moment -> moment != Moment.FAULT_IN_FORCE)
         .map(moment -> dynamicTest(moment.name(), () -> killedAt(moment)));
   }
 
@@ -118,6 +124,7 @@ class KilledRunIT {
   }
 
   @Test
+  @Tag("full")
   void control_c_heals_and_removes_everything_and_keeps_the_evidence() throws Exception {
     Path evidence;
     try (var run = run()) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short soak with two rounds in one environment. */
 @Tag("container")
+@Tag("full")
 class SoakIT {
   private static final int LINES = 80;
 

@@ -53,6 +53,7 @@ class UpFaultDownIT {
   }
 
   @Test
+  @Tag("full")
   void an_environment_is_started_gets_a_fault_is_replaced_by_its_spare_and_ended()
       throws Exception {
     try (var up = CommandLineProcess.start(folder, "up", "small", "--spare")) {
@@ -88,6 +89,7 @@ class UpFaultDownIT {
   }
 
   @Test
+  @Tag("full")
   void control_c_removes_the_environment() throws Exception {
     try (var up = CommandLineProcess.start(folder, "up", "small")) {
       up.awaitPrinted("End:", START);

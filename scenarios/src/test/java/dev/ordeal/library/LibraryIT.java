@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -21,41 +22,34 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Plays the library through the same JUnit support that users have in their builds. Every build
- * plays all canaries and the most important scenarios; {@code -Dordeal.library=all} plays every
- * scenario, in about half an hour.
+ * Runs the library through the same JUnit support that users have in their builds. The scenarios
+ * promise times, so no other test runs beside them.
+ *
+ * <p>{@code ordeal.library} selects them: {@code gate}, the default; {@code all}, as in the full
+ * tier; or a regular expression to find in their paths.
  */
 @Tag("container")
+@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LibraryIT {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final long SEED = Long.getLong("ordeal.seed", 1);
 
-  private static final boolean ALL = System.getProperty("ordeal.library", "gate").equals("all");
+  private static final String SELECTION = System.getProperty("ordeal.library", "gate");
   private static final Path LIBRARY = HOME.resolve("scenarios/library");
 
-  /** The scenarios that every build plays in addition to the canaries. */
+  /** One scenario each for crash, switchover, failover, guardian, mixed cluster and split brain. */
   private static final Set<String> GATE =
       Set.of(
           "server-crashes.yaml",
           "switchover-under-load.yaml",
           "primary-loses-power.yaml",
           "agent-freezes.yaml",
-          "agent-killed-primary-orphaned.yaml",
-          "rest-api-unreachable-for-the-proxy.yaml",
-          "guardian-killed-then-agent-freezes.yaml",
-          "mixed-agents-lead-in-turn.yaml",
-          "primary-loses-power-at-the-least-times.yaml",
-          "server-crashes-at-the-least-times.yaml");
+          "mixed-synchronous-then-quorum.yaml",
+          "two-writers.yaml");
 
-  /** The scenarios that every build also plays under Patroni, including a canary. */
-  private static final Set<String> UNDER_PATRONI =
-      Set.of(
-          "two-writers.yaml",
-          "server-crashes.yaml",
-          "switchover-under-load.yaml",
-          "primary-loses-power.yaml",
-          "agent-freezes.yaml");
+  /** Does not wait for Patroni's lease, which is at least 20 s. */
+  private static final Set<String> GATE_UNDER_PATRONI = Set.of("server-crashes.yaml");
 
   private final ScenarioTests scenarios =
       new ScenarioTests(
@@ -69,41 +63,28 @@ class LibraryIT {
     try (var files = Files.walk(LIBRARY)) {
       assertThat(files.map(file -> String.valueOf(file.getFileName())))
           .containsAll(GATE)
-          .containsAll(UNDER_PATRONI);
+          .containsAll(GATE_UNDER_PATRONI);
     }
   }
 
   @TestFactory
   Stream<DynamicTest> library() {
-    return scenarios.inFolder(LIBRARY, file -> isSelected(file) && !needsIdleCpus(file));
-  }
-
-  /** Runs after all other tests, see {@code pom.xml}. */
-  @TestFactory
-  @Tag("alone")
-  Stream<DynamicTest> library_on_idle_cpus() {
-    return scenarios.inFolder(LIBRARY, file -> isSelected(file) && needsIdleCpus(file));
-  }
-
-  private static boolean isSelected(Path file) {
-    return ALL || isCanary(file) || GATE.contains(name(file));
-  }
-
-  /**
-   * While another test starts its cluster, a lease of two seconds may expire, and a warm-up may
-   * open too few connections to judge their balance.
-   */
-  private static boolean needsIdleCpus(Path file) {
-    return file.getParent().endsWith("least-times")
-        || name(file).equals("rest-api-unreachable-for-the-proxy.yaml");
+    return scenarios.inFolder(LIBRARY, file -> isSelected(file, GATE));
   }
 
   @TestFactory
   Stream<DynamicTest> library_under_patroni() {
     return scenarios
         .under("patroni")
-        .inFolder(
-            LIBRARY, file -> UNDER_PATRONI.contains(name(file)) || ALL && isForEachAgent(file));
+        .inFolder(LIBRARY, file -> isForEachAgent(file) && isSelected(file, GATE_UNDER_PATRONI));
+  }
+
+  private static boolean isSelected(Path file, Set<String> gate) {
+    return switch (SELECTION) {
+      case "gate" -> gate.contains(name(file));
+      case "all" -> true;
+      default -> Pattern.compile(SELECTION).matcher(LIBRARY.relativize(file).toString()).find();
+    };
   }
 
   /**
@@ -111,7 +92,9 @@ class LibraryIT {
    * means one more node under Patroni.
    */
   private static boolean isForEachAgent(Path file) {
-    return file.getParent().equals(LIBRARY) || name(file).startsWith("mixed-");
+    return file.getParent().equals(LIBRARY)
+        || name(file).startsWith("mixed-")
+        || name(file).equals("two-writers.yaml");
   }
 
   /** Prints the figures of each run on one line of the build's output. */
@@ -125,10 +108,6 @@ class LibraryIT {
 
   private static String name(Path file) {
     return file.getFileName().toString();
-  }
-
-  private static boolean isCanary(Path file) {
-    return file.getParent().endsWith("canaries");
   }
 
   @AfterAll

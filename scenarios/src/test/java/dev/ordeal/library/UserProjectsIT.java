@@ -7,6 +7,7 @@ import dev.ordeal.junit.ScenarioTests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Plays scenarios on copies of compose projects as users write them: with generated and with
- * mounted configuration, with names and with fixed addresses, in one network and in two.
+ * Runs scenarios on copies of compose projects as users write them: with generated and with mounted
+ * configuration, with names and with fixed addresses, in one network and in two.
  */
 @Tag("container")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -26,6 +27,7 @@ class UserProjectsIT {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final Path RESOURCES = HOME.resolve("scenarios/src/test/resources");
   private static final Path SCENARIOS = RESOURCES.resolve("user-projects");
+  private static final Predicate<Path> SWITCHOVER = file -> file.endsWith("switchover.yaml");
 
   private final ScenarioTests scenarios =
       new ScenarioTests(
@@ -40,20 +42,30 @@ class UserProjectsIT {
     assertThat(new ProcessBuilder(script).inheritIO().start().waitFor()).isZero();
   }
 
+  /** A switchover does not wait for Patroni's lease of 30 s. */
   @TestFactory
-  Stream<DynamicTest> project_that_patroni_ships() {
-    return on("patroni-demo").inFolder(SCENARIOS).map(UserProjectsIT::played);
+  Stream<DynamicTest> switchover_in_the_project_that_patroni_ships() {
+    return on("patroni-demo").inFolder(SCENARIOS, SWITCHOVER).map(UserProjectsIT::notSkipped);
   }
 
   @TestFactory
+  @Tag("full")
+  Stream<DynamicTest> failures_in_the_project_that_patroni_ships() {
+    return on("patroni-demo")
+        .inFolder(SCENARIOS, SWITCHOVER.negate())
+        .map(UserProjectsIT::notSkipped);
+  }
+
+  @TestFactory
+  @Tag("full")
   Stream<DynamicTest> other_shapes() {
     return Stream.of("addresses", "mounted-files", "two-networks")
         .flatMap(project -> on(project).inFolder(SCENARIOS, file -> file.endsWith("power.yaml")))
-        .map(UserProjectsIT::played);
+        .map(UserProjectsIT::notSkipped);
   }
 
-  /** Each of these projects can play each of these scenarios: none may be skipped. */
-  private static DynamicTest played(DynamicTest test) {
+  /** Each of these projects can run each of these scenarios: none may be skipped. */
+  private static DynamicTest notSkipped(DynamicTest test) {
     return DynamicTest.dynamicTest(
         test.getDisplayName(),
         () -> {

@@ -41,6 +41,7 @@ class OwnProjectIT {
 
   @Test
   @Tag("packaged")
+  @Tag("full")
   void a_second_test_without_clean_passes_as_the_first_and_keeps_its_evidence() throws Exception {
     project.maven("test", "-DexcludedGroups=container");
     assertThat(report()).content().contains("name=\"server-crashes.yaml in simulation\"");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * busy, and that failover adds a timeline.
  */
 @Tag("container")
+@Tag("full")
 class SameClusterIT {
   private static final String SCENARIO =
       """

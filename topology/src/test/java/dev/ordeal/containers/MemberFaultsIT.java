@@ -40,6 +40,7 @@ import org.junit.jupiter.api.TestFactory;
  * the operations that are quick there. All are checked as clients and peers see them.
  */
 @Tag("container")
+@Tag("full")
 class MemberFaultsIT {
   private static final Duration PROBE_LIMIT = Duration.ofMillis(500);
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * agent before it has kept, and the reader of the logical one misses nothing.
  */
 @Tag("container")
+@Tag("full")
 class MixedSlotsIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 

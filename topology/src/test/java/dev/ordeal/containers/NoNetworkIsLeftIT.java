@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * is rare: a build tries three environments, {@code -Dordeal.environments=25} makes it 25.
  */
 @Tag("container")
+@Tag("full")
 class NoNetworkIsLeftIT {
   private static final int ENVIRONMENTS = Integer.getInteger("ordeal.environments", 3);
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * Builds the reference agent's Debian package and archive, and runs them on a node without Java.
  */
 @Tag("container")
+@Tag("full")
 class PackagesIT {
   @Test
   void the_package_installs_joins_a_cluster_and_takes_over() throws Exception {

@@ -31,6 +31,7 @@ import org.testcontainers.containers.GenericContainer;
  * and how it ends must be the same, but for names, positions and times.
  */
 @Tag("container")
+@Tag("full")
 class PatronictlIT {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String SCOPE = "patronictl";

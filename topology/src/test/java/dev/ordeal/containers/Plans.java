@@ -54,7 +54,7 @@ public final class Plans {
         new AgentPlan(
             AgentPlan.Kind.PATRONI,
             Duration.ofSeconds(20),
-            Duration.ofSeconds(5),
+            Duration.ofSeconds(1),
             Duration.ofSeconds(5),
             new TreeMap<>(),
             new TreeMap<>()),

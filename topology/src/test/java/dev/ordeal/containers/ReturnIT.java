@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * delay this.
  */
 @Tag("container")
+@Tag("full")
 class ReturnIT {
   private static final NodeName REFERENCE = new NodeName("node1");
   private static final NodeName PATRONI = new NodeName("node2");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests each image by itself with {@code docker/smoke-test}, which shows the broken one. */
 @Tag("container")
+@Tag("full")
 class SmokeIT {
   private static final String PASS = "PASS  ";
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * lease expired while it was frozen. {@code ordeal doctor --turnover} measures that time.
  */
 @Tag("container")
+@Tag("full")
 class SpareIT {
   private static final Duration SECOND = Duration.ofSeconds(1);
 

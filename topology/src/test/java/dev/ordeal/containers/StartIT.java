@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The start of an environment of containers: the contract, and a start that is given up. */
 @Tag("container")
+@Tag("full")
 final class StartIT implements StartContract {
   @Override
   public void on(EnvironmentPlan plan, TestBody body) throws Exception {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Toxiproxy hangs while the only node is dead, and is restarted to free a link from its fault. */
 @Tag("container")
+@Tag("full")
 class ToxiproxyRestartIT {
   @Test
   void a_dead_node_keeps_its_data_and_its_links() throws Exception {

@@ -25,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * the same keys. The files are in the resource folder {@code people}.
  */
 @Tag("container")
+@Tag("full")
 class UserConfigurationsIT {
   private static final String PATRONI = "patroni";
   private static final String REFERENCE = "reference-agent";

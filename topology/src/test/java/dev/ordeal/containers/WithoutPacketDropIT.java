@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Where the kernel cannot drop packets, a fault that needs this is unavailable, not weaker. */
 @Tag("container")
+@Tag("full")
 class WithoutPacketDropIT {
   private static Started started;
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Measures the delays of the simulation on a real environment. */
 @Tag("container")
+@Tag("full")
 class CalibrateCommandIT {
   private static final Set<String> NOT_MEASURED = Set.of("reload", "proxy-start");
   private static final long LEAST = 10;

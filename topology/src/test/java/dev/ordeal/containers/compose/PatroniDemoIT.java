@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * leaves nothing behind.
  */
 @Tag("container")
+@Tag("full")
 class PatroniDemoIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration LIMIT = Duration.ofSeconds(15);

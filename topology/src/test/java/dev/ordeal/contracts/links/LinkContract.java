@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * What a client observes on a link with a fault, on new and on open connections. {@code
- * SimulatedLinksTest} runs these tests on the simulated network, {@code LinkFaultsIT} on links
+ * SimulatedLinksTest} runs these tests on the simulated network, {@code LinkFaultChecks} on links
  * through Toxiproxy. The link leads from a client directly to the leader's server; the cluster does
  * not use it, so that no failover follows.
  */

@@ -18,27 +18,17 @@ import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults of processes and containers; each test leaves a steady environment. */
-@Tag("container")
-class ProcessFaultsIT {
+abstract class ProcessFaultChecks {
   private static final NodeName MEMBER = new NodeName("etcd2");
   private static final NodeName PROXY = new NodeName("proxy1");
-  private static Started started;
+  private final Started started;
 
-  @BeforeAll
-  static void start() {
-    started = new Started(Plans.threeNodes());
-  }
-
-  @AfterAll
-  static void end() {
-    started.close();
+  ProcessFaultChecks(Started started) {
+    this.started = started;
   }
 
   @AfterEach
@@ -46,12 +36,12 @@ class ProcessFaultsIT {
     started.awaitSteady();
   }
 
-  private static void awaitWrites() {
+  private void awaitWrites() {
     Started.eventually(
         () -> started.environment.probes().storeWrite(MEMBER, Started.LIMIT) == Reach.ANSWERED);
   }
 
-  private static Reach reachOfServer(NodeName node) {
+  private Reach reachOfServer(NodeName node) {
     return started.environment.probes().server(node, Started.LIMIT).reach();
   }
 

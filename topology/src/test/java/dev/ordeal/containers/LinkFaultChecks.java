@@ -13,28 +13,18 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults of links through Toxiproxy: the contract, and the means of the faults. */
-@Tag("container")
-class LinkFaultsIT implements LinkContract {
-  private static Started started;
-  private static NodeName leader;
-  private static Link link;
+abstract class LinkFaultChecks implements LinkContract {
+  private final Started started;
+  private final NodeName leader;
+  private final Link link;
 
-  @BeforeAll
-  static void start() {
-    started = new Started(Plans.threeNodes());
+  LinkFaultChecks(Started started) {
+    this.started = started;
     leader = started.leader();
     link = started.besideLink(leader);
-  }
-
-  @AfterAll
-  static void end() {
-    started.close();
   }
 
   @Override

@@ -5,33 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.ContainerPort;
 import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.world.RealWorld;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.DockerClientFactory;
 
 /** No port of a running environment can be reached from outside the machine. */
-@Tag("container")
-class ListeningIT {
+abstract class ListeningChecks {
+  private final EnvironmentPlan plan;
+
+  ListeningChecks(Started started) {
+    plan = started.environment.plan();
+  }
+
   @Test
   void nothing_listens_outside_the_networks_of_the_engine_and_loopback() throws Exception {
-    var plan = Plans.named("listening");
-    try (var environment = new ContainerEnvironment(plan, RealWorld.of(1))) {
-      environment.start();
-      List<Container> containers = ofThisRun(plan.name());
-      // Every member, the proxy, the links; and the reaper, the only one that publishes a port.
-      assertThat(containers)
-          .hasSizeGreaterThan(plan.nodes().size() + plan.store().members().size() + 2);
-      assertThat(containers).filteredOn(ListeningIT::isReaper).hasSize(1);
-      assertThat(published(containers)).isNotEmpty();
-      for (ContainerPort port : published(containers)) {
-        assertThat(isLoopback(port.getIp())).as("%s is to be at loopback", port).isTrue();
-      }
+    List<Container> containers = ofThisRun(plan.name());
+    // Every member, the proxy, the links; and the reaper, the only one that publishes a port.
+    assertThat(containers)
+        .hasSizeGreaterThan(plan.nodes().size() + plan.store().members().size() + 2);
+    assertThat(containers).filteredOn(ListeningChecks::isReaper).hasSize(1);
+    assertThat(published(containers)).isNotEmpty();
+    for (ContainerPort port : published(containers)) {
+      assertThat(isLoopback(port.getIp())).as("%s is to be at loopback", port).isTrue();
     }
   }
 
