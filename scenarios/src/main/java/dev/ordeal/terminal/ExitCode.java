@@ -1,11 +1,7 @@
 package dev.ordeal.terminal;
 
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.engine.Judgement;
-import dev.ordeal.trials.FinishedTrial;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
 
 /** The exit codes of the command line; for several files the worst outcome counts. */
 public enum ExitCode {
@@ -45,14 +41,5 @@ public enum ExitCode {
         .filter(code -> code.number == number)
         .findFirst()
         .orElse(COULD_NOT_RUN);
-  }
-
-  /** The exit code for the worst outcome among {@code trials}; empty if none was judged. */
-  public static Optional<ExitCode> ofWorst(List<FinishedTrial> trials) {
-    return trials.stream()
-        .flatMap(trial -> trial.judgement().stream())
-        .map(Judgement::outcome)
-        .reduce(Outcome::worse)
-        .map(ExitCode::of);
   }
 }

@@ -98,7 +98,8 @@ class VerbsTest {
                   + " three-nodes-2\n");
       var wrong = Called.with("fault", "--list", "--of", "three-node");
       assertThat(wrong.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-      assertThat(wrong.error()).contains("no environment `three-node` is up; meant `three-nodes`?");
+      assertThat(wrong.error())
+          .contains("no environment `three-node` is up; did you mean `three-nodes`?");
       var right = Called.with("fault", "--list", "--of", "three-nodes-2");
       assertThat(right.exitCode()).isZero();
       assertThat(right.output()).isEqualTo("no active faults\n");

@@ -125,6 +125,6 @@ public final class JudgeCommand extends Subcommand {
       }
     }
     files.write(results);
-    return ExitCode.ofWorst(trials.all()).orElse(ExitCode.INCONCLUSIVE);
+    return TrialOrder.worstOutcome(trials.all()).orElse(ExitCode.INCONCLUSIVE);
   }
 }

@@ -1,7 +1,9 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.cli.output.TrialLines;
 import dev.ordeal.cli.results.TrialResults;
+import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
@@ -17,6 +19,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A list of trials in the order in which they are run. */
@@ -89,6 +92,15 @@ record TrialOrder(List<NextTrial> trials) {
     if (all.size() < trials.size() || all.stream().anyMatch(trial -> trial.judgement().isEmpty())) {
       return ExitCode.COULD_NOT_RUN;
     }
-    return ExitCode.ofWorst(all).orElse(ExitCode.HELD);
+    return worstOutcome(all).orElse(ExitCode.HELD);
+  }
+
+  /** The exit code for the worst outcome among {@code all}; empty if none was judged. */
+  static Optional<ExitCode> worstOutcome(List<FinishedTrial> all) {
+    return all.stream()
+        .flatMap(trial -> trial.judgement().stream())
+        .map(Judgement::outcome)
+        .reduce(Outcome::worse)
+        .map(ExitCode::of);
   }
 }

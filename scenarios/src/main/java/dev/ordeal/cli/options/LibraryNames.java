@@ -63,7 +63,7 @@ public final class LibraryNames {
     return problems.none(
         new Position(file.toString(), 1, 1),
         "there is no such file",
-        nearest.map(each -> "meant `" + each + "`?").orElse(""));
+        nearest.map(each -> "did you mean `" + each + "`?").orElse(""));
   }
 
   /** Only the container engine knows what storage a Compose environment uses. */

@@ -285,7 +285,7 @@ class CertifyCommandTest {
             folder.resolve("untitled.yaml"), Files.readString(objective).replaceFirst(".*\n", ""));
     assertBadInput("`objective`", "certify", untitled + "");
     assertBadInput(
-        "--promise:1:24: expected a time",
+        "--promise:1:24: expected a duration",
         "certify",
         crash,
         "--promise",

@@ -135,7 +135,8 @@ class RunCommandTest {
     assertThat(LibraryNames.of(file)).isEqualTo("canaries/two-writers.yaml");
     for (String like : List.of("two-writers", "canaries/two-writer.yaml")) {
       assertThat(Called.with("run", like).error())
-          .isEqualTo(like + ":1:1: there is no such file; meant `canaries/two-writers.yaml`?\n");
+          .isEqualTo(
+              like + ":1:1: there is no such file; did you mean `canaries/two-writers.yaml`?\n");
     }
     Path own = folder.resolve("own.yaml");
     assertThat(LibraryNames.file(own)).isEqualTo(own);

@@ -184,7 +184,7 @@ class ResultFilesTest {
     Files.writeString(copy, Files.readString(copy).replace("5s", "50s"));
     var changed = Called.with("judge", runs.toString());
     assertThat(changed.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-    assertThat(changed.error()).startsWith(copy + ":1:1: it was changed after the run");
+    assertThat(changed.error()).startsWith(copy + ":1:1: the file was changed after the run");
   }
 
   @ParameterizedTest
