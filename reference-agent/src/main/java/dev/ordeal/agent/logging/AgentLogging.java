@@ -28,9 +28,6 @@ public final class AgentLogging {
   /** Marks an error as critical, Python's highest level. */
   public static final Marker CRITICAL = MarkerFactory.getMarker("CRITICAL");
 
-  /** Marks the line of a cycle, which may be left out while it repeats. */
-  public static final Marker HEARTBEAT = MarkerFactory.getMarker("HEARTBEAT");
-
   /** Libraries whose DEBUG records would flood the log when the agent logs at DEBUG. */
   private static final List<String> VERBOSE = List.of("io.netty", "io.vertx");
 
@@ -60,9 +57,9 @@ public final class AgentLogging {
     for (String library : VERBOSE) {
       context.getLogger(library).setLevel(atLeast(Level.INFO, level.level()));
     }
-    boolean digging = !level.level().isGreaterOrEqual(Level.INFO);
+    boolean debugging = !level.level().isGreaterOrEqual(Level.INFO);
     for (String library : REPEATING) {
-      Level least = digging ? Level.INFO : Level.ERROR;
+      Level least = debugging ? Level.INFO : Level.ERROR;
       context.getLogger(library).setLevel(atLeast(least, level.level()));
     }
     section
@@ -70,14 +67,16 @@ public final class AgentLogging {
         .forEach((name, each) -> context.getLogger(name).setLevel(PythonLevel.named(each).level()));
     Optional<Path> directory = section.directory();
     if (directory.isPresent()) {
-      OutputStreamAppender<ILoggingEvent> file = RotatingFile.in(directory.get(), section);
-      if (start(context, root, file, layout, section, level)) {
+      OutputStreamAppender<ILoggingEvent> file =
+          new RotatingFile(context, directory.get(), section);
+      if (start(context, root, file, layout, level)) {
         return List.of();
       }
     }
-    start(context, root, new ConsoleAppender<>(), layout, section, level);
+    start(context, root, new ConsoleAppender<>(), layout, level);
     return directory
-        .map(path -> List.of("cannot write the log in " + path + "; standard output is used"))
+        .map(path ->
+            List.of("could not write to log directory " + path + "; logging to standard output"))
         .orElse(List.of());
   }
 
@@ -86,7 +85,6 @@ public final class AgentLogging {
       Logger root,
       OutputStreamAppender<ILoggingEvent> appender,
       LayoutBase<ILoggingEvent> layout,
-      LogSection section,
       PythonLevel level) {
     appender.setContext(context);
     appender.setName("log");
@@ -96,11 +94,6 @@ public final class AgentLogging {
     encoder.setLayout(layout);
     encoder.start();
     appender.setEncoder(encoder);
-    if (section.deduplicateHeartbeatLogs()) {
-      var filter = new RepeatedHeartbeatFilter();
-      filter.start();
-      appender.addFilter(filter);
-    }
     if (level == PythonLevel.CRITICAL) {
       var filter = new CriticalFilter();
       filter.start();

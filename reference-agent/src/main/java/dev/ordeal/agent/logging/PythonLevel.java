@@ -32,11 +32,11 @@ enum PythonLevel {
     return level;
   }
 
-  static PythonLevel named(String word) {
-    return switch (word) {
+  static PythonLevel named(String name) {
+    return switch (name) {
       case "WARN" -> WARNING;
       case "FATAL" -> CRITICAL;
-      default -> valueOf(word);
+      default -> valueOf(name);
     };
   }
 

@@ -17,21 +17,21 @@ public final class CipherList {
   private CipherList() {}
 
   /**
-   * The suites of {@code supported} that {@code words} select, in their order.
+   * The suites of {@code supported} that {@code cipherList} select, in their order.
    *
    * @param supported Java's names
    * @throws IllegalArgumentException when no suite of TLS 1.2 is left, as in OpenSSL
    */
-  public static List<String> choose(String words, List<String> supported) {
+  public static List<String> choose(String cipherList, List<String> supported) {
     List<String> tls12 = supported.stream().filter(name -> name.contains("_WITH_")).toList();
     Set<String> chosen = new LinkedHashSet<>();
     Set<String> excluded = new LinkedHashSet<>();
-    for (String word : words.split("[:, ]+")) {
-      if (word.isEmpty() || word.startsWith("@")) {
+    for (String term : cipherList.split("[:, ]+")) {
+      if (term.isEmpty() || term.startsWith("@")) {
         continue;
       }
-      char sign = word.charAt(0);
-      String pattern = "!-+".indexOf(sign) < 0 ? word : word.substring(1);
+      char sign = term.charAt(0);
+      String pattern = "!-+".indexOf(sign) < 0 ? term : term.substring(1);
       List<String> found = tls12.stream().filter(name -> matches(name, pattern)).toList();
       switch (sign) {
         case '!' -> excluded.addAll(found);
@@ -45,7 +45,10 @@ public final class CipherList {
     }
     chosen.removeAll(excluded);
     if (chosen.isEmpty()) {
-      throw new IllegalArgumentException("no cipher suite is meant by `" + words + "`");
+      throw new IllegalArgumentException(
+          "restapi.ciphers `"
+              + cipherList
+              + "` matches no TLS 1.2 cipher suite; check the OpenSSL names");
     }
     List<String> all = new ArrayList<>(supported);
     all.removeAll(tls12);
@@ -53,13 +56,13 @@ public final class CipherList {
     return all;
   }
 
-  private static boolean matches(String suite, String word) {
+  private static boolean matches(String suite, String term) {
     String name = openSslName(suite);
-    if (name.equals(word) || suite.equals(word)) {
+    if (name.equals(term) || suite.equals(term)) {
       return true;
     }
     // `ECDHE+AESGCM` selects the suites that match every part.
-    for (String part : word.split("\\+", -1)) {
+    for (String part : term.split("\\+", -1)) {
       if (!has(suite, name, part.toUpperCase(Locale.ROOT))) {
         return false;
       }

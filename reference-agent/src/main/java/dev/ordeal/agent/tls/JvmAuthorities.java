@@ -28,10 +28,11 @@ final class JvmAuthorities extends X509ExtendedTrustManager {
                 .filter(X509ExtendedTrustManager.class::isInstance)
                 .map(X509ExtendedTrustManager.class::cast)
                 .findFirst()
-                .orElseThrow(
-                    () -> new CertificateException("this JVM trusts no certificate authority"));
+                .orElseThrow(() ->
+                    new CertificateException(
+                        "the Java runtime has no trusted CA certificates; configure cacert"));
       } catch (GeneralSecurityException e) {
-        throw new CertificateException("the certificate authorities of this JVM cannot be read", e);
+        throw new CertificateException("could not read the CA certificates of the Java runtime", e);
       }
     }
     return read;

@@ -33,7 +33,7 @@ record PemBlock(String label, Optional<String> encryption, byte[] content) {
         blocks.add(
             new PemBlock(matcher.group(1), encryption, Base64.getMimeDecoder().decode(base64)));
       } catch (IllegalArgumentException e) {
-        throw new IOException("a PEM block is damaged: " + e.getMessage(), e);
+        throw new IOException("invalid Base64 in a PEM block: " + e.getMessage(), e);
       }
     }
     return blocks;

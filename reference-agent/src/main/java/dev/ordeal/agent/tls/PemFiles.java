@@ -72,7 +72,7 @@ public final class PemFiles {
       }
     }
     if (certificates.isEmpty()) {
-      throw new IOException(file + " holds no certificate");
+      throw new IOException(file + " contains no certificate in PEM format");
     }
     return certificates;
   }
@@ -85,7 +85,7 @@ public final class PemFiles {
         return PemKey.read(block, password, file.toString());
       }
     }
-    throw new IOException(file + " holds no private key");
+    throw new IOException(file + " contains no private key in PEM format");
   }
 
   private static KeyStore emptyStore() throws IOException, GeneralSecurityException {

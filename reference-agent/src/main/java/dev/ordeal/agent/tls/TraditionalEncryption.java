@@ -27,8 +27,8 @@ final class TraditionalEncryption {
    */
   static byte[] decrypt(byte[] content, String header, String password, String where)
       throws IOException, GeneralSecurityException {
-    String[] words = header.split(",", 2);
-    String name = words[0].strip().toUpperCase(Locale.ROOT);
+    String[] fields = header.split(",", 2);
+    String name = fields[0].strip().toUpperCase(Locale.ROOT);
     int keyLength =
         switch (name) {
           case "AES-128-CBC" -> 16;
@@ -37,29 +37,24 @@ final class TraditionalEncryption {
           default ->
               throw new IOException(
                   where
-                      + ": the key is encrypted by '"
+                      + ": unsupported key encryption '"
                       + name
                       + "'; convert it with 'openssl pkcs8 -topk8'");
         };
     String algorithm = name.startsWith("AES") ? "AES" : "DESede";
     Cipher cipher = Cipher.getInstance(algorithm + "/CBC/PKCS5Padding");
-    byte[] vector = vector(words, cipher.getBlockSize(), where);
+    byte[] vector = vector(fields, cipher.getBlockSize(), where);
     byte[] key = key(password.getBytes(StandardCharsets.UTF_8), vector, keyLength);
     cipher.init(
         Cipher.DECRYPT_MODE, new SecretKeySpec(key, algorithm), new IvParameterSpec(vector));
     return cipher.doFinal(content);
   }
 
-  private static byte[] vector(String[] words, int length, String where) throws IOException {
-    try {
-      byte[] vector = HexFormat.of().parseHex(words.length > 1 ? words[1].strip() : "");
-      if (vector.length == length) {
-        return vector;
-      }
-    } catch (IllegalArgumentException e) {
-      throw new IOException(where + ": the header DEK-Info is damaged", e);
+  private static byte[] vector(String[] fields, int length, String where) throws IOException {
+    if (fields.length < 2 || !fields[1].strip().matches("\\p{XDigit}{" + 2 * length + "}")) {
+      throw new IOException(where + ": invalid DEK-Info header in the private key");
     }
-    throw new IOException(where + ": the header DEK-Info is damaged");
+    return HexFormat.of().parseHex(fields[1].strip());
   }
 
   /**

@@ -51,7 +51,7 @@ class AgentLoggingTest {
     long fileSize = 25_000_000;
     Optional<Integer> mode = Optional.empty();
     Path directory = folder;
-    boolean deduplicate;
+
     final SortedMap<String, String> loggers = new TreeMap<>();
 
     List<String> apply() {
@@ -77,7 +77,7 @@ class AgentLoggingTest {
           fileSize,
           mode,
           loggers,
-          deduplicate);
+          false);
     }
   }
 
@@ -295,34 +295,7 @@ class AgentLoggingTest {
     var settings = new Settings();
     settings.directory = file;
     assertThat(settings.apply())
-        .containsExactly("cannot write the log in " + file + "; standard output is used");
-  }
-
-  @Test
-  void a_repeated_heartbeat_is_left_out_if_configured() throws IOException {
-    var settings = new Settings();
-    settings.deduplicate = true;
-    settings.apply();
-    agent().info(AgentLogging.HEARTBEAT, "no action");
-    agent().info(AgentLogging.HEARTBEAT, "no action");
-    agent().info("said twice");
-    agent().info("said twice");
-    agent().info(AgentLogging.HEARTBEAT, "promoted");
-    agent().info(AgentLogging.HEARTBEAT, "no action");
-    assertThat(lines())
         .containsExactly(
-            "INFO: no action",
-            "INFO: said twice",
-            "INFO: said twice",
-            "INFO: promoted",
-            "INFO: no action");
-  }
-
-  @Test
-  void otherwise_every_heartbeat_is_written() throws IOException {
-    new Settings().apply();
-    agent().info(AgentLogging.HEARTBEAT, "no action");
-    agent().info(AgentLogging.HEARTBEAT, "no action");
-    assertThat(lines()).hasSize(2);
+            "could not write to log directory " + file + "; logging to standard output");
   }
 }

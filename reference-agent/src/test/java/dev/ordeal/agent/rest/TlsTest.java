@@ -219,7 +219,7 @@ class TlsTest {
               RestSettings.ServerTokens.MINIMAL);
       assertThatThrownBy(() -> rest.server.reload(wrong))
           .isInstanceOf(IOException.class)
-          .hasMessage(broken + " holds no certificate");
+          .hasMessage(broken + " contains no certificate in PEM format");
       assertThat(shown(rest)).isEqualTo("CN=server");
       assertThat(reload(rest, Optional.empty()).code()).isEqualTo(202);
     }

@@ -72,6 +72,27 @@ class PemFilesTest {
     assertThat(((ECPrivateKey) read(file)).getS()).isEqualTo(key.getS());
   }
 
+  /** Written by {@code openssl ecparam -genkey -noout -name secp384r1}. */
+  private static final String P384 =
+      """
+      -----BEGIN EC PRIVATE KEY-----
+      MIGkAgEBBDDPM4z4bESR4g8gYSwN1lFHf+7jwJZ1nrnunD7cKf7zA9oLmhVG1ffr
+      ytnh/ge5VoGgBwYFK4EEACKhZANiAARo7eE13Eg21FhNnQ5OLBc9m/cbISNPbhoE
+      TfdVhRFhEjmz5dEbYdRD5D1flAgQdeKwNrscb1INtaDvJmyFhTZyh3VNP8UIGfgl
+      4C2de3uE7z0/QDXdS6LIxiFZj75Ix/E=
+      -----END EC PRIVATE KEY-----
+      """;
+
+  @Test
+  void sec1_of_another_curve() throws Exception {
+    ECPrivateKey key = (ECPrivateKey) reads(P384, "");
+    assertThat(key.getParams().getCurve()).isEqualTo(elliptic("secp384r1").getParams().getCurve());
+    assertThat(key.getS().toString(16))
+        .isEqualTo(
+            "cf338cf86c4491e20f20612c0dd651477feee3c096759eb9"
+                + "ee9c3edc29fef303da0b9a1546d5f7ebcad9e1fe07b95681");
+  }
+
   /** Written by {@code openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256}. */
   private static final String PLAIN =
       """
@@ -102,7 +123,7 @@ class PemFilesTest {
     assertThatThrownBy(() -> PemFiles.key(file, Optional.of("wrong")))
         .isInstanceOf(java.security.GeneralSecurityException.class);
     assertThatThrownBy(() -> read(file))
-        .hasMessage(file + ": the key is encrypted, give its password");
+        .hasMessage(file + ": the private key is encrypted; configure its password");
   }
 
   /** The same, by {@code openssl ec -aes256} with that password. */
@@ -172,14 +193,15 @@ class PemFilesTest {
         .isInstanceOf(java.security.GeneralSecurityException.class);
     Path file = Files.writeString(folder.resolve("encrypted.pem"), AES);
     assertThatThrownBy(() -> read(file))
-        .hasMessage(file + ": the key is encrypted, give its password");
+        .hasMessage(file + ": the private key is encrypted; configure its password");
     assertThatThrownBy(() -> reads(AES.replace("199A0B37", ""), "sesame"))
-        .hasMessageEndingWith(": the header DEK-Info is damaged");
+        .hasMessageEndingWith(": invalid DEK-Info header in the private key");
     assertThatThrownBy(() -> reads(AES.replace("199A0B37", "a key"), "sesame"))
-        .hasMessageEndingWith(": the header DEK-Info is damaged");
+        .hasMessageEndingWith(": invalid DEK-Info header in the private key");
     assertThatThrownBy(() -> reads(AES.replace("AES-256-CBC", "CAMELLIA-128-CBC"), "sesame"))
         .hasMessageEndingWith(
-            ": the key is encrypted by 'CAMELLIA-128-CBC'; convert it with 'openssl pkcs8 -topk8'");
+            ": unsupported key encryption 'CAMELLIA-128-CBC'; convert it with 'openssl pkcs8"
+                + " -topk8'");
   }
 
   /** Keys of elliptic curves are the same in more than one encoding, but equal in one only. */
@@ -194,16 +216,18 @@ class PemFilesTest {
   @Test
   void what_cannot_be_used() throws Exception {
     Path empty = Files.writeString(folder.resolve("empty.pem"), "nothing");
-    assertThatThrownBy(() -> read(empty)).hasMessage(empty + " holds no private key");
+    assertThatThrownBy(() -> read(empty))
+        .hasMessage(empty + " contains no private key in PEM format");
     assertThatThrownBy(() -> PemFiles.certificates(empty))
-        .hasMessage(empty + " holds no certificate");
+        .hasMessage(empty + " contains no certificate in PEM format");
     Path noCurve = file("EC PRIVATE KEY", HexFormat.of().parseHex("3006020101040101"));
     assertThatThrownBy(() -> read(noCurve))
-        .hasMessage(noCurve + ": the key does not name its curve");
+        .isInstanceOf(IOException.class)
+        .hasMessageStartingWith(noCurve + ": invalid private key: ");
     Path cut = file("EC PRIVATE KEY", HexFormat.of().parseHex("3031"));
     assertThatThrownBy(() -> read(cut)).isInstanceOf(IOException.class);
     Path damaged = file("PRIVATE KEY", HexFormat.of().parseHex("300102"));
     assertThatThrownBy(() -> read(damaged))
-        .hasMessage("the private key is neither RSA, EC nor Ed25519");
+        .hasMessage("invalid private key; expected an RSA, EC or EdDSA key");
   }
 }
