@@ -271,9 +271,9 @@ public final class PostgresServer implements Postgres, AutoCloseable {
       return Optional.of(Progress.SCRIPT);
     }
     boolean stopping = parts.state().get() == ServerState.STOPPING;
-    long activity =
-        process().flatMap(ProcessHandle::of).map(it -> ServerActivity.of(it, stopping)).orElse(0L);
-    return Optional.of(new Progress(false, activity));
+    return ServerActivity.LOCAL
+        .of(process().flatMap(ProcessHandle::of), stopping)
+        .map(activity -> new Progress(false, activity));
   }
 
   @Override
@@ -341,23 +341,24 @@ public final class PostgresServer implements Postgres, AutoCloseable {
                   + " || '.history', 0, 1000000, true)");
       return TimelineFork.parse(text);
     } catch (SQLException e) {
-      throw new PortFailure.Unavailable("cannot read the timeline history: " + e.getMessage(), e);
+      throw new PortFailure.Unavailable(
+          "could not read the timeline history: " + e.getMessage(), e);
     }
   }
 
   @Override
-  public SortedMap<String, Lsn> keepSlots(StoreView store, boolean leads, Set<String> retained) {
+  public SortedMap<String, Lsn> keepSlots(StoreView store, boolean isLeader, Set<String> retained) {
     DynamicSettings dynamic = parts.configuration().dynamic();
     if (!dynamic.slots().used()) {
       return new TreeMap<>();
     }
     String ownName = parts.settings().name();
     Set<String> logical =
-        leads || PermanentSlots.keepsLogical(store, ownName)
+        isLeader || PermanentSlots.keepsLogical(store, ownName)
             ? dynamic.logicalSlots().keySet()
             : Set.of();
     Optional<Lsn> replayed =
-        leads ? Optional.empty() : inspection.last().flatMap(server -> server.wal().replayed());
+        isLeader ? Optional.empty() : inspection.last().flatMap(server -> server.wal().replayed());
     boolean follows =
         inspection
             .last()
@@ -366,12 +367,13 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     try {
       return SlotQuery.apply(
           work,
-          PhysicalSlots.wanted(store, dynamic, ownName, leads, retained),
+          PhysicalSlots.wanted(store, dynamic, ownName, isLeader, retained),
           logical,
           PhysicalSlots.ignored(dynamic, logical, follows),
           replayed);
     } catch (SQLException e) {
-      throw new PortFailure.Unavailable("cannot keep the slots: " + e.getMessage(), e);
+      throw new PortFailure.Unavailable(
+          "could not update the replication slots: " + e.getMessage(), e);
     }
   }
 

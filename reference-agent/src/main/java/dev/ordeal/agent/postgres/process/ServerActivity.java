@@ -1,10 +1,12 @@
 package dev.ordeal.agent.postgres.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,11 +15,13 @@ import java.util.stream.Stream;
  * Measures the work of the server processes that a promotion, a checkpoint or a shutdown waits for.
  * It reads {@code /proc}, since a server that is stopping answers no query.
  */
-public final class ServerActivity {
+public record ServerActivity(Path proc) {
+  public static final ServerActivity LOCAL = new ServerActivity(Path.of("/proc"));
+
   /** The title of a client's backend ends with the client's address. */
   private static final Pattern CLIENT = Pattern.compile("\\(\\d+\\)|\\[local]");
 
-  /** A process that only waits still reads a few bytes and uses a little processor time. */
+  /** A process that only waits still reads a few bytes and uses a little CPU time. */
   private static final long BYTES_PER_UNIT = 4096;
 
   private static final long TICKS_PER_UNIT = 100;
@@ -27,14 +31,25 @@ public final class ServerActivity {
 
   private static final int SYSTEM_TICKS = 12;
 
-  private ServerActivity() {}
-
   /**
    * A number that changes while the server works. During recovery only the startup process counts:
    * queries and restartpoints go on while it hangs. Otherwise the checkpointer counts, and during a
    * shutdown also the archiver with its command, and the WAL senders.
+   *
+   * @param postmaster empty if no server runs, which is no activity
+   * @return empty if {@code /proc} cannot be read: a constant would look like a server that hangs
    */
-  public static long of(ProcessHandle postmaster, boolean stopping) {
+  public Optional<Long> of(Optional<ProcessHandle> postmaster, boolean stopping) {
+    try {
+      // Without /proc, a running server and its children would seem to be absent.
+      read(ProcessHandle.current(), "stat");
+      return Optional.of(postmaster.map(process -> measure(process, stopping)).orElse(0L));
+    } catch (UncheckedIOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private long measure(ProcessHandle postmaster, boolean stopping) {
     List<ProcessHandle> children = postmaster.children().toList();
     List<ProcessHandle> startup = ofType(children, "startup").toList();
     Stream<ProcessHandle> archiving =
@@ -47,10 +62,10 @@ public final class ServerActivity {
         startup.isEmpty()
             ? Stream.concat(ofType(children, "checkpointer"), Stream.concat(archiving, sending))
             : startup.stream();
-    return working.mapToLong(ServerActivity::work).sum();
+    return working.mapToLong(this::work).sum();
   }
 
-  private static Stream<ProcessHandle> ofType(List<ProcessHandle> children, String type) {
+  private Stream<ProcessHandle> ofType(List<ProcessHandle> children, String type) {
     return children.stream().filter(child -> isOfType(read(child, "cmdline"), type));
   }
 
@@ -63,10 +78,10 @@ public final class ServerActivity {
   }
 
   /**
-   * Bytes read and written, and processor time. A long {@code fsync} changes neither, but the
-   * process is woken whenever a part is on disk. Without I/O accounting every tick counts.
+   * Bytes read and written, and CPU time. A long {@code fsync} changes neither, but the process is
+   * woken whenever a part is on disk. Without I/O accounting every tick counts.
    */
-  private static long work(ProcessHandle process) {
+  private long work(ProcessHandle process) {
     String stat = read(process, "stat");
     String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
     if (fields.length <= SYSTEM_TICKS) {
@@ -75,9 +90,18 @@ public final class ServerActivity {
     long ticks = Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
     long wakeUps =
         fields[0].equals("D") ? counter(read(process, "status"), "voluntary_ctxt_switches") : 0;
-    String io = read(process, "io");
+    String io = io(process);
     long bytes = counter(io, "rchar") + counter(io, "wchar");
     return wakeUps + (io.isEmpty() ? ticks : bytes / BYTES_PER_UNIT + ticks / TICKS_PER_UNIT);
+  }
+
+  /** Empty without I/O accounting, or without the permission to read it. */
+  private String io(ProcessHandle process) {
+    try {
+      return read(process, "io");
+    } catch (UncheckedIOException unavailable) {
+      return "";
+    }
   }
 
   private static long counter(String file, String name) {
@@ -85,12 +109,15 @@ public final class ServerActivity {
     return line.find() ? Long.parseLong(line.group(1)) : 0;
   }
 
-  /** Empty if the process has ended or the system has no such file. */
-  private static String read(ProcessHandle process, String file) {
+  /** Empty if the process has ended. */
+  private String read(ProcessHandle process, String name) {
     try {
-      Path path = Path.of("/proc", Long.toString(process.pid()), file);
-      return Files.readString(path, StandardCharsets.ISO_8859_1);
+      return Files.readString(
+          proc.resolve(Long.toString(process.pid()), name), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
+      if (process.equals(ProcessHandle.current()) || process.isAlive()) {
+        throw new UncheckedIOException(e);
+      }
       return "";
     }
   }
