@@ -15,7 +15,7 @@ public final class BadConfiguration extends Exception {
     this.problems = List.copyOf(problems);
   }
 
-  /** One line per problem: {@code file:line:column: what is wrong; what was meant}. */
+  /** One line per problem: {@code file:line:column: problem; hint}. */
   public List<String> lines() {
     return problems.stream().map(Problem::toString).toList();
   }

@@ -41,7 +41,9 @@ public record BootstrapSection(
             ? Optional.empty()
             : CustomMethod.of(method, section.section(method));
     if (!method.equals("initdb") && custom.isEmpty()) {
-      section.section(method).missing("command", "the command of the bootstrap method " + method);
+      section
+          .section(method)
+          .missing("command", "set it to the command of bootstrap method " + method);
     }
     return new BootstrapSection(
         section.section("dcs").values(),

@@ -7,8 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A parameter that only the dynamic configuration sets, because all members must agree on it
- * (contract, section 1.6).
+ * A parameter that only the dynamic configuration sets, because all members must agree on it.
  *
  * @param fallback its value where none is configured, or an invalid one
  * @param accepted a description of the accepted values
@@ -17,7 +16,7 @@ import java.util.function.Function;
 record CommandLineParameter(
     String name, String fallback, String accepted, Function<Object, Optional<String>> reader) {
 
-  /** All of them, in the order of the contract's table. */
+  /** In the order in which they are passed to the server. */
   static final List<CommandLineParameter> ALL =
       List.of(
           new CommandLineParameter(

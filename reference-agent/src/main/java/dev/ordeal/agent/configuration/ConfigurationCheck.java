@@ -6,7 +6,6 @@ import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +35,8 @@ public final class ConfigurationCheck {
   }
 
   /**
-   * All problems, one line each: {@code file:line:column: what is wrong; what was meant}; empty for
-   * a valid configuration.
+   * All problems, one line each: {@code file:line:column: problem; hint}; empty for a valid
+   * configuration.
    *
    * @param path as given on the command line
    * @param environment as {@code System.getenv()} returns it
@@ -80,11 +79,11 @@ public final class ConfigurationCheck {
   private KnownKeys allowed() {
     KnownKeys postgresql = KnownKeys.ROOT.section("postgresql").orElseThrow();
     for (String method : methodsOf("postgresql", "create_replica_methods")) {
-      postgresql = postgresql.with(method, new KnownKeys(List.of(), Map.of(), true));
+      postgresql = postgresql.with(method, KnownKeys.FREE);
     }
     KnownKeys bootstrap = KnownKeys.ROOT.section("bootstrap").orElseThrow();
     for (String method : methodsOf("bootstrap", "method")) {
-      bootstrap = bootstrap.with(method, new KnownKeys(List.of(), Map.of(), true));
+      bootstrap = bootstrap.with(method, KnownKeys.FREE);
     }
     return KnownKeys.ROOT.with("postgresql", postgresql).with("bootstrap", bootstrap);
   }
@@ -114,7 +113,7 @@ public final class ConfigurationCheck {
     });
   }
 
-  /** An address for other members must not mean their own node to them. */
+  /** Other members cannot connect to a loopback or wildcard address. */
   private void addresses(Section section) {
     section
         .text("connect_address")
@@ -122,7 +121,7 @@ public final class ConfigurationCheck {
         .filter(address -> LOCAL_ONLY.contains(address.host()))
         .ifPresent(address ->
             section.wrong(
-                "connect_address", "an address under which other members reach this one"));
+                "connect_address", "use an address at which other members can reach this node"));
   }
 
   private void users() {
@@ -130,8 +129,8 @@ public final class ConfigurationCheck {
         .containsKey("users")) {
       problems.add(
           document.keyAt("bootstrap.users"),
-          "`bootstrap.users` creates no users",
-          "a `post_bootstrap` command");
+          "`bootstrap.users` is not supported",
+          "create users with a `post_bootstrap` command");
     }
   }
 
@@ -159,7 +158,7 @@ public final class ConfigurationCheck {
       if (!LogSection.ATTRIBUTES.contains(attribute)) {
         problems.add(
             document.valueAt(at),
-            "no record has an attribute `" + attribute + "`",
+            "unknown log record attribute `" + attribute + "`",
             Suggestion.words(attribute, LogSection.ATTRIBUTES));
       }
     });
@@ -182,7 +181,8 @@ public final class ConfigurationCheck {
           .watchdog()
           .against(settings.timing().timeToLive(), settings.timing().loopWait())
           .ifPresent(reason ->
-              problems.add(document.keyAt("watchdog"), "the device is of no use: " + reason, ""));
+              problems.add(
+                  document.keyAt("watchdog"), "the watchdog cannot be used: " + reason, ""));
     }
   }
 
@@ -190,7 +190,8 @@ public final class ConfigurationCheck {
   private void dynamic(LocalConfiguration local) {
     Map<String, Object> initial = local.bootstrap().map(BootstrapSection::dcs).orElse(Map.of());
     Position here = document.keyAt(initial.isEmpty() ? "postgresql" : "bootstrap.dcs");
-    List<String> warnings = new ArrayList<>(DynamicReader.read(initial, local, false).warnings());
-    warnings.forEach(warning -> problems.add(here, warning, ""));
+    DynamicReader.read(initial, local, false)
+        .warnings()
+        .forEach(warning -> problems.add(here, warning, ""));
   }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * A layer of configuration: plain values, each with its position.
  *
- * @param values texts, numbers, truth values, lists and maps; never null
+ * @param values texts, numbers, booleans, lists and maps; never null
  * @param places by path: keys joined by dots, items of lists as {@code [0]}
  */
 record ConfigurationLayer(Map<String, Object> values, Map<String, Place> places) {

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
@@ -47,9 +46,9 @@ public final class ConfigurationReader {
     return TagRules.warnings(configuration.tags());
   }
 
-  /** The variables for the server and its tools: none of the agent's own. */
-  public static SortedMap<String, String> environmentOfServer(Map<String, String> environment) {
-    return EnvironmentLayer.forServer(environment);
+  /** Whether the server and its tools must not inherit this variable, as it may hold a password. */
+  public static boolean isAgentVariable(String name) {
+    return name.startsWith(EnvironmentLayer.PREFIX) || name.equals("NOTIFY_SOCKET");
   }
 
   /** The file overridden by the environment. */
@@ -63,22 +62,23 @@ public final class ConfigurationReader {
       return PlainYaml.read(VARIABLE, environment.getOrDefault(VARIABLE, ""), problems);
     }
     if (path.isPresent() && !above.values().containsKey("scope")) {
-      problems.add(start(path.get()), "no such file", "a YAML file");
+      problems.add(
+          start(path.get()), "no such file", "specify a YAML file or a directory of YAML files");
     }
     return above;
   }
 
-  /** If the environment locates the store, its location in the file is ignored. */
+  /** A DCS address in the environment replaces the one in the file. */
   private static ConfigurationLayer withOneStore(
       ConfigurationLayer file, ConfigurationLayer environment) {
     Map<String, Object> values = new LinkedHashMap<>(file.values());
-    for (String section : List.of("etcd", "etcd3")) {
+    for (String section : DcsSections.NAMES) {
       Map<String, Object> above =
           LenientValues.mapOf(environment.values().getOrDefault(section, Map.of()));
-      if (EtcdSection.WHERE.stream().anyMatch(above::containsKey)
+      if (DcsSections.ADDRESS_KEYS.stream().anyMatch(above::containsKey)
           && values.get(section) instanceof Map<?, ?> written) {
         Map<String, Object> rest = LenientValues.mapOf(written);
-        rest.keySet().removeAll(EtcdSection.WHERE);
+        rest.keySet().removeAll(DcsSections.ADDRESS_KEYS);
         values.put(section, rest);
       }
     }
@@ -105,11 +105,11 @@ public final class ConfigurationReader {
               .sorted()
               .toList();
       if (found.isEmpty()) {
-        problems.add(start(directory), "there is no *.yml or *.yaml in it", "");
+        problems.add(start(directory), "the directory contains no *.yml or *.yaml file", "");
       }
       return found;
     } catch (IOException unreadable) {
-      problems.add(start(directory), "cannot be read", String.valueOf(unreadable.getMessage()));
+      problems.add(start(directory), "could not read the directory", "check its permissions");
       return List.of();
     }
   }
@@ -118,9 +118,9 @@ public final class ConfigurationReader {
     try {
       return PlainYaml.read(file.toString(), Files.readString(file), problems);
     } catch (MalformedInputException notText) {
-      problems.add(start(file), "not UTF-8", "");
+      problems.add(start(file), "the file is not valid UTF-8", "save it as UTF-8");
     } catch (IOException unreadable) {
-      problems.add(start(file), "cannot be read", String.valueOf(unreadable.getMessage()));
+      problems.add(start(file), "could not read the file: " + unreadable, "check its permissions");
     }
     return ConfigurationLayer.EMPTY;
   }

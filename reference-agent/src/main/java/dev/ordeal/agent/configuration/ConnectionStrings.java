@@ -16,25 +16,25 @@ public final class ConnectionStrings {
    * power does not answer, and PostgreSQL's tools and WAL receiver, which have no limit of their
    * own, would wait for hours (libpq, connection control functions).
    */
-  public static void endWithPeer(Map<String, String> words) {
-    words.put("keepalives_idle", "5");
-    words.put("keepalives_interval", "5");
-    words.put("keepalives_count", "2");
-    words.put("tcp_user_timeout", "15000");
+  public static void endWithPeer(Map<String, String> options) {
+    options.put("keepalives_idle", "5");
+    options.put("keepalives_interval", "5");
+    options.put("keepalives_count", "2");
+    options.put("tcp_user_timeout", "15000");
   }
 
   /**
-   * Has the server wait longer than for a streaming standby, whose connection is soon given up: a
-   * copy that stalls for some seconds would start again.
+   * Overrides the short {@code wal_sender_timeout} for standbys, with which a base backup that
+   * stalls for a few seconds would start again.
    */
-  public static void waitForCopy(Map<String, String> words) {
-    words.put("options", "-cwal_sender_timeout=10min");
+  public static void waitForCopy(Map<String, String> options) {
+    options.put("options", "-cwal_sender_timeout=10min");
   }
 
   /** {@code name=value} pairs in their order; a value that needs quotes gets them. */
-  public static String text(SequencedMap<String, String> words) {
-    return words.entrySet().stream()
-        .map(word -> word.getKey() + "=" + quoted(word.getValue()))
+  public static String text(SequencedMap<String, String> options) {
+    return options.entrySet().stream()
+        .map(option -> option.getKey() + "=" + quoted(option.getValue()))
         .collect(Collectors.joining(" "));
   }
 

@@ -6,14 +6,14 @@ import java.util.Optional;
 public record Credentials(String username, String password) {
 
   /** Empty unless both are given. */
-  static Optional<Credentials> of(Section section) {
+  public static Optional<Credentials> of(Section section) {
     Optional<String> username = section.text("username");
     Optional<String> password = section.text("password");
     if (username.isPresent() != password.isPresent()) {
       section.missing(
-          username.isPresent() ? "password" : "username", "a user name and a password together");
+          username.isPresent() ? "password" : "username", "set both username and password");
     }
-    return username.flatMap(name -> password.map(word -> new Credentials(name, word)));
+    return username.flatMap(name -> password.map(secret -> new Credentials(name, secret)));
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.SortedMap;
  * create_replica_methods}.
  *
  * @param name of the section that describes it
- * @param command as written; {@link #words} splits it
+ * @param command as written; {@link #commandLine} splits it
  * @param noParameters whether the agent adds no arguments
  * @param keepData whether the content of the data directory is kept for the command
  * @param noLeader whether it works without a running member
@@ -67,13 +67,13 @@ public record CustomMethod(
    *
    * @param own the agent's arguments, which {@code no_params} omits
    */
-  public List<String> words(List<String> own) {
-    List<String> words = new ArrayList<>(ShellWords.of(command));
-    words.addAll(arguments);
+  public List<String> commandLine(List<String> own) {
+    List<String> commandLine = new ArrayList<>(ShellWords.of(command));
+    commandLine.addAll(arguments);
     if (!noParameters) {
-      words.addAll(own);
+      commandLine.addAll(own);
     }
-    return words;
+    return commandLine;
   }
 
   /** The method in {@code section}; empty without a command. */

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Determines the effective settings of this node: defaults, overridden by the key {@code config},
- * overridden by what the local configuration may override (contract, sections 1.1 and 1.4). Pure.
- * An invalid value is replaced by the previous one or the default, with a warning.
+ * overridden by what the local configuration may override. Pure. An invalid value is replaced by
+ * the previous one or the default, with a warning.
  */
 public final class DynamicReader {
   private static final DynamicSettings DEFAULTS = DynamicSettings.DEFAULTS;
@@ -75,7 +75,7 @@ public final class DynamicReader {
   /** As below, without a previous configuration and for any parameters of the server. */
   public static Reading read(
       Map<String, Object> configKey, LocalConfiguration local, boolean foreignMembers) {
-    return read(configKey, Map.of(), local, foreignMembers, KnownParameters.UNASKED);
+    return read(configKey, Map.of(), local, foreignMembers, KnownParameters.UNCHECKED);
   }
 
   /**
@@ -108,17 +108,17 @@ public final class DynamicReader {
       Optional<Map<String, Object>> slots = SlotsReader.affectedBy(path);
       String result;
       if (PathValues.copy(previous, corrected, path)) {
-        result = "what held before stays";
+        result = "keeping the previous value";
       } else if (slots.isPresent()) {
         protectedSlots.add(slots.get());
         result =
             slots.get().isEmpty()
-                ? "no slot is dropped"
-                : "the slot is neither created nor dropped";
+                ? "no slots will be dropped"
+                : "the slot will be neither created nor dropped";
       } else {
-        result = "the default is used";
+        result = "using the default";
       }
-      warnings.add(problem.wrong() + "; " + problem.meant() + ", " + result);
+      warnings.add(problem.wrong() + "; " + problem.meant() + "; " + result);
     }
     Reading reading = read(corrected, local, foreignMembers, known, protectedSlots, new Problems());
     warnings.addAll(reading.warnings());
@@ -154,7 +154,7 @@ public final class DynamicReader {
     SortedMap<String, String> recovery = recoveryAmong(written);
     written.keySet().removeAll(recovery.keySet());
     SortedMap<String, String> parameters =
-        known.possible("postgresql.parameters", written, warnings);
+        known.accepted("postgresql.parameters", written, warnings);
     return new DynamicSettings(
         timing,
         failover(),
@@ -270,6 +270,6 @@ public final class DynamicReader {
     recovery.putAll(amongOthers.isEmpty() ? postgresql.textsByName("recovery_conf") : amongOthers);
     recovery.keySet().removeAll(OWN_RECOVERY_PARAMETERS);
     standbyCluster.ifPresent(cluster -> recovery.putAll(cluster.recoveryParameters()));
-    return known.possible("postgresql.recovery_conf", recovery, warnings);
+    return known.accepted("postgresql.recovery_conf", recovery, warnings);
   }
 }

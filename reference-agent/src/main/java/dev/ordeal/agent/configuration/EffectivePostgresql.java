@@ -1,6 +1,5 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,9 +84,14 @@ public final class EffectivePostgresql {
     written.forEach((name, value) -> {
       if (value instanceof Map) {
         warnings.add(
-            "`postgresql.parameters." + name + "` is left out; a parameter has one value, no keys");
+            "`postgresql.parameters."
+                + name
+                + "` is ignored: expected a single value, not a mapping");
       } else if (CommandLineParameter.isNeverSettable(name)) {
-        warnings.add("`postgresql.parameters." + name + "` is left out; the agent alone sets it");
+        warnings.add(
+            "`postgresql.parameters."
+                + name
+                + "` is ignored: the agent sets it from `postgresql.listen` and `scope`");
       } else if (!CommandLineParameter.isOnlyDynamic(name)) {
         parameters.put(
             name, value instanceof List<?> list ? joined(list) : LenientValues.text(value));
@@ -114,27 +118,24 @@ public final class EffectivePostgresql {
     Object size = written.get(CommandLineParameter.WAL_KEEP_SIZE);
     Object segments = written.get(CommandLineParameter.WAL_KEEP_SEGMENTS);
     String fallback = CommandLineParameter.WAL_KEEP_SIZE_FALLBACK;
+    Optional<String> read = Optional.empty();
     if (size != null) {
-      return CommandLineParameter.walKeepSize(size)
-          .orElseGet(() -> {
-            warnings.add(
-                rejected(CommandLineParameter.WAL_KEEP_SIZE, size, "16MB or more", fallback));
-            return fallback;
-          });
+      read = CommandLineParameter.walKeepSize(size);
+      if (read.isEmpty()) {
+        warnings.add(rejected(CommandLineParameter.WAL_KEEP_SIZE, size, "16MB or more", fallback));
+      }
+    } else if (segments != null) {
+      read = CommandLineParameter.walKeepSegments(segments);
+      if (read.isEmpty()) {
+        warnings.add(
+            rejected(CommandLineParameter.WAL_KEEP_SEGMENTS, segments, "1 or more", fallback));
+      }
     }
-    if (segments != null) {
-      return CommandLineParameter.walKeepSegments(segments)
-          .orElseGet(() -> {
-            warnings.add(
-                rejected(CommandLineParameter.WAL_KEEP_SEGMENTS, segments, "1 or more", fallback));
-            return fallback;
-          });
-    }
-    return fallback;
+    return read.orElse(fallback);
   }
 
   private static String rejected(String name, Object value, String accepted, String fallback) {
-    return "`postgresql.parameters.%s` is `%s`; accepted is %s, %s is used"
+    return "`postgresql.parameters.%s` is `%s`; expected %s; using %s"
         .formatted(name, LenientValues.text(value), accepted, fallback);
   }
 
@@ -147,9 +148,6 @@ public final class EffectivePostgresql {
   }
 
   private static Section section(Map<String, Object> values, Problems problems) {
-    Position nowhere = new Position("postgresql", 1, 1);
-    return Section.of(
-        new ConfigurationLayer(values, Map.of("", new ConfigurationLayer.Place(nowhere, nowhere))),
-        problems);
+    return Section.of(PathValues.document(values), problems);
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
@@ -33,19 +34,12 @@ public final class GeneratedConfiguration {
       Set.of("data_directory", "cluster_name", "port", "listen_addresses");
 
   private static final List<String> ORDER =
-      List.of(
-          "scope",
-          "namespace",
-          "name",
-          "log",
-          "restapi",
-          "ctl",
-          "etcd3",
-          "etcd",
-          "bootstrap",
-          "postgresql",
-          "watchdog",
-          "tags");
+      Stream.of(
+              List.of("scope", "namespace", "name", "log", "restapi", "ctl"),
+              DcsSections.NAMES,
+              List.of("bootstrap", "postgresql", "watchdog", "tags"))
+          .flatMap(List::stream)
+          .toList();
 
   private GeneratedConfiguration() {}
 
@@ -171,8 +165,8 @@ public final class GeneratedConfiguration {
                     "nostream", false));
     Map<String, Object> merged =
         new ConfigurationLayer(whole, Map.of()).under(EnvironmentLayer.of(environment)).values();
-    if (!merged.containsKey("etcd3") && !merged.containsKey("etcd")) {
-      merged.put("etcd3", map("hosts", TO_DO));
+    if (DcsSections.NAMES.stream().noneMatch(merged::containsKey)) {
+      merged.put(DcsSections.NAMES.getFirst(), map("hosts", TO_DO));
     }
     Map<String, Object> ordered = new LinkedHashMap<>();
     ORDER.stream().filter(merged::containsKey).forEach(key -> ordered.put(key, merged.get(key)));

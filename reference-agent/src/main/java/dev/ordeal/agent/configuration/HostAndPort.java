@@ -11,7 +11,7 @@ import java.util.Optional;
 public record HostAndPort(String host, int port) {
   public HostAndPort {
     if (host.isEmpty() || port < 1 || port > 65535) {
-      throw new IllegalArgumentException("not a host with a port: '" + host + "', " + port);
+      throw new IllegalArgumentException("invalid host and port: '" + host + "', " + port);
     }
   }
 

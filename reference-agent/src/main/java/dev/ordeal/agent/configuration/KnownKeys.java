@@ -15,12 +15,8 @@ import java.util.stream.Stream;
  * @param free whether other keys are allowed as well
  */
 record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free) {
-  private static final KnownKeys FREE = new KnownKeys(List.of(), Map.of(), true);
+  static final KnownKeys FREE = new KnownKeys(List.of(), Map.of(), true);
   private static final KnownKeys CREDENTIALS = of("username password");
-  private static final KnownKeys ETCD =
-      of(
-          "host hosts port url proxy srv srv_suffix protocol use_proxies username password cacert"
-              + " cert key");
   private static final KnownKeys USER =
       of("username password " + String.join(" ", ServerUser.OPTIONS));
 
@@ -31,23 +27,19 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
               + " remove_data_directory_on_diverged_timelines create_replica_methods"
               + " create_replica_method basebackup pre_promote before_stop krbsrvname use_slots")
           .with("bin_name", of(String.join(" ", PostgresqlSection.PROGRAMS)))
-          .with(
-              "authentication",
-              of("").with("superuser", USER).with("replication", USER).with("rewind", USER))
+          .with("authentication", of("").with(List.of("superuser", "replication", "rewind"), USER))
           .with("parameters", FREE)
           .with("recovery_conf", FREE)
           .with("callbacks", of("on_start on_stop on_restart on_role_change on_reload"));
 
-  /** The key {@code config} of the store, and {@code bootstrap.dcs}. */
+  /** The key {@code config} in the DCS, and {@code bootstrap.dcs}. */
   static final KnownKeys DYNAMIC =
       of("ttl loop_wait retry_timeout maximum_lag_on_failover maximum_lag_on_syncnode"
               + " max_timelines_history check_timeline primary_start_timeout master_start_timeout"
               + " primary_stop_timeout master_stop_timeout synchronous_mode synchronous_mode_strict"
               + " synchronous_node_count failsafe_mode pause member_slots_ttl ignore_slots")
           .with("postgresql", POSTGRESQL.open())
-          .with("slots", FREE)
-          .with("permanent_slots", FREE)
-          .with("permanent_replication_slots", FREE)
+          .with(List.of("slots", "permanent_slots", "permanent_replication_slots"), FREE)
           .with(
               "standby_cluster",
               of(
@@ -75,15 +67,9 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
               "ctl",
               of("insecure cacert certfile keyfile keyfile_password")
                   .with("authentication", CREDENTIALS))
-          .with("etcd3", ETCD)
-          .with("etcd", ETCD)
-          .with("consul", FREE)
-          .with("zookeeper", FREE)
-          .with("exhibitor", FREE)
-          .with("kubernetes", FREE)
-          .with("raft", FREE)
-          .with("citus", FREE)
-          .with("standby_cluster", FREE)
+          .with(DcsSections.NAMES, of(DcsSections.KEYS))
+          .with(List.of("consul", "zookeeper", "exhibitor", "kubernetes", "raft"), FREE)
+          .with(List.of("citus", "standby_cluster"), FREE)
           .with(
               "bootstrap", of("method initdb pg_hba post_bootstrap post_init").with("dcs", DYNAMIC))
           .with("postgresql", POSTGRESQL)
@@ -103,10 +89,14 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
 
   /** These keys and one more section. */
   KnownKeys with(String section, KnownKeys keys) {
+    return with(List.of(section), keys);
+  }
+
+  private KnownKeys with(List<String> sections, KnownKeys keys) {
     Map<String, KnownKeys> more = new LinkedHashMap<>(inner);
-    more.put(section, keys);
+    sections.forEach(section -> more.put(section, keys));
     return new KnownKeys(
-        Stream.concat(names.stream(), Stream.of(section)).distinct().toList(), more, free);
+        Stream.concat(names.stream(), sections.stream()).distinct().toList(), more, free);
   }
 
   Optional<KnownKeys> section(String name) {

@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 
 /**
  * The parameters of an installed server, with the values it accepts. One unknown name or rejected
- * value would keep the server from starting, and a running one from applying any other change
- * (contract, section 1.6). Pure.
+ * value would keep the server from starting, and a running one from applying any other change.
+ * Pure.
  */
 public final class KnownParameters {
   /** For a server that was not queried: everything is accepted as written. */
-  public static final KnownParameters UNASKED = new KnownParameters(0, new TreeMap<>());
+  public static final KnownParameters UNCHECKED = new KnownParameters(0, new TreeMap<>());
 
   private static final Pattern VERSION =
       Pattern.compile("\\(PostgreSQL\\) ([0-9]{1,4})(?:\\.([0-9]{1,4}))?");
@@ -56,7 +56,7 @@ public final class KnownParameters {
         .filter(columns -> columns.length > MOST)
         .forEach(columns -> rule(columns).ifPresent(rule -> rules.put(columns[0], rule)));
     if (!numbers.find() || rules.isEmpty()) {
-      return UNASKED;
+      return UNCHECKED;
     }
     int major = Integer.parseInt(numbers.group(1));
     int minor = numbers.group(2) == null ? 0 : Integer.parseInt(numbers.group(2));
@@ -65,41 +65,41 @@ public final class KnownParameters {
   }
 
   /**
-   * The parameters that the server accepts; others are left out.
+   * The parameters that the server accepts; others are ignored.
    *
    * @param path where they are configured
-   * @param warnings one line for each that is left out or changed
+   * @param warnings one line for each that is ignored or changed
    */
-  SortedMap<String, String> possible(
+  SortedMap<String, String> accepted(
       String path, SortedMap<String, String> written, List<String> warnings) {
-    SortedMap<String, String> possible = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    SortedMap<String, String> accepted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     written.forEach((name, value) -> {
       String where = "`" + path + "." + name + "`";
       ParameterRule rule = rules.get(name);
-      if (this == UNASKED || (rule == null && OF_EXTENSION.matcher(name).matches())) {
-        possible.put(name, value);
+      if (this == UNCHECKED || (rule == null && OF_EXTENSION.matcher(name).matches())) {
+        accepted.put(name, value);
       } else if (rule == null) {
         warnings.add(
-            "%s is left out; PostgreSQL %d has no such parameter%s"
-                .formatted(where, majorVersion, meant(name)));
+            "%s is ignored: PostgreSQL %d has no such parameter%s"
+                .formatted(where, majorVersion, suggestion(name)));
       } else {
-        Optional<String> taken = rule.possible(value);
+        Optional<String> taken = rule.accepted(value);
         if (taken.isEmpty()) {
-          warnings.add("%s is left out; `%s` is not %s".formatted(where, value, rule.expected()));
+          warnings.add("%s is ignored: `%s` is not %s".formatted(where, value, rule.expected()));
         } else if (!taken.get().equals(value)) {
           warnings.add(
-              "%s is `%s`; the server takes no more than its limit, %s%s"
+              "%s is `%s`, which is out of range; using %s%s"
                   .formatted(where, value, taken.get(), inUnit(rule)));
         }
-        taken.ifPresent(text -> possible.put(name, text));
+        taken.ifPresent(text -> accepted.put(name, text));
       }
     });
-    return possible;
+    return accepted;
   }
 
-  private String meant(String name) {
+  private String suggestion(String name) {
     return Suggestion.nearest(name, rules.keySet())
-        .map(known -> "; meant `" + known + "`?")
+        .map(known -> "; did you mean `" + known + "`?")
         .orElse("");
   }
 
@@ -117,7 +117,7 @@ public final class KnownParameters {
                 UndescribedParameters.unit(columns[0]),
                 limit(columns[LEAST]),
                 limit(columns[MOST]),
-                UndescribedParameters.words(columns[0])));
+                UndescribedParameters.enumValues(columns[0])));
   }
 
   private static Optional<BigDecimal> limit(String text) {

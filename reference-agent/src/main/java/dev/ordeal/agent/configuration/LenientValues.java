@@ -16,9 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads single values as leniently as Patroni does: truth values as words, numbers as text, with or
+ * Reads single values as leniently as Patroni does: booleans as on or off, numbers as text, with or
  * without a unit, lists as text with commas. Values are those of a YAML or JSON parser: texts,
- * numbers, truth values, lists, maps.
+ * numbers, booleans, lists, maps.
  */
 final class LenientValues {
   private static final Pattern QUANTITY =
@@ -77,7 +77,7 @@ final class LenientValues {
     return whole(value, "B");
   }
 
-  /** A text; truth values as PostgreSQL prints them, numbers without exponent. */
+  /** A text; booleans as PostgreSQL prints them, numbers without exponent. */
   static String text(Object value) {
     return switch (value) {
       case Boolean truth -> truth ? "on" : "off";

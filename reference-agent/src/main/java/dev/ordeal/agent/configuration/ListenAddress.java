@@ -12,14 +12,14 @@ import java.util.Set;
  * @param port from 1 to 65535
  */
 public record ListenAddress(List<String> hosts, int port) {
-  private static final Set<String> EVERYWHERE = Set.of("*", "0.0.0.0", "::");
+
   private static final Set<String> REACHED_BY_LOCALHOST =
       Set.of("*", "localhost", "0.0.0.0", "127.0.0.1");
 
   public ListenAddress {
     hosts = List.copyOf(hosts);
     if (hosts.isEmpty() || port < 1 || port > 65535) {
-      throw new IllegalArgumentException("not an address to listen at: " + hosts + ", " + port);
+      throw new IllegalArgumentException("invalid listen address: " + hosts + ", " + port);
     }
   }
 
@@ -54,10 +54,5 @@ public record ListenAddress(List<String> hosts, int port) {
   /** The host at which a process on this node reaches the server by TCP. */
   public String localHost() {
     return hosts.stream().anyMatch(REACHED_BY_LOCALHOST::contains) ? "localhost" : hosts.getFirst();
-  }
-
-  /** Whether it listens on every address. */
-  public boolean isEverywhere() {
-    return hosts.stream().anyMatch(EVERYWHERE::contains);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import dev.ordeal.agent.policy.model.Tags;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -7,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The configuration of this node from its file and environment (contract, section 1.2).
+ * The configuration of this node from its file and environment.
  *
  * @param scope the cluster's name
  * @param name this member's name
- * @param namespace the folder of the clusters in the store; begins with a slash, ends without
+ * @param namespace the key prefix of all clusters in the DCS; begins with a slash, ends without
  * @param bootstrap absent if this node may not create a new cluster
  * @param tags in the order and with the types of the file
  * @param postgresqlAsWritten the whole section, which overrides the dynamic one
@@ -23,7 +24,7 @@ public record LocalConfiguration(
     LogSection log,
     RestApiSection restApi,
     CtlSection ctl,
-    EtcdSection etcd,
+    EtcdSection dcs,
     Optional<BootstrapSection> bootstrap,
     PostgresqlSection postgresql,
     WatchdogSection watchdog,
@@ -34,17 +35,12 @@ public record LocalConfiguration(
     postgresqlAsWritten = Collections.unmodifiableMap(new LinkedHashMap<>(postgresqlAsWritten));
   }
 
-  /** The prefix of the cluster's keys, with a slash at its end. */
-  public String storePrefix() {
-    return namespace + "/" + scope + "/";
-  }
-
   /** Empty, with the problems noted, if any part is invalid. */
   static Optional<LocalConfiguration> of(Section root, java.nio.file.Path home) {
-    Optional<String> scope = root.needText("scope", "the cluster's name");
-    Optional<String> name = root.needText("name", "this member's name");
+    Optional<String> scope = root.needText("scope", "set it to the name of the cluster");
+    Optional<String> name = root.needText("name", "set it to the name of this member");
     Optional<RestApiSection> restApi = RestApiSection.of(root.section("restapi"));
-    Optional<EtcdSection> etcd = etcd(root);
+    Optional<EtcdSection> dcs = DcsSections.read(root);
     Optional<PostgresqlSection> postgresql = PostgresqlSection.of(root.section("postgresql"), home);
     LogSection log = LogSection.of(root.section("log"));
     CtlSection ctl = CtlSection.of(root.section("ctl"), root.section("restapi"));
@@ -57,7 +53,7 @@ public record LocalConfiguration(
     if (scope.isEmpty()
         || name.isEmpty()
         || restApi.isEmpty()
-        || etcd.isEmpty()
+        || dcs.isEmpty()
         || postgresql.isEmpty()) {
       return Optional.empty();
     }
@@ -69,20 +65,12 @@ public record LocalConfiguration(
             log,
             restApi.get(),
             ctl,
-            etcd.get(),
+            dcs.get(),
             bootstrap,
             postgresql.get(),
             watchdog,
             tags,
             root.section("postgresql").values()));
-  }
-
-  private static Optional<EtcdSection> etcd(Section root) {
-    if (root.has("etcd3") || root.has("etcd")) {
-      return EtcdSection.of(root.section(root.has("etcd3") ? "etcd3" : "etcd"));
-    }
-    root.missing("etcd3", "hosts of the configuration store, as etcd3: {hosts: 10.0.0.1:2379}");
-    return Optional.empty();
   }
 
   private static String namespace(String text) {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * @param fileSize bytes after which a file is full
  * @param mode permissions of the files, {@code 0644}
  * @param loggers name → level
- * @param deduplicateHeartbeatLogs whether a line about a cycle in which nothing changed is left out
+ * @param deduplicateHeartbeatLogs accepted, but without effect: idle cycles are never logged twice
  */
 public record LogSection(
     boolean json,

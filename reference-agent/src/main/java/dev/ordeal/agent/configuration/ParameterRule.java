@@ -12,14 +12,14 @@ import java.util.Optional;
  *     none
  * @param least the least number; absent if unknown
  * @param most the greatest number; absent if unknown
- * @param words of an enumeration; empty if unknown
+ * @param enumValues the values of an enumeration; empty if unknown
  */
 record ParameterRule(
     Kind kind,
     String unit,
     Optional<BigDecimal> least,
     Optional<BigDecimal> most,
-    List<String> words) {
+    List<String> enumValues) {
 
   /** As {@code postgres --describe-config} calls them. */
   enum Kind {
@@ -31,15 +31,15 @@ record ParameterRule(
   }
 
   /** A rule without limits. */
-  static ParameterRule of(Kind kind, String unit, List<String> words) {
-    return new ParameterRule(kind, unit, Optional.empty(), Optional.empty(), words);
+  static ParameterRule of(Kind kind, String unit, List<String> enumValues) {
+    return new ParameterRule(kind, unit, Optional.empty(), Optional.empty(), enumValues);
   }
 
   /**
    * The value as the server accepts it; empty if it would be rejected. A number beyond a limit
    * becomes the limit, as in Patroni.
    */
-  Optional<String> possible(String value) {
+  Optional<String> accepted(String value) {
     return switch (kind) {
       // PostgreSQL also accepts `t` and `n`, Patroni does not.
       case BOOLEAN -> Optional.of(value).filter(each -> LenientValues.truth(each).isPresent());
@@ -51,7 +51,7 @@ record ParameterRule(
           number(value)
               .map(number -> within(number, value))
               .or(() -> Optional.of(value).filter(this::isOfUnknownUnit));
-      case ENUM -> Optional.of(value).filter(this::isWord);
+      case ENUM -> Optional.of(value).filter(this::isEnumValue);
       case STRING -> Optional.of(value);
     };
   }
@@ -63,10 +63,12 @@ record ParameterRule(
       case INTEGER, REAL ->
           Units.of(unit)
               .map(each ->
-                  each.kind() == Units.Kind.MEMORY ? "a size, as 64MB" : "a time, as 500ms or 30s")
+                  each.kind() == Units.Kind.MEMORY
+                      ? "a size, such as 64MB"
+                      : "a duration, such as 500ms or 30s")
               .orElse("a number");
-      case ENUM -> "one of " + String.join(", ", words);
-      case STRING -> "a text";
+      case ENUM -> "one of " + String.join(", ", enumValues);
+      case STRING -> "a string";
     };
   }
 
@@ -90,10 +92,10 @@ record ParameterRule(
         .orElse(value);
   }
 
-  /** Enumerations with the word {@code on} accept the other truth values as well. */
-  private boolean isWord(String value) {
-    return words.isEmpty()
-        || words.stream().anyMatch(value::equalsIgnoreCase)
-        || (words.contains("on") && LenientValues.truth(value).isPresent());
+  /** Enumerations with the value {@code on} accept the other booleans as well. */
+  private boolean isEnumValue(String value) {
+    return enumValues.isEmpty()
+        || enumValues.stream().anyMatch(value::equalsIgnoreCase)
+        || (enumValues.contains("on") && LenientValues.truth(value).isPresent());
   }
 }

@@ -27,8 +27,8 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
  * Reads YAML as Patroni's parser does, by the rules of YAML 1.1: {@code on} and {@code yes} are
- * truth values, {@code 0644} is octal, {@code 10:00} is 600, anchors and {@code <<} work, and the
- * last of duplicate keys counts. Null counts as absent.
+ * booleans, {@code 0644} is octal, {@code 10:00} is 600, anchors and {@code <<} work, and the last
+ * of duplicate keys counts. Null counts as absent.
  */
 final class PlainYaml {
   private static final Pattern TRUE = Pattern.compile("yes|Yes|YES|true|True|TRUE|on|On|ON");
@@ -68,7 +68,7 @@ final class PlainYaml {
     }
     if (!(value instanceof Map<?, ?> map)) {
       problems.add(
-          start, "expected keys with values", "scope, name, restapi, postgresql and so on");
+          start, "expected a YAML mapping", "use keys such as scope, name, restapi and postgresql");
       return new ConfigurationLayer(Map.of(), reader.places);
     }
     return new ConfigurationLayer(LenientValues.mapOf(map), reader.places);
@@ -90,12 +90,12 @@ final class PlainYaml {
     } catch (MarkedYamlEngineException broken) {
       problems.add(
           broken.getProblemMark().map(this::position).orElse(new Position(file, 1, 1)),
-          "not YAML: " + oneLine(String.valueOf(broken.getProblem())),
+          "invalid YAML: " + oneLine(String.valueOf(broken.getProblem())),
           broken.getContext() == null ? "" : oneLine(broken.getContext()));
     } catch (YamlEngineException broken) {
       problems.add(
           new Position(file, 1, 1),
-          "not YAML: " + oneLine(String.valueOf(broken.getMessage())),
+          "invalid YAML: " + oneLine(String.valueOf(broken.getMessage())),
           "");
     }
     return null;
@@ -104,13 +104,16 @@ final class PlainYaml {
   private @Nullable Object plain(Node node, String path, int depth) {
     if (++nodes > MOST_NODES || depth > DEEPEST || node.isRecursive()) {
       if (nodes <= MOST_NODES + 1) {
-        problems.add(position(node), "too deep or too large", "at most 50 levels, 100000 values");
+        problems.add(
+            position(node),
+            "the document is too deeply nested or too large",
+            "the limits are 50 levels and 100000 values");
       }
       return null;
     }
     if (!node.isResolved() && !node.getTag().getValue().startsWith(Tag.PREFIX)) {
       // Do not repeat the tag: it may be part of a password.
-      problems.add(position(node), "an unknown tag", "a text that begins with `!` between quotes");
+      problems.add(position(node), "unknown YAML tag", "quote a value that begins with `!`");
       return null;
     }
     return switch (node) {
@@ -140,7 +143,7 @@ final class PlainYaml {
   }
 
   private void mapping(MappingNode mapping, String path, int depth, Map<String, Object> map) {
-    // The mapping's own keys override those merged by `<<`, wherever it stands.
+    // The mapping's own keys override those merged by `<<`, whatever its position.
     for (NodeTuple tuple : mapping.getValue()) {
       if (isMerge(tuple)) {
         merge(tuple.getValueNode(), path, depth, map);
@@ -151,7 +154,8 @@ final class PlainYaml {
         continue;
       }
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-        problems.add(position(tuple.getKeyNode()), "a key must be a word", "");
+        problems.add(
+            position(tuple.getKeyNode()), "a key must be a string, not a list or mapping", "");
         continue;
       }
       String inner = ConfigurationLayer.join(path, key.getValue());

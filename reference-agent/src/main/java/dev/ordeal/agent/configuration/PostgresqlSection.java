@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,12 +123,17 @@ public record PostgresqlSection(
 
   /** The member's {@code conn_url}, without credentials. */
   public String url() {
-    return "postgres://" + addresses.connect + "/" + logins.database;
+    return url(addresses.connect);
+  }
+
+  private String url(HostAndPort address) {
+    String path = URLEncoder.encode(logins.database, StandardCharsets.UTF_8).replace("+", "%20");
+    return "postgres://" + address + "/" + path;
   }
 
   /** The member's {@code proxy_url}. */
   public Optional<String> proxyUrl() {
-    return addresses.proxy.map(address -> "postgres://" + address + "/" + logins.database);
+    return addresses.proxy.map(this::url);
   }
 
   /**
@@ -144,16 +151,18 @@ public record PostgresqlSection(
    */
   static Optional<PostgresqlSection> of(Section section, Path home, List<String> otherMethods) {
     if (!section.has("listen")) {
-      section.missing("listen", "host:port of the server");
+      section.missing("listen", "set it to the host:port on which PostgreSQL listens");
     }
     Optional<ListenAddress> listen = section.listenAddress("listen", PORT);
     Optional<Path> data = section.path("data_dir");
     if (!section.has("data_dir")) {
-      section.missing("data_dir", "the server's data directory");
+      section.missing("data_dir", "set it to the PostgreSQL data directory");
     }
     Section users = section.section("authentication");
     if (users.section("replication").text("username").isEmpty()) {
-      users.section("replication").missing("username", "the user for replication");
+      users
+          .section("replication")
+          .missing("username", "set it to the name of the replication user");
     }
     Optional<HostAndPort> connect =
         section
@@ -225,14 +234,14 @@ public record PostgresqlSection(
 
   private static List<String> baseBackupOptions(Section section) {
     return ToolOptions.of(section, "basebackup", ToolOptions.NOT_FOR_BASEBACKUP).stream()
-        .filter(word -> !isClientCompression(word))
+        .filter(argument -> !isClientCompression(argument))
         .toList();
   }
 
   /**
    * Compression by the client creates no data directory; {@code --compress=server-…} is allowed.
    */
-  private static boolean isClientCompression(String word) {
-    return word.startsWith("--compress") && !word.startsWith("--compress=server-");
+  private static boolean isClientCompression(String argument) {
+    return argument.startsWith("--compress") && !argument.startsWith("--compress=server-");
   }
 }

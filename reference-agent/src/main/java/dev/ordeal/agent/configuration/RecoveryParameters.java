@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The parameters that make a server a replica (contract, section 1.6). Pure. */
+/** The parameters that make a server a replica. Pure. */
 public final class RecoveryParameters {
   /** All parameters that control recovery. */
   public static final Set<String> NAMES =
@@ -80,7 +80,8 @@ public final class RecoveryParameters {
         source
             .map(each ->
                 ConnectionStrings.text(
-                    words(each.address(), user, passwordFile, memberName, database, majorVersion)))
+                    connectionOptions(
+                        each.address(), user, passwordFile, memberName, database, majorVersion)))
             .orElse(""));
     parameters.put(
         "primary_slot_name",
@@ -89,10 +90,10 @@ public final class RecoveryParameters {
   }
 
   /**
-   * The recovery parameters of a cluster that is created from a backup (contract, section 7.1). By
-   * PostgreSQL's default it would pause at its target and never accept writes.
+   * The recovery parameters of a cluster that is created from a backup. By PostgreSQL's default it
+   * would pause at its target and never accept writes.
    *
-   * @param written {@code recovery_conf} of the bootstrap method; other parameters are left out
+   * @param written {@code recovery_conf} of the bootstrap method; other parameters are ignored
    */
   public static SortedMap<String, String> ofBootstrap(SortedMap<String, String> written) {
     SortedMap<String, String> parameters = new TreeMap<>(written);
@@ -120,34 +121,34 @@ public final class RecoveryParameters {
     return name.matches() && NAMES.contains(name.group(1).toLowerCase(Locale.ROOT));
   }
 
-  private static SequencedMap<String, String> words(
+  private static SequencedMap<String, String> connectionOptions(
       HostAndPort address,
       ServerUser user,
       Path passwordFile,
       String memberName,
       String database,
       int majorVersion) {
-    SequencedMap<String, String> words = new LinkedHashMap<>();
-    words.put("dbname", database);
-    user.username().ifPresent(name -> words.put("user", name));
-    words.put("passfile", passwordFile.toString());
-    words.put("host", address.host());
-    words.put("port", String.valueOf(address.port()));
+    SequencedMap<String, String> options = new LinkedHashMap<>();
+    options.put("dbname", database);
+    user.username().ifPresent(name -> options.put("user", name));
+    options.put("passfile", passwordFile.toString());
+    options.put("host", address.host());
+    options.put("port", String.valueOf(address.port()));
     if (address.host().contains(",")) {
-      words.put(ConnectionStrings.WHICH_SERVER, "read-write");
+      options.put(ConnectionStrings.WHICH_SERVER, "read-write");
     }
-    words.put("sslmode", "prefer");
-    words.put("application_name", memberName);
-    words.put("gssencmode", "prefer");
-    words.put("channel_binding", "prefer");
-    ConnectionStrings.endWithPeer(words);
-    words.putAll(user.options());
+    options.put("sslmode", "prefer");
+    options.put("application_name", memberName);
+    options.put("gssencmode", "prefer");
+    options.put("channel_binding", "prefer");
+    ConnectionStrings.endWithPeer(options);
+    options.putAll(user.options());
     if (majorVersion < 17) {
-      words.remove("sslnegotiation");
+      options.remove("sslnegotiation");
     }
     if (majorVersion < 14) {
-      words.remove("sslcrldir");
+      options.remove("sslcrldir");
     }
-    return words;
+    return options;
   }
 }

@@ -69,7 +69,7 @@ public record RestApiSection(
             .flatMap(port -> ListenAddress.parse("*" + port, PORT))
             .or(() -> section.listenAddress("listen", PORT));
     if (!section.has("listen")) {
-      section.missing("listen", "host:port of the REST API");
+      section.missing("listen", "set it to the host:port on which the REST API listens");
     }
     Optional<HostAndPort> connect = section.address("connect_address", PORT);
     return listen.map(address ->

@@ -1,6 +1,5 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -17,7 +16,7 @@ import java.util.function.Function;
  * A section of the configuration, read leniently. A value that cannot be read is noted as a problem
  * at its position, and counts as absent.
  */
-final class Section {
+public final class Section {
   private final String path;
   private final Map<String, Object> values;
   private final ConfigurationLayer document;
@@ -35,7 +34,7 @@ final class Section {
     return new Section("", document.values(), document, problems);
   }
 
-  boolean has(String key) {
+  public boolean has(String key) {
     return values.containsKey(key);
   }
 
@@ -47,13 +46,10 @@ final class Section {
   Section section(String key) {
     Object value = values.get(key);
     if (value != null && !(value instanceof Map)) {
-      wrong(key, "expected keys with values");
+      wrong(key, "expected a mapping");
     }
     return new Section(
-        ConfigurationLayer.join(path, key),
-        LenientValues.mapOf(orEmpty(value)),
-        document,
-        problems);
+        pathOf(key), LenientValues.mapOf(value == null ? Map.of() : value), document, problems);
   }
 
   /** All values, as written. */
@@ -65,10 +61,10 @@ final class Section {
     return Optional.ofNullable(values.get(key));
   }
 
-  Optional<String> text(String key) {
+  public Optional<String> text(String key) {
     return read(
             key,
-            "a text",
+            "a string",
             value -> isScalar(value) ? Optional.of(LenientValues.text(value)) : Optional.empty())
         .filter(text -> !text.isBlank());
   }
@@ -78,15 +74,15 @@ final class Section {
   }
 
   /** A required text; empty, with a problem noted, if it is missing. */
-  Optional<String> needText(String key, String meant) {
+  Optional<String> needText(String key, String hint) {
     Optional<String> text = text(key);
     if (text.isEmpty()) {
-      missing(key, meant);
+      missing(key, hint);
     }
     return text;
   }
 
-  Optional<Path> path(String key) {
+  public Optional<Path> path(String key) {
     return read(
         key,
         "a path",
@@ -103,15 +99,15 @@ final class Section {
     return read(key, "`on` or `off`", LenientValues::truth);
   }
 
-  boolean truth(String key, boolean otherwise) {
+  public boolean truth(String key, boolean otherwise) {
     return truth(key).orElse(otherwise);
   }
 
   /** A whole number between two bounds, both included. */
-  long whole(String key, long otherwise, long least, long most) {
+  public long whole(String key, long otherwise, long least, long most) {
     return read(
             key,
-            "a whole number from " + least + " to " + most,
+            "an integer from " + least + " to " + most,
             value ->
                 LenientValues.whole(value, "B").filter(number -> number >= least && number <= most))
         .orElse(otherwise);
@@ -119,20 +115,23 @@ final class Section {
 
   Optional<Duration> seconds(String key) {
     return read(
-        key, "seconds", value -> LenientValues.duration(value).filter(time -> !time.isNegative()));
+        key,
+        "a number of seconds",
+        value -> LenientValues.duration(value).filter(time -> !time.isNegative()));
   }
 
-  /** One of several words, in any letter case. */
-  String word(String key, String otherwise, List<String> words) {
+  /** One of several keywords, in any letter case. */
+  public String word(String key, String otherwise, List<String> choices) {
     return read(
             key,
-            "one of " + String.join(", ", words),
-            value -> words.stream().filter(LenientValues.text(value)::equalsIgnoreCase).findFirst())
+            "one of " + String.join(", ", choices),
+            value ->
+                choices.stream().filter(LenientValues.text(value)::equalsIgnoreCase).findFirst())
         .orElse(otherwise);
   }
 
-  List<String> texts(String key) {
-    return list(key, "texts", LenientValues::texts);
+  public List<String> texts(String key) {
+    return list(key, "strings", LenientValues::texts);
   }
 
   List<String> lines(String key) {
@@ -149,7 +148,7 @@ final class Section {
 
   /** Texts by name, in the order of their names. */
   SortedMap<String, String> textsByName(String key) {
-    return new TreeMap<>(section(key).allTexts());
+    return new TreeMap<>(LenientValues.textsByName(section(key).values));
   }
 
   Optional<HostAndPort> address(String key, int port) {
@@ -164,39 +163,28 @@ final class Section {
   }
 
   /** Notes that a required key is missing. */
-  void missing(String key, String meant) {
-    problems.add(
-        document.keyAt(path), "`" + ConfigurationLayer.join(path, key) + "` is missing", meant);
+  public void missing(String key, String hint) {
+    problems.add(document.keyAt(path), "`" + pathOf(key) + "` is missing", hint);
   }
 
   /** Notes that the value of a key is invalid. */
-  void wrong(String key, String meant) {
+  public void wrong(String key, String hint) {
     problems.add(
-        positionOf(key),
-        "`" + ConfigurationLayer.join(path, key) + "` is " + shown(values.get(key)),
-        meant);
-  }
-
-  Position positionOf(String key) {
-    return document.valueAt(ConfigurationLayer.join(path, key));
+        document.valueAt(pathOf(key)), "`" + pathOf(key) + "` is " + shown(values.get(key)), hint);
   }
 
   String pathOf(String key) {
     return ConfigurationLayer.join(path, key);
   }
 
-  private SortedMap<String, String> allTexts() {
-    return LenientValues.textsByName(values);
-  }
-
-  private <T> Optional<T> read(String key, String meant, Function<Object, Optional<T>> reader) {
+  private <T> Optional<T> read(String key, String hint, Function<Object, Optional<T>> reader) {
     Object value = values.get(key);
     if (value == null) {
       return Optional.empty();
     }
     Optional<T> read = reader.apply(value);
     if (read.isEmpty()) {
-      wrong(key, "expected " + meant);
+      wrong(key, "expected " + hint);
     }
     return read;
   }
@@ -211,14 +199,10 @@ final class Section {
     return !(value instanceof Map) && !(value instanceof List);
   }
 
-  private static Object orEmpty(@org.jspecify.annotations.Nullable Object value) {
-    return value == null ? Map.of() : value;
-  }
-
   private static String shown(@org.jspecify.annotations.Nullable Object value) {
     return switch (value) {
       case null -> "absent";
-      case Map<?, ?> ignored -> "a group of keys";
+      case Map<?, ?> ignored -> "a mapping";
       case List<?> ignored -> "a list";
       default -> "`" + LenientValues.text(value) + "`";
     };

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * The parameters of the server: on its command line, where ALTER SYSTEM cannot change them, and in
- * {@code postgresql.conf} (contract, section 1.6). Pure.
+ * {@code postgresql.conf}. Pure.
  */
 public final class ServerParameters {
   /** Patroni's files begin with this too. */
@@ -63,11 +63,11 @@ public final class ServerParameters {
     }
 
     /** The arguments of the server: {@code --name=value}. */
-    public List<String> words(Path configurationFile) {
-      List<String> words = new ArrayList<>();
-      words.add("--config_file=" + configurationFile);
-      values.forEach((name, value) -> words.add("--" + name + "=" + value));
-      return words;
+    public List<String> arguments(Path configurationFile) {
+      List<String> arguments = new ArrayList<>();
+      arguments.add("--config_file=" + configurationFile);
+      values.forEach((name, value) -> arguments.add("--" + name + "=" + value));
+      return arguments;
     }
   }
 
@@ -93,7 +93,7 @@ public final class ServerParameters {
   /**
    * The command line of a replica, which does not start with lower values than its primary had.
    *
-   * @param controlData the output of pg_controldata, by the words before the colon
+   * @param controlData the output of pg_controldata, by label
    */
   public static CommandLine ofReplica(CommandLine wanted, Map<String, String> controlData) {
     SequencedMap<String, String> values = new LinkedHashMap<>(wanted.values());

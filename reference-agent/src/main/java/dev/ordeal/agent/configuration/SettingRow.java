@@ -1,5 +1,8 @@
 package dev.ordeal.agent.configuration;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -8,39 +11,29 @@ import java.util.Optional;
  * @param setting the current value, in {@code unit}
  * @param unit {@code kB}, {@code 8kB}, {@code ms} and the like
  * @param type {@code bool}, {@code integer}, {@code real}, {@code enum} or {@code string}
- * @param context {@code postmaster} if only a restart changes it
  * @param pendingRestart whether the files contain a value that needs a restart
- * @param sourceFile the file that set it
  */
 public record SettingRow(
-    String name,
-    String setting,
-    Optional<String> unit,
-    String type,
-    String context,
-    boolean pendingRestart,
-    Optional<String> sourceFile) {
+    String name, String setting, Optional<String> unit, String type, boolean pendingRestart) {
 
   /** The query for these columns, in their order. */
   public static final String QUERY =
-      "SELECT name, setting, unit, vartype, context, pending_restart, sourcefile FROM pg_settings";
+      "SELECT name, setting, unit, vartype, pending_restart FROM pg_settings";
 
-  /** Whether only a restart changes it. */
-  public boolean needsRestart() {
-    return context.equals("postmaster");
-  }
-
-  /** Whether it cannot change during the life of the data directory. */
-  boolean isFixed() {
-    return context.equals("internal");
+  /** Reads the current row of {@link #QUERY}. */
+  public static SettingRow read(ResultSet row) throws SQLException {
+    return new SettingRow(
+        row.getString(1),
+        Objects.requireNonNullElse(row.getString(2), ""),
+        Optional.ofNullable(row.getString(3)),
+        row.getString(4),
+        row.getBoolean(5));
   }
 
   /** Whether the current value equals {@code wanted}, however the two are written. */
   public boolean isAlready(String wanted) {
     return switch (type) {
-      case "bool" ->
-          LenientValues.truth(setting).isPresent()
-              && LenientValues.truth(setting).equals(LenientValues.truth(wanted));
+      case "bool" -> isSameTruth(wanted);
       case "integer" ->
           LenientValues.whole(setting, "").isPresent()
               && LenientValues.whole(setting, "").equals(LenientValues.whole(wanted, unitOrNone()));
@@ -75,7 +68,7 @@ public record SettingRow(
     };
   }
 
-  /** Enumerations such as {@code synchronous_commit} include truth values. */
+  /** Enumerations such as {@code synchronous_commit} include booleans. */
   private boolean isSameTruth(String wanted) {
     return LenientValues.truth(setting).isPresent()
         && LenientValues.truth(setting).equals(LenientValues.truth(wanted));

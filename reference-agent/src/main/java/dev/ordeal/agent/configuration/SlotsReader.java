@@ -63,7 +63,9 @@ final class SlotsReader {
           slot(written, name).ifPresent(slot -> slots.put(name, slot));
         } else {
           warnings.add(
-              "`" + written.pathOf(name) + "` is left out; no slot can be called `" + name + "`");
+              "`"
+                  + written.pathOf(name)
+                  + "` is ignored: invalid slot name; use up to 63 of a-z, 0-9 and _");
         }
       }
     });
@@ -84,7 +86,7 @@ final class SlotsReader {
   /** The matchers of {@code ignore_slots}; as in Patroni, unknown properties do not count. */
   static List<Map<String, Object>> ignored(Section root) {
     if (!(root.value(IGNORED).orElse(List.of()) instanceof List<?> written)) {
-      root.wrong(IGNORED, "expected a list of matchers");
+      root.wrong(IGNORED, "expected a list of entries with name, type, database or plugin");
       return List.of();
     }
     List<Map<String, Object>> matchers = new ArrayList<>();
@@ -93,7 +95,7 @@ final class SlotsReader {
       matcher.keySet().retainAll(PROPERTIES);
       matcher.replaceAll((_, value) -> LenientValues.text(value));
       if (matcher.isEmpty()) {
-        root.wrong(IGNORED, "expected matchers of name, type, database, plugin");
+        root.wrong(IGNORED, "expected entries with name, type, database or plugin");
       } else {
         matchers.add(matcher);
       }

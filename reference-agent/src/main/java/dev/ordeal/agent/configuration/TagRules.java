@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Determines which tags are published, and which contradict each other (contract, section 1.5). */
+/** Determines which tags are published, and which contradict each other. */
 public final class TagRules {
   private static final List<String> SHOWN_ONLY_WHEN_TRUE =
       List.of("nofailover", "noloadbalance", "clonefrom", "nosync", "nostream");
@@ -18,7 +18,7 @@ public final class TagRules {
   private TagRules() {}
 
   /**
-   * The tags in the member key and the REST API: truth values only if true, except that {@code
+   * The tags in the member key and the REST API: booleans only if true, except that {@code
    * nofailover} and {@code nosync} are always published beside a priority.
    */
   public static Map<String, Object> published(Tags tags) {
@@ -44,14 +44,13 @@ public final class TagRules {
       invalid(tags, name, LenientValues::truth)
           .ifPresent(value ->
               warnings.add(
-                  "`tags.%s` is `%s`; expected `on` or `off`, taken for `on`"
-                      .formatted(name, value)));
+                  "`tags.%s` is `%s`; expected `on` or `off`; using `on`".formatted(name, value)));
     }
     for (String name : PRIORITIES) {
       invalid(tags, name, value -> LenientValues.whole(value, ""))
           .ifPresent(value ->
               warnings.add(
-                  "`tags.%s` is `%s`; expected a whole number, 1 is used".formatted(name, value)));
+                  "`tags.%s` is `%s`; expected an integer; using 1".formatted(name, value)));
     }
     conflict(tags, "nofailover", "failover_priority").ifPresent(warnings::add);
     conflict(tags, "nosync", "sync_priority").ifPresent(warnings::add);

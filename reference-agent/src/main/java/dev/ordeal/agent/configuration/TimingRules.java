@@ -4,7 +4,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
 import java.time.Duration;
 import java.util.List;
 
-/** A lease must cover two operations of the store and one cycle. Pure. */
+/** A lease must cover two DCS requests and one cycle. Pure. */
 final class TimingRules {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -19,7 +19,8 @@ final class TimingRules {
   private TimingRules() {}
 
   /**
-   * The configured times raised to the minimum, then adjusted to fit by the rule of the contract.
+   * The configured times raised to the minimum, then reduced as Patroni does until {@code loop_wait
+   * + 2 * retry_timeout <= ttl}.
    */
   static Timing corrected(Timing configured, Timing least, List<String> warnings) {
     Timing raised =
@@ -27,21 +28,22 @@ final class TimingRules {
             raised("ttl", wholeSeconds(configured.timeToLive()), least.timeToLive(), warnings),
             raised("loop_wait", configured.loopWait(), least.loopWait(), warnings),
             raised("retry_timeout", configured.retryTimeout(), least.retryTimeout(), warnings));
-    Timing fitting = fitting(raised, least);
-    if (!fitting.equals(raised)) {
+    Timing reduced = reduced(raised, least);
+    if (!reduced.equals(raised)) {
       warnings.add(
-          "loop_wait + 2 * retry_timeout must not be more than ttl: with ttl %s, loop_wait %s and"
-                  .formatted(seconds(raised.timeToLive()), seconds(raised.loopWait()))
-              + " retry_timeout %s, loop_wait %s and retry_timeout %s are used"
-                  .formatted(
-                      seconds(raised.retryTimeout()),
-                      seconds(fitting.loopWait()),
-                      seconds(fitting.retryTimeout())));
+          ("loop_wait (%s) + 2 * retry_timeout (%s) must not exceed ttl (%s);"
+                  + " using loop_wait %s and retry_timeout %s")
+              .formatted(
+                  seconds(raised.loopWait()),
+                  seconds(raised.retryTimeout()),
+                  seconds(raised.timeToLive()),
+                  seconds(reduced.loopWait()),
+                  seconds(reduced.retryTimeout())));
     }
-    return fitting;
+    return reduced;
   }
 
-  private static Timing fitting(Timing raised, Timing least) {
+  private static Timing reduced(Timing raised, Timing least) {
     Duration timeToLive = raised.timeToLive();
     // The cycle is not cut below one second; a shorter one keeps its length.
     Duration shortest = shorter(raised.loopWait(), SECOND);
@@ -63,7 +65,7 @@ final class TimingRules {
       return value;
     }
     warnings.add(
-        "`%s` is %s; the least is %s, which is used"
+        "`%s` is %s, which is below the minimum; using %s"
             .formatted(name, seconds(value), seconds(least)));
     return least;
   }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Converts options of {@code initdb} and {@code pg_basebackup}, a list of words and one-pair maps,
+ * Converts options of {@code initdb} and {@code pg_basebackup}, a list of names and one-pair maps,
  * or a map, to command-line arguments: {@code --data-checksums}, {@code --encoding=UTF8}.
  */
 final class ToolOptions {
@@ -29,29 +29,23 @@ final class ToolOptions {
   private ToolOptions() {}
 
   /**
-   * The arguments; options that the agent sets itself are left out, with a problem noted.
+   * The arguments; options that the agent sets itself are ignored, with a problem noted.
    *
    * @param forbidden names without hyphens
    */
   static List<String> of(Section section, String key, Set<String> forbidden) {
-    List<String> words = new ArrayList<>();
+    List<String> arguments = new ArrayList<>();
     Object value = section.value(key).orElse(List.of());
-    if (value instanceof Map<?, ?> map) {
-      map.forEach(
-          (name, each) -> add(section, key, LenientValues.text(name), each, forbidden, words));
-    } else if (value instanceof List<?> list) {
-      for (Object item : list) {
-        if (item instanceof Map<?, ?> pair) {
-          pair.forEach(
-              (name, each) -> add(section, key, LenientValues.text(name), each, forbidden, words));
-        } else {
-          add(section, key, LenientValues.text(item), "", forbidden, words);
-        }
-      }
-    } else {
+    if (!(value instanceof Map || value instanceof List)) {
       section.wrong(key, "expected a list of options");
+      return arguments;
     }
-    return words;
+    for (Object item : value instanceof List<?> list ? list : List.of(value)) {
+      Map<?, ?> options = item instanceof Map<?, ?> map ? map : Map.of(item, "");
+      options.forEach(
+          (name, each) -> add(section, key, LenientValues.text(name), each, forbidden, arguments));
+    }
+    return arguments;
   }
 
   private static void add(
@@ -60,10 +54,10 @@ final class ToolOptions {
       String name,
       Object value,
       Set<String> forbidden,
-      List<String> words) {
+      List<String> arguments) {
     String bare = name.strip().replaceFirst("^-+", "");
     if (forbidden.contains(bare.replaceFirst("=.*", ""))) {
-      section.wrong(key, "without `" + bare + "`, which the agent sets itself");
+      section.wrong(key, "remove the option `" + bare + "`, which the agent sets itself");
       return;
     }
     if (value instanceof Map || value instanceof List) {
@@ -71,6 +65,6 @@ final class ToolOptions {
       return;
     }
     String text = LenientValues.text(value);
-    words.add("--" + bare + (text.isEmpty() ? "" : "=" + text));
+    arguments.add("--" + bare + (text.isEmpty() ? "" : "=" + text));
   }
 }

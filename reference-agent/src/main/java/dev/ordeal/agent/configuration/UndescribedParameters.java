@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What {@code postgres --describe-config} omits, for PostgreSQL 13 to 18: units, words of
+ * What {@code postgres --describe-config} omits, for PostgreSQL 13 to 18: units, values of
  * enumerations, and parameters that are in no sample file, mostly for developers. From {@code
  * pg_settings} and the manual of each version. Pure.
  */
@@ -47,8 +47,8 @@ final class UndescribedParameters {
   private static final String ISOLATION =
       "serializable, repeatable read, read committed, read uncommitted";
 
-  /** Name, then words. Those that depend on the build of the server are omitted on purpose. */
-  private static final Map<String, List<String>> WORDS =
+  /** Name, then values. Those that depend on the build of the server are omitted on purpose. */
+  private static final Map<String, List<String>> ENUM_VALUES =
       enumerations(
           """
           archive_mode: always, on, off
@@ -122,9 +122,9 @@ final class UndescribedParameters {
     return UNITS.getOrDefault(name, "");
   }
 
-  /** The words of an enumeration; empty if unknown. */
-  static List<String> words(String name) {
-    return WORDS.getOrDefault(name, List.of());
+  /** The values of an enumeration; empty if unknown. */
+  static List<String> enumValues(String name) {
+    return ENUM_VALUES.getOrDefault(name, List.of());
   }
 
   /** The parameters that a server of this release has but does not describe. */
@@ -133,12 +133,12 @@ final class UndescribedParameters {
     NOT_LISTED
         .lines()
         .map(line -> line.split(" "))
-        .filter(words ->
-            Arrays.stream(words[0].split(",")).anyMatch(range -> isIn(range, major, minor)))
-        .forEach(words -> {
-          Kind kind = Kind.valueOf(words[1]);
-          for (String name : Arrays.asList(words).subList(2, words.length)) {
-            rules.put(name, ParameterRule.of(kind, unit(name), words(name)));
+        .filter(fields ->
+            Arrays.stream(fields[0].split(",")).anyMatch(range -> isIn(range, major, minor)))
+        .forEach(fields -> {
+          Kind kind = Kind.valueOf(fields[1]);
+          for (String name : Arrays.asList(fields).subList(2, fields.length)) {
+            rules.put(name, ParameterRule.of(kind, unit(name), enumValues(name)));
           }
         });
     return rules;
@@ -161,7 +161,8 @@ final class UndescribedParameters {
     lines
         .lines()
         .map(line -> line.split(" "))
-        .forEach(words -> Arrays.stream(words).skip(1).forEach(name -> units.put(name, words[0])));
+        .forEach(
+            fields -> Arrays.stream(fields).skip(1).forEach(name -> units.put(name, fields[0])));
     return units;
   }
 

@@ -19,7 +19,7 @@ public record WatchdogSection(
 
   private static final Duration LEAST_TIMEOUT = Duration.ofSeconds(1);
 
-  /** Whether the device is used: never, if available, or as a condition for leading. */
+  /** Whether the device is used: never, if available, or required for the leader. */
   public enum Mode {
     OFF,
     AUTOMATIC,
@@ -37,14 +37,14 @@ public record WatchdogSection(
     Duration timeout = timeout(timeToLive);
     if (timeout.compareTo(LEAST_TIMEOUT) < 0) {
       return Optional.of(
-          "a safety_margin of %s leaves nothing of a ttl of %s"
+          "safety_margin (%s) leaves less than 1 s of ttl (%s); lower safety_margin"
               .formatted(
                   safetyMargin.map(margin -> margin.toSeconds() + " s").orElse("half the ttl"),
                   timeToLive.toSeconds() + " s"));
     }
     return timeout.compareTo(loopWait) < 0
         ? Optional.of(
-            "%d s, that is ttl less safety_margin, is shorter than a loop_wait of %d s"
+            "ttl minus safety_margin (%d s) is less than loop_wait (%d s); raise ttl"
                 .formatted(timeout.toSeconds(), loopWait.toSeconds()))
         : Optional.empty();
   }
@@ -52,14 +52,14 @@ public record WatchdogSection(
   /** Why the device cannot be opened, as far as can be checked without opening it. */
   public Optional<String> unusable() {
     if (!Files.exists(device)) {
-      return Optional.of("there is no such device");
+      return Optional.of("the device does not exist");
     }
-    return Files.isWritable(device) ? Optional.empty() : Optional.of("it may not be written to");
+    return Files.isWritable(device) ? Optional.empty() : Optional.of("the device is not writable");
   }
 
   static WatchdogSection of(Section section) {
     long margin = section.whole("safety_margin", 5, -1, 86_400);
-    // YAML reads a plain `off` as a truth value.
+    // YAML reads a plain `off` as a boolean.
     Mode mode =
         switch (section.word("mode", "automatic", List.of("off", "automatic", "required"))) {
           case "off" -> Mode.OFF;

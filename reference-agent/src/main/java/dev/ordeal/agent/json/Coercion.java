@@ -12,7 +12,7 @@ public final class Coercion {
 
   private Coercion() {}
 
-  /** A text, number or truth value as text; an empty text for null, a list or a map. */
+  /** A text, number or boolean as text; an empty text for null, a list or a map. */
   public static String text(@Nullable Object value) {
     return value instanceof String || value instanceof Number || value instanceof Boolean
         ? value.toString()
@@ -20,8 +20,7 @@ public final class Coercion {
   }
 
   /**
-   * A truth value, also as text; a whole number, of which 0 is false; {@code otherwise} for
-   * anything else.
+   * A boolean, also as text; an integer, of which 0 is false; {@code otherwise} for anything else.
    */
   public static boolean truth(@Nullable Object value, boolean otherwise) {
     return switch (value) {
@@ -36,7 +35,7 @@ public final class Coercion {
   }
 
   /**
-   * The whole number that {@code value} is; empty for anything else.
+   * The integer that {@code value} is; empty for anything else.
    *
    * @throws ArithmeticException when it does not fit a long
    */
@@ -50,7 +49,7 @@ public final class Coercion {
   }
 
   /**
-   * A number without its fraction, or a text that is a whole number; {@code otherwise} for anything
+   * A number without its fraction, or a text that is an integer; {@code otherwise} for anything
    * else, or if it is too large.
    */
   public static long toLong(@Nullable Object value, long otherwise) {

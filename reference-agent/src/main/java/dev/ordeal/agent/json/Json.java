@@ -13,9 +13,9 @@ import tools.jackson.jr.ob.JSON.Feature;
 import tools.jackson.jr.ob.JSONObjectException;
 
 /**
- * Writes and reads plain values: texts, numbers, truth values, null, and lists and maps of them. A
- * whole number is read as the first of Integer, Long and BigInteger that holds it, any other as
- * Double. Pure.
+ * Writes and reads plain values: strings, numbers, booleans, null, and lists and maps of them. A
+ * integer is read as the first of Integer, Long and BigInteger that holds it, any other as Double.
+ * Pure.
  */
 public final class Json {
   /**
@@ -42,7 +42,7 @@ public final class Json {
   /**
    * {@code value}, compact, the keys of each map in its order.
    *
-   * @throws JacksonException when something in it is no plain value
+   * @throws JacksonException if it contains another type
    */
   public static String text(@Nullable Object value) {
     // Not asString: it takes a buffer from a pool without returning it.
@@ -52,8 +52,8 @@ public final class Json {
   }
 
   /**
-   * The value that {@code text} is; null also where it is blank. The last of duplicate keys counts;
-   * lists and maps are mutable.
+   * Parses {@code text}; a blank text is null. The last of duplicate keys counts; lists and maps
+   * are mutable.
    *
    * @throws JacksonException when it is not JSON, more than one value, or too deep
    */
@@ -70,7 +70,7 @@ public final class Json {
     }
   }
 
-  /** The object that {@code text} is; empty when it is none. */
+  /** Parses a JSON object; empty for anything else. */
   @SuppressWarnings("unchecked")
   public static Optional<Map<String, Object>> object(String text) {
     try {

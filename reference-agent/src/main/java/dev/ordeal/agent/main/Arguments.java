@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parsed command line (contract, section 1.7).
+ * The parsed command line.
  *
  * @param print whether a valid configuration is printed, passwords included
  * @param dsn libpq's connection string for the server of which a configuration is generated
@@ -21,13 +21,13 @@ record Arguments(Action action, boolean print, Optional<String> dsn, Optional<Pa
              ordeal-agent --generate-config [--dsn DSN] [FILE]
              ordeal-agent --version | --help
 
-      Without a file the configuration is taken from the variables PATRONI_*.
-        --validate-config         say what is wrong with the configuration; ends with 1 if anything is
-        -i, --ignore-listen-port  taken for Patroni's sake: no port is tried anyway
-        -p, --print               print the configuration of file and variables together
-        --generate-sample-config  write a configuration to begin with, into FILE or to the terminal
-        --generate-config         the same for a server that runs on this machine
-        --dsn DSN                 how to reach it as a superuser: host=/tmp user=postgres
+      Without a file, the configuration is read from the PATRONI_* environment variables.
+        --validate-config         check the configuration; exit with status 1 if it has errors
+        -i, --ignore-listen-port  accepted for compatibility with Patroni; ports are never checked
+        -p, --print               print the configuration, merged from file and environment
+        --generate-sample-config  write a sample configuration to FILE or standard output
+        --generate-config         write a configuration for a server running on this machine
+        --dsn DSN                 superuser connection to that server, e.g. "host=/tmp user=postgres"
       """;
 
   enum Action {
@@ -40,32 +40,33 @@ record Arguments(Action action, boolean print, Optional<String> dsn, Optional<Pa
   }
 
   /** Invalid arguments; the message says why. */
-  static final class Misused extends Exception {
+  static final class UsageError extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Misused(String message) {
+    UsageError(String message) {
       super(message);
     }
   }
 
   /** Options may precede or follow the file; after {@code --} every argument is a file. */
-  static Arguments of(String... words) throws Misused {
+  static Arguments of(String... args) throws UsageError {
     Action action = Action.RUN;
     boolean onlyWhenValidating = false;
     boolean print = false;
     boolean options = true;
     Optional<String> dsn = Optional.empty();
     Optional<Path> configuration = Optional.empty();
-    for (Iterator<String> rest = List.of(words).iterator(); rest.hasNext(); ) {
-      String word = rest.next();
-      if (!options || !word.startsWith("-")) {
+    for (Iterator<String> rest = List.of(args).iterator(); rest.hasNext(); ) {
+      String argument = rest.next();
+      if (!options || !argument.startsWith("-")) {
         if (configuration.isPresent()) {
-          throw new Misused("one file or directory is enough: " + word);
+          throw new UsageError(
+              "too many arguments: " + argument + "; specify one file or directory");
         }
-        configuration = Optional.of(Path.of(word));
+        configuration = Optional.of(Path.of(argument));
         continue;
       }
-      switch (word) {
+      switch (argument) {
         case "--" -> options = false;
         case "--help", "-h" -> {
           return new Arguments(Action.HELP, false, Optional.empty(), Optional.empty());
@@ -78,32 +79,33 @@ record Arguments(Action action, boolean print, Optional<String> dsn, Optional<Pa
         case "--generate-sample-config" -> action = only(Action.GENERATE_SAMPLE, action);
         case "--dsn" -> {
           if (!rest.hasNext()) {
-            throw new Misused("--dsn needs a connection string");
+            throw new UsageError("--dsn requires a connection string");
           }
           dsn = Optional.of(rest.next());
         }
         case "--ignore-listen-port", "-i" -> onlyWhenValidating = true;
         case "--print", "-p" -> print = true;
         default -> {
-          if (!word.startsWith("--dsn=")) {
-            throw new Misused("unknown option " + word);
+          if (!argument.startsWith("--dsn=")) {
+            throw new UsageError("unknown option " + argument);
           }
-          dsn = Optional.of(word.substring("--dsn=".length()));
+          dsn = Optional.of(argument.substring("--dsn=".length()));
         }
       }
     }
     if (action != Action.VALIDATE && (print || onlyWhenValidating)) {
-      throw new Misused("--ignore-listen-port and --print go with --validate-config");
+      throw new UsageError("--ignore-listen-port and --print require --validate-config");
     }
     if (action != Action.GENERATE && dsn.isPresent()) {
-      throw new Misused("--dsn goes with --generate-config");
+      throw new UsageError("--dsn requires --generate-config");
     }
     return new Arguments(action, print, dsn, configuration);
   }
 
-  private static Action only(Action wanted, Action before) throws Misused {
+  private static Action only(Action wanted, Action before) throws UsageError {
     if (before != Action.RUN && before != wanted) {
-      throw new Misused("validate or generate, not both");
+      throw new UsageError(
+          "specify only one of --validate-config, --generate-config and --generate-sample-config");
     }
     return wanted;
   }

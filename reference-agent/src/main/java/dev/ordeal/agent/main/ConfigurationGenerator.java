@@ -32,7 +32,9 @@ final class ConfigurationGenerator {
       }
       return 0;
     } catch (PortFailure | IOException e) {
-      System.err.println(e.getMessage());
+      System.err.println(
+          "could not generate the configuration: "
+              + (e instanceof PortFailure ? e.getMessage() : e));
       return 1;
     }
   }

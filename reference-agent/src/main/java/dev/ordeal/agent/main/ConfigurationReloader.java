@@ -11,8 +11,8 @@ import java.io.IOException;
 
 /**
  * The current local configuration of the agent. A reload applies tags, log, parameters, access to
- * the store and the REST listener; settings that cannot change while the agent runs keep their
- * values (contract, section 1.6).
+ * the DCS and the REST listener; settings that cannot change while the agent runs keep their
+ * values.
  */
 final class ConfigurationReloader {
   private final Files files;
@@ -60,7 +60,8 @@ final class ConfigurationReloader {
     }
     if (!fresh.scope().equals(configuration.scope())
         || !fresh.name().equals(configuration.name())) {
-      log.error("scope and name cannot be changed while the agent runs; nothing is taken over");
+      log.error(
+          "configuration not reloaded: changing scope or name requires a restart of the agent");
       return;
     }
     configuration = fresh;
@@ -69,7 +70,7 @@ final class ConfigurationReloader {
     try {
       onChange.take(fresh);
     } catch (IOException | IllegalArgumentException e) {
-      log.error("not taken over: " + e.getMessage());
+      log.error("could not apply the reloaded configuration: " + e.getMessage());
     }
   }
 }

@@ -13,32 +13,32 @@ final class ConsoleLog implements AgentMessages {
       (LocationAwareLogger) LoggerFactory.getLogger("patroni");
 
   @Override
-  public void info(String sentence) {
-    write(LocationAwareLogger.INFO_INT, null, sentence, null);
+  public void info(String message) {
+    write(LocationAwareLogger.INFO_INT, null, message, null);
   }
 
   @Override
-  public void warning(String sentence) {
-    write(LocationAwareLogger.WARN_INT, null, sentence, null);
+  public void warning(String message) {
+    write(LocationAwareLogger.WARN_INT, null, message, null);
   }
 
   @Override
-  public void error(String sentence) {
-    write(LocationAwareLogger.ERROR_INT, null, sentence, null);
+  public void error(String message) {
+    write(LocationAwareLogger.ERROR_INT, null, message, null);
   }
 
   /** Logs why the agent cannot continue. */
-  void critical(String sentence) {
-    write(LocationAwareLogger.ERROR_INT, AgentLogging.CRITICAL, sentence, null);
+  void critical(String message) {
+    write(LocationAwareLogger.ERROR_INT, AgentLogging.CRITICAL, message, null);
   }
 
   @Override
-  public void internalError(String what, RuntimeException mistake) {
+  public void internalError(String what, RuntimeException error) {
     write(
         LocationAwareLogger.ERROR_INT,
         null,
-        what + " was broken off by a mistake in this agent",
-        mistake);
+        what + " failed with an internal error; please report this as a bug",
+        error);
   }
 
   private void write(int level, @Nullable Marker marker, String text, @Nullable Throwable cause) {

@@ -83,9 +83,9 @@ final class EffectiveSettings implements SettingsReader {
         .use(Wiring.server(file, EffectivePostgresql.section(configuration, file)))
         .stream()
         .map(name ->
-            "postgresql: the change of "
+            "changed setting in section postgresql not applied: "
                 + name
-                + " is not applied; it is read from the local configuration when the agent starts")
+                + "; set it in the local configuration and restart the agent")
         .toList();
   }
 

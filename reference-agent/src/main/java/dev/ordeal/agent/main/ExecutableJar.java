@@ -25,19 +25,19 @@ public final class ExecutableJar {
   private ExecutableJar() {}
 
   /** Takes the arguments of {@link Program}. */
-  public static void main(String[] words) throws Throwable {
+  public static void main(String[] args) throws Throwable {
     URL location = ExecutableJar.class.getProtectionDomain().getCodeSource().getLocation();
     Path jar = Path.of(URI.create(location.toString())).toRealPath();
     var loader = new URLClassLoader(classPath(jar), ClassLoader.getPlatformClassLoader());
     if (loader.getResource(LIBRARY_CLASS) == null) {
       System.err.println(
-          "the agent's libraries are not in %s; copy that folder together with the jar"
+          "could not find the agent's libraries in %s; copy that directory together with the jar"
               .formatted(jar.resolveSibling("lib")));
       System.exit(1);
     }
     Thread.currentThread().setContextClassLoader(loader);
     try {
-      loader.loadClass(PROGRAM).getMethod("main", String[].class).invoke(null, (Object) words);
+      loader.loadClass(PROGRAM).getMethod("main", String[].class).invoke(null, (Object) args);
     } catch (InvocationTargetException e) {
       throw e.getCause() == null ? e : e.getCause();
     }

@@ -12,7 +12,7 @@ import java.util.List;
 final class GuardianJava {
   private GuardianJava() {}
 
-  static List<String> words() {
+  static List<String> command() {
     return List.of(
         System.getProperty("java.home") + "/bin/java",
         "-XX:+UseSerialGC",

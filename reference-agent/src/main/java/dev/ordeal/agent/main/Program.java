@@ -42,18 +42,18 @@ import java.util.concurrent.atomic.AtomicInteger;
  * otherwise.
  */
 public final class Program {
-  private static final int MISUSED = 2;
+  private static final int USAGE_ERROR = 2;
 
   private Program() {}
 
   /** Runs the agent until it is stopped. */
-  public static void main(String[] words) throws InterruptedException {
+  public static void main(String[] args) throws InterruptedException {
     Arguments arguments;
     try {
-      arguments = Arguments.of(words);
-    } catch (Arguments.Misused e) {
+      arguments = Arguments.of(args);
+    } catch (Arguments.UsageError e) {
       System.err.println(e.getMessage() + "\n" + Arguments.HELP);
-      System.exit(MISUSED);
+      System.exit(USAGE_ERROR);
       return;
     }
     switch (arguments.action()) {
@@ -97,7 +97,7 @@ public final class Program {
   /** Logs the failure of a task, as most tasks are never joined. */
   private static void logFailure(AgentMessages log, String task, Throwable error) {
     if (!(error instanceof PortFailure)) {
-      log.internalError("the task '" + task + "'", new TaskFailed(task, error));
+      log.internalError("task '" + task + "'", new TaskFailed(task, error));
     }
   }
 
@@ -114,14 +114,14 @@ public final class Program {
     var reloading = new ConfigurationReloader(configuration, files, log);
     ConfigurationReader.warnings(configuration).forEach(log::warning);
     if (configuration.bootstrap().filter(BootstrapSection::namesUsers).isPresent()) {
-      log.error("bootstrap.users creates no users; use a post_bootstrap command");
+      log.error("bootstrap.users is not supported; create users with a post_bootstrap command");
     }
     ServerSettings settings =
         Wiring.server(configuration, EffectivePostgresql.section(Map.of(), configuration));
     var store =
         new EtcdAccess(
             world,
-            Wiring.etcd(configuration.etcd()),
+            Wiring.etcd(configuration.dcs()),
             group,
             configuration.namespace(),
             configuration.scope());
@@ -137,9 +137,9 @@ public final class Program {
             log);
     var calls = peerCalls(configuration.ctl());
     var peers = new RestPeers(world, group, calls);
-    // Java's first connections to the server and the store are slow, so open them in parallel.
-    group.spawn("first question", postgres::status);
-    group.spawn("ask for the server's parameters", installed::parameters);
+    // Java's first connections to the server and the DCS are slow, so open them in parallel.
+    group.spawn("first status query", postgres::status);
+    group.spawn("read the server's parameters", installed::parameters);
     var guard =
         new GuardianProcess(
             world,
@@ -149,7 +149,7 @@ public final class Program {
                 configuration.name(),
                 settings.dataDirectory()),
             settings.dataDirectory(),
-            GuardianJava.words());
+            GuardianJava.command());
     var watchdog = new DeviceWatchdog(world, configuration.watchdog(), log);
     var addresses = new PublishedAddresses(configuration);
     var ended = new CountDownLatch(1);
@@ -184,7 +184,7 @@ public final class Program {
     try {
       rest.start();
     } catch (IOException e) {
-      log.error("the REST API cannot listen: " + e.getMessage());
+      log.error("could not start the REST API: " + e.getMessage() + "; check section restapi");
       System.exit(1);
     }
     warmUp(group, calls, addresses);
@@ -195,7 +195,7 @@ public final class Program {
       addresses.use(fresh);
       calls.use(Wiring.credentials(fresh.ctl()), Wiring.towardsPeers(fresh.ctl()));
       warmUp(group, calls, addresses);
-      store.use(Wiring.etcd(fresh.etcd()));
+      store.use(Wiring.etcd(fresh.dcs()));
     });
     onSignal("TERM", () -> end(code, 0, ended));
     onSignal("INT", () -> end(code, 0, ended));
@@ -216,7 +216,8 @@ public final class Program {
     try {
       return new HttpPeerCalls(Wiring.credentials(section), Wiring.towardsPeers(section));
     } catch (IOException e) {
-      System.err.println(e.getMessage());
+      System.err.println(
+          "could not load the TLS files of section ctl or restapi: " + e.getMessage());
       System.exit(1);
       throw new IllegalStateException(e);
     }

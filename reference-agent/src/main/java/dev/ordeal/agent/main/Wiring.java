@@ -3,22 +3,19 @@ package dev.ordeal.agent.main;
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.Credentials;
 import dev.ordeal.agent.configuration.CtlSection;
-import dev.ordeal.agent.configuration.EtcdSection;
-import dev.ordeal.agent.configuration.HostAndPort;
 import dev.ordeal.agent.configuration.ListenAddress;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.configuration.PostgresqlSection;
 import dev.ordeal.agent.configuration.RestApiSection;
 import dev.ordeal.agent.configuration.ServerUser;
 import dev.ordeal.agent.configuration.TlsFiles;
+import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import dev.ordeal.agent.etcd.EtcdSettings;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.rest.RestSettings;
 import dev.ordeal.agent.tls.ClientTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -54,7 +51,7 @@ final class Wiring {
     return new RestSettings(
         host(section.listen()),
         section.listen().port(),
-        text(section.connectAddress()),
+        section.connectAddress().toString(),
         section
             .authentication()
             .map(each -> new RestSettings.Credentials(each.username(), each.password())),
@@ -116,25 +113,11 @@ final class Wiring {
   /** The addresses of this node in the member key. */
   static Map<String, String> addresses(LocalConfiguration configuration) {
     PostgresqlSection postgresql = configuration.postgresql();
-    String database = postgresql.logins().database();
     Map<String, String> addresses = new LinkedHashMap<>();
-    addresses.put("conn_url", url(postgresql.addresses().connect(), database));
-    addresses.put("api_url", rest(configuration.restApi()).apiUrl());
-    postgresql
-        .addresses()
-        .proxy()
-        .ifPresent(address -> addresses.put("proxy_url", url(address, database)));
+    addresses.put("conn_url", postgresql.url());
+    addresses.put("api_url", configuration.restApi().url());
+    postgresql.proxyUrl().ifPresent(url -> addresses.put("proxy_url", url));
     return addresses;
-  }
-
-  private static String url(HostAndPort address, String database) {
-    String path = URLEncoder.encode(database, StandardCharsets.UTF_8).replace("+", "%20");
-    return "postgres://" + text(address) + "/" + path;
-  }
-
-  private static String text(HostAndPort address) {
-    boolean six = address.host().contains(":");
-    return (six ? "[" + address.host() + "]" : address.host()) + ":" + address.port();
   }
 
   /**
@@ -188,7 +171,7 @@ final class Wiring {
     return new ServerSettings.User(user.username().orElse(otherwise), user.password(), options);
   }
 
-  /** The host at which the agent reaches its own server (contract, section 1.6). */
+  /** The host at which the agent reaches its own server. */
   private static String localHost(ListenAddress listen) {
     return listen.hosts().stream().anyMatch(LOCAL::contains)
         ? "localhost"

@@ -43,25 +43,25 @@ class ConfigurationCheckTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "scpoe: a | 12:1: unknown key `scpoe`; meant `scope`?",
-        "log: {levle: INFO} | 12:7: unknown key `log.levle`; meant `level`?",
-        "bootstrap: {dcs: {tll: 5}} | 12:19: unknown key `bootstrap.dcs.tll`; meant `ttl`?",
+        "scpoe: a | 12:1: unknown key `scpoe`; did you mean `scope`?",
+        "log: {levle: INFO} | 12:7: unknown key `log.levle`; did you mean `level`?",
+        "bootstrap: {dcs: {tll: 5}} | 12:19: unknown key `bootstrap.dcs.tll`; did you mean `ttl`?",
         "watchdog: {xyz: 1} | 12:12: unknown key `watchdog.xyz`;"
-            + " one of mode, device, safety_margin, driver",
+            + " use one of mode, device, safety_margin, driver",
         "watchdog: {driver: ipmi} | 12:20: `watchdog.driver` is `ipmi`;"
             + " expected one of default, testing",
-        "bootstrap: {users: {a: {}}} | 12:13: `bootstrap.users` creates no users;"
-            + " a `post_bootstrap` command",
-        "log: {format: '%(mesage)s'} | 12:15: no record has an attribute `mesage`;"
-            + " meant `message`?",
+        "bootstrap: {users: {a: {}}} | 12:13: `bootstrap.users` is not supported;"
+            + " create users with a `post_bootstrap` command",
+        "log: {format: '%(mesage)s'} | 12:15: unknown log record attribute `mesage`;"
+            + " did you mean `message`?",
         "log: {type: json, format: [message, {levelnam: l}]} | 12:37:"
-            + " no record has an attribute `levelnam`; meant `levelname`?",
+            + " unknown log record attribute `levelnam`; did you mean `levelname`?",
         "tags: {nofailover: true, failover_priority: 1} | 12:1: Conflicting configuration between"
             + " nofailover: True and failover_priority: 1. Defaulting to nofailover: True",
-        "bootstrap: {dcs: {ttl: soon}} | 12:13: `ttl` is `soon`; expected seconds,"
-            + " the default is used",
+        "bootstrap: {dcs: {ttl: soon}} | 12:13: `ttl` is `soon`; expected a number of seconds;"
+            + " using the default",
         "bootstrap: {dcs: {ttl: 1, loop_wait: 1, retry_timeout: 0.5}} | 12:13:"
-            + " `ttl` is 1; the least is 2, which is used",
+            + " `ttl` is 1, which is below the minimum; using 2",
         "ctl: {insecure: perhaps} | 12:17: `ctl.insecure` is `perhaps`; expected `on` or `off`"
       })
   void each_mistake_is_one_located_line(String line, String problem) {
@@ -74,8 +74,8 @@ class ConfigurationCheckTest {
     assertThat(problems(Local.MINIMAL + times)).isEmpty();
     assertThat(problems(Local.MINIMAL + times + "watchdog: {mode: required}"))
         .containsExactly(
-            "PATRONI_CONFIGURATION:13:1: the device is of no use:"
-                + " a safety_margin of 5 s leaves nothing of a ttl of 5 s");
+            "PATRONI_CONFIGURATION:13:1: the watchdog cannot be used:"
+                + " safety_margin (5 s) leaves less than 1 s of ttl (5 s); lower safety_margin");
   }
 
   @Test
@@ -83,7 +83,7 @@ class ConfigurationCheckTest {
     assertThat(problems(Local.MINIMAL.replace("password: hidden", "pasword: hidden")))
         .containsExactly(
             "PATRONI_CONFIGURATION:11:41: unknown key"
-                + " `postgresql.authentication.replication.pasword`; meant `password`?");
+                + " `postgresql.authentication.replication.pasword`; did you mean `password`?");
   }
 
   @ParameterizedTest
@@ -96,7 +96,7 @@ class ConfigurationCheckTest {
         .containsExactly(
             "PATRONI_CONFIGURATION:7:20: `postgresql.connect_address` is `"
                 + host
-                + ":5432`; an address under which other members reach this one");
+                + ":5432`; use an address at which other members can reach this node");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.ordeal.agent.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,8 @@ class ConfigurationReaderTest {
   @Test
   void defaults_of_what_is_not_written() {
     LocalConfiguration local = Local.minimal();
-    assertThat(local.storePrefix()).isEqualTo("/service/orders/");
+    assertThat(local.namespace()).isEqualTo("/service");
+    assertThat(local.scope()).isEqualTo("orders");
     assertThat(local.bootstrap()).isEmpty();
     assertThat(local.tags().written()).isEmpty();
     assertThat(local.log().level()).isEqualTo("INFO");
@@ -36,7 +38,7 @@ class ConfigurationReaderTest {
     assertThat(local.restApi().verifyClient()).isEqualTo(RestApiSection.VerifyClient.NONE);
     assertThat(local.restApi().authentication()).isEmpty();
     assertThat(local.ctl().authentication()).isEmpty();
-    assertThat(local.etcd().endpoints())
+    assertThat(local.dcs().endpoints())
         .containsExactly(URI.create("http://etcd1:2379"), URI.create("http://etcd2:2379"));
     assertThat(local.watchdog().mode()).isEqualTo(WatchdogSection.Mode.AUTOMATIC);
     assertThat(local.watchdog().timeout(Duration.ofSeconds(30))).isEqualTo(Duration.ofSeconds(25));
@@ -211,7 +213,7 @@ class ConfigurationReaderTest {
       })
   void where_the_store_is(String keys, String endpoints) {
     EtcdSection etcd =
-        Local.of(Local.MINIMAL.replace("hosts: 'etcd1:2379,etcd2:2379'", keys), Map.of()).etcd();
+        Local.of(Local.MINIMAL.replace("hosts: 'etcd1:2379,etcd2:2379'", keys), Map.of()).dcs();
     assertThat(etcd.endpoints()).map(URI::toString).containsExactly(endpoints.split(" "));
     assertThat(etcd.https()).isEqualTo(endpoints.startsWith("https"));
     assertThat(etcd.useProxies()).isEqualTo(keys.startsWith("proxy"));
@@ -229,7 +231,7 @@ class ConfigurationReaderTest {
                     "hosts: 'etcd1:2379,etcd2:2379'",
                     "srv: example.org, srv_suffix: prod, username: u, password: p, cacert: /ca"),
                 Map.of())
-            .etcd();
+            .dcs();
     assertThat(etcd.endpoints()).isEmpty();
     assertThat(etcd.discovery()).contains("example.org");
     assertThat(etcd.discoverySuffix()).contains("prod");
@@ -249,8 +251,7 @@ class ConfigurationReaderTest {
   @ParameterizedTest
   @CsvSource({"/, ''", "pg, /pg", "/a//b/, /a/b", "/service/, /service"})
   void slashes_of_the_namespace_collapse(String written, String namespace) {
-    assertThat(Local.with("namespace: " + written + "\n").storePrefix())
-        .isEqualTo(namespace + "/orders/");
+    assertThat(Local.with("namespace: " + written + "\n").namespace()).isEqualTo(namespace);
   }
 
   @Test
@@ -296,16 +297,18 @@ class ConfigurationReaderTest {
   void all_missing_keys_are_reported_at_once() {
     assertThat(problems("log: {}"))
         .containsExactlyInAnyOrder(
-            "PATRONI_CONFIGURATION:1:1: `scope` is missing; the cluster's name",
-            "PATRONI_CONFIGURATION:1:1: `name` is missing; this member's name",
-            "PATRONI_CONFIGURATION:1:1: `restapi.listen` is missing; host:port of the REST API",
+            "PATRONI_CONFIGURATION:1:1: `scope` is missing; set it to the name of the cluster",
+            "PATRONI_CONFIGURATION:1:1: `name` is missing; set it to the name of this member",
+            "PATRONI_CONFIGURATION:1:1: `restapi.listen` is missing; set it to the host:port on"
+                + " which the REST API listens",
             "PATRONI_CONFIGURATION:1:1: `etcd3` is missing;"
-                + " hosts of the configuration store, as etcd3: {hosts: 10.0.0.1:2379}",
-            "PATRONI_CONFIGURATION:1:1: `postgresql.listen` is missing; host:port of the server",
+                + " configure the DCS, for example etcd3: {hosts: 10.0.0.1:2379}",
+            "PATRONI_CONFIGURATION:1:1: `postgresql.listen` is missing; set it to the host:port on"
+                + " which PostgreSQL listens",
             "PATRONI_CONFIGURATION:1:1: `postgresql.data_dir` is missing;"
-                + " the server's data directory",
+                + " set it to the PostgreSQL data directory",
             "PATRONI_CONFIGURATION:1:1: `postgresql.authentication.replication.username` is"
-                + " missing; the user for replication");
+                + " missing; set it to the name of the replication user");
   }
 
   @ParameterizedTest
@@ -314,19 +317,19 @@ class ConfigurationReaderTest {
       value = {
         "log: {level: LOUD} | 12:14: `log.level` is `LOUD`;"
             + " expected one of DEBUG, INFO, WARNING, WARN, ERROR, CRITICAL, FATAL, NOTSET",
-        "log: loud | 12:6: `log` is `loud`; expected keys with values",
+        "log: loud | 12:6: `log` is `loud`; expected a mapping",
         "log: {file_num: -1} | 12:17: `log.file_num` is `-1`;"
-            + " expected a whole number from 0 to 1000",
+            + " expected an integer from 0 to 1000",
         "watchdog: {mode: maybe} | 12:18: `watchdog.mode` is `maybe`;"
             + " expected one of off, automatic, required",
         "ctl: {insecure: perhaps} | 12:17: `ctl.insecure` is `perhaps`; expected `on` or `off`",
         "ctl: {authentication: {username: a}} | 12:7: `ctl.authentication.password` is missing;"
-            + " a user name and a password together",
+            + " set both username and password",
         "bootstrap: {initdb: [pwfile: x]} | 12:21: `bootstrap.initdb` is a list;"
-            + " without `pwfile`, which the agent sets itself",
+            + " remove the option `pwfile`, which the agent sets itself",
         "bootstrap: {method: mine} | 12:1: `bootstrap.mine.command` is missing;"
-            + " the command of the bootstrap method mine",
-        "namespace: [a] | 12:12: `namespace` is a list; expected a text"
+            + " set it to the command of bootstrap method mine",
+        "namespace: [a] | 12:12: `namespace` is a list; expected a string"
       })
   void problems_are_reported_with_their_position(String line, String problem) {
     assertThat(problems(Local.MINIMAL + line)).containsExactly("PATRONI_CONFIGURATION:" + problem);

@@ -85,7 +85,9 @@ class ConfigurationSourcesTest {
     BadConfiguration bad =
         catchThrowableOfType(
             BadConfiguration.class, () -> ConfigurationReader.read(Optional.of(absent), Map.of()));
-    assertThat(bad.lines()).containsExactly(absent + ":1:1: no such file; a YAML file");
+    assertThat(bad.lines())
+        .containsExactly(
+            absent + ":1:1: no such file; specify a YAML file or a directory of YAML files");
   }
 
   @Test
@@ -93,6 +95,7 @@ class ConfigurationSourcesTest {
     BadConfiguration bad =
         catchThrowableOfType(
             BadConfiguration.class, () -> ConfigurationReader.read(Optional.of(folder), Map.of()));
-    assertThat(bad.lines()).containsExactly(folder + ":1:1: there is no *.yml or *.yaml in it");
+    assertThat(bad.lines())
+        .containsExactly(folder + ":1:1: the directory contains no *.yml or *.yaml file");
   }
 }

@@ -109,17 +109,17 @@ class DynamicReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ttl, soon, `ttl` is `soon`; expected seconds",
+    "ttl, soon, `ttl` is `soon`; expected a number of seconds",
     "failsafe_mode, maybe, `failsafe_mode` is `maybe`; expected `on` or `off`",
-    "maximum_lag_on_failover, -5, `maximum_lag_on_failover` is `-5`; expected a whole number from 0"
+    "maximum_lag_on_failover, -5, `maximum_lag_on_failover` is `-5`; expected an integer from 0"
         + " to 9223372036854775807",
     "synchronous_node_count, 0, "
-        + "`synchronous_node_count` is `0`; expected a whole number from 1 to 1000",
-    "primary_start_timeout, -1, `primary_start_timeout` is `-1`; expected seconds"
+        + "`synchronous_node_count` is `0`; expected an integer from 1 to 1000",
+    "primary_start_timeout, -1, `primary_start_timeout` is `-1`; expected a number of seconds"
   })
   void a_bad_value_falls_back_with_a_warning(String key, String value, String warning) {
     DynamicReader.Reading reading = read(Map.of(key, value));
-    assertThat(reading.warnings()).containsExactly(warning + ", the default is used");
+    assertThat(reading.warnings()).containsExactly(warning + "; using the default");
     assertThat(reading.settings()).isEqualTo(settings(Map.of()));
   }
 
@@ -168,10 +168,13 @@ class DynamicReaderTest {
               return key.equals("postgresql") && fresh instanceof Map ? both : fresh;
             }));
     DynamicReader.Reading reading =
-        DynamicReader.read(after, BEFORE, Local.minimal(), false, KnownParameters.UNASKED);
+        DynamicReader.read(after, BEFORE, Local.minimal(), false, KnownParameters.UNCHECKED);
     assertThat(reading.settings()).isEqualTo(settings(BEFORE));
     assertThat(reading.configuration()).isEqualTo(BEFORE);
-    assertThat(reading.warnings()).singleElement().asString().endsWith("what held before stays");
+    assertThat(reading.warnings())
+        .singleElement()
+        .asString()
+        .endsWith("keeping the previous value");
   }
 
   @Test

@@ -109,7 +109,7 @@ class EffectivePostgresqlTest {
   void a_rejected_parameter_is_reported() {
     assertThat(read(config("parameters", Map.of("max_connections", 10))).warnings())
         .containsExactly(
-            "`postgresql.parameters.max_connections` is `10`; accepted is 25 or more, 100 is used");
+            "`postgresql.parameters.max_connections` is `10`; expected 25 or more; using 100");
   }
 
   @Test
@@ -226,7 +226,8 @@ class EffectivePostgresqlTest {
             read(config("parameters", Map.of("port", 1234, "listen_addresses", "localhost")))
                 .warnings())
         .hasSize(2)
-        .allMatch(warning -> warning.contains("is left out; the agent alone sets it"));
+        .allMatch(warning ->
+            warning.contains("is ignored: the agent sets it from `postgresql.listen` and `scope`"));
   }
 
   private static Map<String, Object> config(String key, Object value) {

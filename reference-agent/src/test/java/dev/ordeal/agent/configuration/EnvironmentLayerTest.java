@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,9 @@ class EnvironmentLayerTest {
                 "PATRONI_POSTGRESQL_LISTEN", "0.0.0.0:5432",
                 "PATRONI_POSTGRESQL_DATA_DIR", "/data",
                 "PATRONI_REPLICATION_USERNAME", "replicator"));
-    assertThat(local.storePrefix()).isEqualTo("/service/orders/");
-    assertThat(local.etcd().endpoints()).hasSize(2);
+    assertThat(local.namespace()).isEqualTo("/service");
+    assertThat(local.scope()).isEqualTo("orders");
+    assertThat(local.dcs().endpoints()).hasSize(2);
     assertThat(local.postgresql().logins().replication().username()).contains("replicator");
   }
 
@@ -80,10 +82,10 @@ class EnvironmentLayerTest {
 
   @Test
   void where_the_store_is_comes_whole_from_one_layer() {
-    assertThat(with("PATRONI_ETCD3_HOST", "c:3").etcd().endpoints())
+    assertThat(with("PATRONI_ETCD3_HOST", "c:3").dcs().endpoints())
         .singleElement()
         .hasToString("http://c:3");
-    assertThat(with("PATRONI_ETCD3_PROTOCOL", "https").etcd().endpoints())
+    assertThat(with("PATRONI_ETCD3_PROTOCOL", "https").dcs().endpoints())
         .map(Object::toString)
         .containsExactly("https://etcd1:2379", "https://etcd2:2379");
   }
@@ -99,7 +101,7 @@ class EnvironmentLayerTest {
     assertThat(local.restApi().allowList()).containsExactly("10.0.0.1", "monitor");
     assertThat(local.restApi().extraHeaders()).isEqualTo(Map.of("X-One", "1"));
     assertThat(local.log().loggers()).isEqualTo(Map.of("etcd", "DEBUG"));
-    assertThat(local.etcd().endpoints()).hasSize(2);
+    assertThat(local.dcs().endpoints()).hasSize(2);
     assertThat(with("PATRONI_RESTAPI_ALLOWLIST", "a, b").restApi().allowList())
         .containsExactly("a", "b");
   }
@@ -179,12 +181,8 @@ class EnvironmentLayerTest {
 
   @Test
   void the_server_sees_none_of_the_agents_variables() {
-    assertThat(
-            ConfigurationReader.environmentOfServer(
-                Map.of(
-                    "PATRONI_SUPERUSER_PASSWORD", "secret",
-                    "NOTIFY_SOCKET", "/run/systemd/notify",
-                    "PATH", "/bin")))
-        .isEqualTo(Map.of("PATH", "/bin"));
+    assertThat(List.of("PATRONI_SUPERUSER_PASSWORD", "NOTIFY_SOCKET", "PATH"))
+        .filteredOn(name -> !ConfigurationReader.isAgentVariable(name))
+        .containsExactly("PATH");
   }
 }

@@ -34,7 +34,7 @@ class KnownParametersTest {
   }
 
   private SortedMap<String, String> possible(String version, Map<String, String> written) {
-    return server(version).possible("p", new TreeMap<>(written), warnings);
+    return server(version).accepted("p", new TreeMap<>(written), warnings);
   }
 
   @Test
@@ -47,8 +47,9 @@ class KnownParametersTest {
         .containsOnlyKeys("Work_Mem");
     assertThat(warnings)
         .containsExactly(
-            "`p.stats_temp_directory` is left out; PostgreSQL 15 has no such parameter",
-            "`p.work_men` is left out; PostgreSQL 15 has no such parameter; meant `work_mem`?");
+            "`p.stats_temp_directory` is ignored: PostgreSQL 15 has no such parameter",
+            "`p.work_men` is ignored: PostgreSQL 15 has no such parameter; did you mean"
+                + " `work_mem`?");
   }
 
   @Test
@@ -120,11 +121,12 @@ class KnownParametersTest {
 
   @Test
   void of_a_server_that_says_nothing_everything_is_taken() {
-    assertThat(KnownParameters.of("no version", DESCRIBED)).isSameAs(KnownParameters.UNASKED);
+    assertThat(KnownParameters.of("no version", DESCRIBED)).isSameAs(KnownParameters.UNCHECKED);
     assertThat(KnownParameters.of("postgres (PostgreSQL) 15.18", ""))
-        .isSameAs(KnownParameters.UNASKED);
+        .isSameAs(KnownParameters.UNCHECKED);
     assertThat(
-            KnownParameters.UNASKED.possible("p", new TreeMap<>(Map.of("any", "thing")), warnings))
+            KnownParameters.UNCHECKED.accepted(
+                "p", new TreeMap<>(Map.of("any", "thing")), warnings))
         .containsEntry("any", "thing");
   }
 
@@ -143,7 +145,7 @@ class KnownParametersTest {
     assertThat(reading.settings().postgresql().recoveryParameters())
         .containsOnlyKeys("restore_command");
     assertThat(reading.warnings())
-        .filteredOn(each -> each.contains("meant"))
+        .filteredOn(each -> each.contains("did you mean"))
         .extracting(each -> each.replaceAll(" .*", ""))
         .containsExactly(
             "`postgresql.parameters.work_men`", "`postgresql.recovery_conf.restore_comand`");

@@ -2,11 +2,9 @@ package dev.ordeal.agent.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.configuration.ParameterChanges.Change;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -15,19 +13,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ParameterChangesTest {
   private static SettingRow row(String name, String setting, String unit, String type) {
-    return row(name, setting, unit, type, "sighup", false);
+    return row(name, setting, unit, type, false);
   }
 
   private static SettingRow row(
-      String name, String setting, String unit, String type, String context, boolean pending) {
+      String name, String setting, String unit, String type, boolean pending) {
     return new SettingRow(
-        name,
-        setting,
-        unit.isEmpty() ? Optional.empty() : Optional.of(unit),
-        type,
-        context,
-        pending,
-        Optional.empty());
+        name, setting, unit.isEmpty() ? Optional.empty() : Optional.of(unit), type, pending);
   }
 
   @ParameterizedTest
@@ -96,50 +88,6 @@ class ParameterChangesTest {
   }
 
   @Test
-  void a_difference_waits_for_a_reload_or_a_restart() {
-    ParameterChanges changes =
-        ParameterChanges.of(
-            wanted(
-                Map.of(
-                    "work_mem", "8MB",
-                    "Shared_Buffers", "256MB",
-                    "checkpoint_timeout", "5min",
-                    "pg_stat_statements.max", "1")),
-            Set.of(),
-            List.of(
-                row("work_mem", "4096", "kB", "integer", "user", false),
-                row("shared_buffers", "16384", "8kB", "integer", "postmaster", false),
-                row("checkpoint_timeout", "300", "s", "integer", "sighup", false),
-                row("log_statement", "all", "", "enum", "superuser", false)));
-    assertThat(changes.byReload()).isEqualTo(Map.of("work_mem", new Change("4MB", "8MB")));
-    assertThat(changes.byRestart())
-        .isEqualTo(Map.of("shared_buffers", new Change("128MB", "256MB")));
-    assertThat(changes.isEmpty()).isFalse();
-  }
-
-  @Test
-  void what_is_not_wanted_any_more_is_reset() {
-    ParameterChanges changes =
-        ParameterChanges.of(
-            wanted(Map.of()),
-            Set.of("WORK_MEM"),
-            List.of(
-                row("work_mem", "4096", "kB", "integer"), row("log_statement", "all", "", "enum")));
-    assertThat(changes.byReload()).isEqualTo(Map.of("work_mem", new Change("4MB", "?")));
-  }
-
-  @Test
-  void what_is_fixed_is_no_change() {
-    assertThat(
-            ParameterChanges.of(
-                    wanted(Map.of("wal_segment_size", "64MB")),
-                    Set.of(),
-                    List.of(row("wal_segment_size", "16777216", "B", "integer", "internal", false)))
-                .isEmpty())
-        .isTrue();
-  }
-
-  @Test
   void pending_restart_is_what_the_server_says_and_what_stands_on_its_command_line() {
     assertThat(
             ParameterChanges.pendingRestart(
@@ -152,14 +100,14 @@ class ParameterChangesTest {
                         "primary_conninfo", "host=b",
                         "hot_standby", "on")),
                 List.of(
-                    row("shared_buffers", "16384", "8kB", "integer", "postmaster", true),
-                    row("max_connections", "100", "", "integer", "postmaster", false),
-                    row("max_wal_senders", "10", "", "integer", "postmaster", false),
-                    row("port", "5432", "", "integer", "postmaster", false),
-                    row("huge_pages", "try", "", "enum", "postmaster", true),
-                    row("wal_buffers", "512", "8kB", "integer", "postmaster", false),
-                    row("primary_conninfo", "host=a", "", "string", "postmaster", true),
-                    row("hot_standby", "off", "", "bool", "postmaster", true))))
+                    row("shared_buffers", "16384", "8kB", "integer", true),
+                    row("max_connections", "100", "", "integer", false),
+                    row("max_wal_senders", "10", "", "integer", false),
+                    row("port", "5432", "", "integer", false),
+                    row("huge_pages", "try", "", "enum", true),
+                    row("wal_buffers", "512", "8kB", "integer", false),
+                    row("primary_conninfo", "host=a", "", "string", true),
+                    row("hot_standby", "off", "", "bool", true))))
         .isEqualTo(
             Map.of(
                 "shared_buffers", Map.of("old_value", "128MB", "new_value", "256MB"),
@@ -173,7 +121,7 @@ class ParameterChangesTest {
     assertThat(
             ParameterChanges.pendingRestart(
                 wanted(Map.of("max_connections", "100")),
-                List.of(row("max_connections", "100", "", "integer", "postmaster", false))))
+                List.of(row("max_connections", "100", "", "integer", false))))
         .isEmpty();
   }
 }

@@ -93,7 +93,7 @@ class PlainYamlTest {
     assertThat(problems.inOrder())
         .singleElement()
         .asString()
-        .contains("agent.yaml:1:", "tag", "between quotes")
+        .contains("agent.yaml:1:", "tag", "quote a value")
         .doesNotContain("geheim");
   }
 

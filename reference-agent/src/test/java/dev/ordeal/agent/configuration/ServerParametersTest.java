@@ -35,7 +35,7 @@ class ServerParametersTest {
     assertThat(
             ServerParameters.commandLine(
                     effective(Map.of("max_connections", 200, "work_mem", "8MB")), LISTEN, "orders")
-                .words(Path.of("/data/postgresql.conf")))
+                .arguments(Path.of("/data/postgresql.conf")))
         .containsExactly(
             "--config_file=/data/postgresql.conf",
             "--listen_addresses=10.0.0.1,127.0.0.1",

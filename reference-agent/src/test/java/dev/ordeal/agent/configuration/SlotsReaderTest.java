@@ -17,7 +17,7 @@ class SlotsReaderTest {
 
   private static DynamicReader.Reading read(String json, String before) {
     return DynamicReader.read(
-        object(json), object(before), Local.minimal(), false, KnownParameters.UNASKED);
+        object(json), object(before), Local.minimal(), false, KnownParameters.UNCHECKED);
   }
 
   private static Slots slots(String json, String before) {
@@ -70,16 +70,19 @@ class SlotsReaderTest {
         .singleElement()
         .asString()
         .startsWith("`slots.a` is")
-        .endsWith("the slot is neither created nor dropped");
+        .endsWith("the slot will be neither created nor dropped");
   }
 
   @ParameterizedTest
-  @CsvSource({"slots, expected keys with values", "ignore_slots, expected a list of matchers"})
+  @CsvSource({
+    "slots, expected a mapping",
+    "ignore_slots, 'expected a list of entries with name, type, database or plugin'"
+  })
   void no_slot_is_dropped_while_it_is_unknown_which_are_wanted(String key, String expected) {
     DynamicReader.Reading reading = read("{'" + key + "': 'name'}", "{}");
     assertThat(reading.settings().slots().ignored()).containsExactly(Map.of());
     assertThat(reading.warnings())
-        .containsExactly("`%s` is `name`; %s, no slot is dropped".formatted(key, expected));
+        .containsExactly("`%s` is `name`; %s; no slots will be dropped".formatted(key, expected));
   }
 
   @Test

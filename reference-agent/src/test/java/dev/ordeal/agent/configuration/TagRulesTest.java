@@ -76,8 +76,8 @@ class TagRulesTest {
     assertThat(local.tags().noSync()).isTrue();
     assertThat(ConfigurationReader.warnings(local))
         .containsExactly(
-            "`tags.nofailover` is `y`; expected `on` or `off`, taken for `on`",
-            "`tags.nosync` is `n`; expected `on` or `off`, taken for `on`",
-            "`tags.sync_priority` is `high`; expected a whole number, 1 is used");
+            "`tags.nofailover` is `y`; expected `on` or `off`; using `on`",
+            "`tags.nosync` is `n`; expected `on` or `off`; using `on`",
+            "`tags.sync_priority` is `high`; expected an integer; using 1");
   }
 }

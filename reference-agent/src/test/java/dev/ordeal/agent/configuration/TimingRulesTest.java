@@ -83,9 +83,9 @@ class TimingRulesTest {
         .isEqualTo(timing("2", "1", "0.5"));
     assertThat(warnings)
         .containsExactly(
-            "`ttl` is 1; the least is 2, which is used",
-            "loop_wait + 2 * retry_timeout must not be more than ttl: with ttl 2, loop_wait 10 and"
-                + " retry_timeout 10, loop_wait 1 and retry_timeout 0.5 are used");
+            "`ttl` is 1, which is below the minimum; using 2",
+            "loop_wait (10) + 2 * retry_timeout (10) must not exceed ttl (2);"
+                + " using loop_wait 1 and retry_timeout 0.5");
   }
 
   @Test

@@ -14,7 +14,7 @@ final class ArgumentsTest {
   private static final Optional<Path> FILE = Optional.of(Path.of("agent.yml"));
 
   @Test
-  void a_file_alone_is_run_and_none_as_well() throws Arguments.Misused {
+  void a_file_alone_is_run_and_none_as_well() throws Arguments.UsageError {
     assertThat(Arguments.of("agent.yml"))
         .isEqualTo(new Arguments(Action.RUN, false, Optional.empty(), FILE));
     assertThat(Arguments.of())
@@ -30,19 +30,19 @@ final class ArgumentsTest {
         "--validate-config -i agent.yml",
         "agent.yml -i --validate-config"
       })
-  void validation_takes_a_file_among_the_options(String words) throws Arguments.Misused {
+  void validation_takes_a_file_among_the_options(String words) throws Arguments.UsageError {
     assertThat(Arguments.of(words.split(" ")))
         .isEqualTo(new Arguments(Action.VALIDATE, false, Optional.empty(), FILE));
   }
 
   @Test
-  void what_was_validated_may_be_printed() throws Arguments.Misused {
+  void what_was_validated_may_be_printed() throws Arguments.UsageError {
     assertThat(Arguments.of("--validate-config", "--print", "agent.yml"))
         .isEqualTo(new Arguments(Action.VALIDATE, true, Optional.empty(), FILE));
   }
 
   @Test
-  void a_configuration_is_generated_with_or_without_a_server() throws Arguments.Misused {
+  void a_configuration_is_generated_with_or_without_a_server() throws Arguments.UsageError {
     var dsn = Optional.of("host=/tmp user=postgres");
     assertThat(Arguments.of("--generate-config", "--dsn", "host=/tmp user=postgres", "agent.yml"))
         .isEqualTo(new Arguments(Action.GENERATE, false, dsn, FILE))
@@ -51,7 +51,7 @@ final class ArgumentsTest {
   }
 
   @Test
-  void help_and_version_need_no_file() throws Arguments.Misused {
+  void help_and_version_need_no_file() throws Arguments.UsageError {
     assertThat(Arguments.of("--help").action()).isEqualTo(Action.HELP);
     assertThat(Arguments.of("-h").action()).isEqualTo(Action.HELP);
     assertThat(Arguments.of("--version").action()).isEqualTo(Action.VERSION);
@@ -69,6 +69,7 @@ final class ArgumentsTest {
         "--generate-config --validate-config"
       })
   void invalid_arguments_are_refused(String words) {
-    assertThatThrownBy(() -> Arguments.of(words.split(" "))).isInstanceOf(Arguments.Misused.class);
+    assertThatThrownBy(() -> Arguments.of(words.split(" ")))
+        .isInstanceOf(Arguments.UsageError.class);
   }
 }

@@ -95,6 +95,6 @@ final class ConfigurationReloaderTest {
     reloading.reload();
     assertThat(reloading.configuration().name()).isEqualTo("node1");
     assertThat(reloading.configuration().tags().noFailover()).isFalse();
-    assertThat(log.messages()).singleElement().asString().contains("cannot be changed");
+    assertThat(log.messages()).singleElement().asString().contains("requires a restart");
   }
 }

@@ -23,7 +23,7 @@ final class ConsoleLogTest {
     logger.addAppender(captured);
     try {
       new ConsoleLog().critical("Can't start");
-      new ConsoleLog().error("bootstrap.users creates no users");
+      new ConsoleLog().error("bootstrap.users is not supported");
     } finally {
       logger.detachAppender(captured);
     }

@@ -96,7 +96,7 @@ final class EffectiveSettingsTest {
         .containsEntry("max_connections", "100");
     assertThat(log.messages())
         .contains(
-            "`postgresql.parameters.max_connections` is `20`; accepted is 25 or more, 100 is used");
+            "`postgresql.parameters.max_connections` is `20`; expected 25 or more; using 100");
   }
 
   @Test
@@ -158,7 +158,7 @@ final class EffectiveSettingsTest {
     settings.read(Map.of("postgresql", Map.of("database", "app")), false);
     settings.read(Map.of("postgresql", Map.of("database", "app"), "ttl", 40), false);
     assertThat(server.logins().database()).isEqualTo("postgres");
-    assertThat(messagesOfSection()).singleElement().asString().contains("database is not applied");
+    assertThat(messagesOfSection()).singleElement().asString().contains("not applied: database");
   }
 
   /** Without those on the default parameters, most of which {@link #KNOWN} lacks. */

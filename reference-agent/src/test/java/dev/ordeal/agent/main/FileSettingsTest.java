@@ -92,7 +92,7 @@ final class FileSettingsTest {
 
   @Test
   void those_of_etcd() {
-    assertThat(Wiring.etcd(file.etcd()))
+    assertThat(Wiring.etcd(file.dcs()))
         .isEqualTo(
             new EtcdSettings(
                 List.of(URI.create("https://etcd1:2479")),
@@ -112,7 +112,7 @@ final class FileSettingsTest {
     assertThat(methods.inOrder()).containsExactly("restore");
     var method = Objects.requireNonNull(methods.custom().get("restore"));
     assertThat(method.keepData()).isTrue();
-    assertThat(method.words(List.of("--scope=orders")))
+    assertThat(method.commandLine(List.of("--scope=orders")))
         .containsExactly("pgbackrest", "restore", "--stanza=main");
   }
 }

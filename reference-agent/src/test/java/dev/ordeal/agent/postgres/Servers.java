@@ -112,7 +112,8 @@ public final class Servers {
    * @return the obstacle; delete it to allow writing again
    */
   public static Path blockPasswordFile(Path folder) throws IOException {
-    return Files.createDirectories(folder.resolve("pgpass.new/in-the-way"));
+    Files.deleteIfExists(folder.resolve("pgpass"));
+    return Files.createDirectory(folder.resolve("pgpass"));
   }
 
   /** A replica as in its DCS key. */

@@ -125,7 +125,11 @@ final class DeviceWatchdogTest {
     assertThat(watchdog.activate()).isTrue();
     assertThat(watchdog.activate()).isTrue();
     assertThat(watchdog.forbidsLeading()).isFalse();
-    assertThat(logged).hasSize(1).first().asString().contains("no such device", "without it");
+    assertThat(logged)
+        .hasSize(1)
+        .first()
+        .asString()
+        .contains("the device does not exist", "without it");
   }
 
   @Test
@@ -142,10 +146,10 @@ final class DeviceWatchdogTest {
     watchdog.useTiming(Duration.ofSeconds(5), Duration.ofSeconds(1));
     assertThat(watchdog.forbidsLeading()).isTrue();
     assertThat(watchdog.activate()).isFalse();
-    assertThat(logged).last().asString().contains("leaves nothing of a ttl of 5 s");
+    assertThat(logged).last().asString().contains("leaves less than 1 s of ttl (5 s)");
     watchdog.useTiming(Duration.ofSeconds(14), LOOP);
     assertThat(watchdog.activate()).isFalse();
-    assertThat(logged).last().asString().contains("shorter than a loop_wait of 10 s");
+    assertThat(logged).last().asString().contains("less than loop_wait (10 s)");
   }
 
   @Test

@@ -10,14 +10,15 @@ import dev.ordeal.agent.configuration.ServerUser;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
@@ -25,9 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** Writes the configuration files that the agent manages (contract, section 1.6). */
+/** Writes the configuration files that the agent manages. */
 public final class ConfigurationFiles {
   private final ServerSettings settings;
   private final Path directory;
@@ -68,12 +68,14 @@ public final class ConfigurationFiles {
       boolean changed = writeMain(values);
       changed |= writeRules(settings.hostRules(), dynamic.postgresql().hba());
       changed |= writeRules(settings.userRules(), dynamic.postgresql().ident());
-      upstream.ifPresent(this::writePassword);
+      ServerSettings.Logins logins = settings.logins();
+      upstream.ifPresent(source ->
+          writePassword(logins.pgpass(), logins.replication(), source.hosts(), source.port()));
       changed |= removeRecoveryFromAutoConf();
       original.copy();
       return changed;
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write the server's configuration: " + e, e);
+      throw FileFailure.of("write the PostgreSQL configuration", e);
     }
   }
 
@@ -97,7 +99,7 @@ public final class ConfigurationFiles {
       writeRules(settings.hostRules(), dynamic.postgresql().hba());
       writeRules(settings.userRules(), dynamic.postgresql().ident());
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write the server's configuration: " + e, e);
+      throw FileFailure.of("write the PostgreSQL configuration", e);
     }
   }
 
@@ -117,7 +119,7 @@ public final class ConfigurationFiles {
     try {
       return refused.find(written, commandLine) && writeMain(written);
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write the server's configuration: " + e, e);
+      throw FileFailure.of("write the PostgreSQL configuration", e);
     }
   }
 
@@ -151,7 +153,7 @@ public final class ConfigurationFiles {
     return control
         .map(data -> ServerParameters.ofReplica(wanted, data.lines()))
         .orElse(wanted)
-        .words(folder.main());
+        .arguments(folder.main());
   }
 
   /**
@@ -167,9 +169,9 @@ public final class ConfigurationFiles {
       return List.of("--config-file=" + folder.main());
     }
     try {
-      replace(directory.resolve("postgresql.conf"), "");
+      replace(directory.resolve("postgresql.conf"), new byte[0]);
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write a configuration for pg_rewind: " + e, e);
+      throw FileFailure.of("write postgresql.conf for pg_rewind", e);
     }
     return List.of();
   }
@@ -217,26 +219,24 @@ public final class ConfigurationFiles {
     try {
       return Integer.parseInt(Files.readString(directory.resolve("PG_VERSION")).strip());
     } catch (IOException | NumberFormatException e) {
-      throw new PortFailure.Refused("the data directory does not say its version: " + e, e);
+      throw new PortFailure.Refused("could not read PG_VERSION in the data directory: " + e, e);
     }
   }
 
-  /** Writes the password file for replication: one line for each upstream host. */
-  private void writePassword(Upstream upstream) {
-    ServerSettings.User user = settings.logins().replication();
-    String lines =
-        upstream.hosts().stream()
-            .map(host ->
-                ConnectionStrings.passwordLine(
-                    new HostAndPort(host, upstream.port()),
-                    user.name(),
-                    user.password().orElse("")))
-            .map(line -> line + "\n")
-            .collect(Collectors.joining());
+  /** Writes the password file, with one line for each host. */
+  public static void writePassword(
+      Path file, ServerSettings.User user, List<String> hosts, int port) {
+    var lines = new StringBuilder();
+    for (String host : hosts) {
+      var server = new HostAndPort(host, port);
+      lines
+          .append(ConnectionStrings.passwordLine(server, user.name(), user.password().orElse("")))
+          .append('\n');
+    }
     try {
-      replace(settings.logins().pgpass(), lines);
+      replace(file, lines.toString().getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write " + settings.logins().pgpass() + ": " + e, e);
+      throw FileFailure.of("write password file " + file, e);
     }
   }
 
@@ -244,27 +244,17 @@ public final class ConfigurationFiles {
     return !lines.isEmpty() && folder.write(file, ServerParameters.text(lines));
   }
 
-  public static boolean replace(Path file, String text) throws IOException {
-    return replace(file, text.getBytes(StandardCharsets.UTF_8));
-  }
-
+  /** Replaces a file that only its owner may read; returns whether its content changed. */
   static boolean replace(Path file, byte[] text) throws IOException {
     return replace(file, text, "rw-------");
   }
 
-  /** Replaces the file by rename; returns whether its content changed. */
+  /** Without fsync: the HA loop writes these files, and must not wait for a slow disk. */
   static boolean replace(Path file, byte[] text, String permissions) throws IOException {
     if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), text)) {
       return false;
     }
-    Path newFile = file.resolveSibling(file.getFileName() + ".new");
-    Files.deleteIfExists(newFile);
-    Files.createFile(
-        newFile,
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.write(newFile, text);
-    Files.setPosixFilePermissions(newFile, PosixFilePermissions.fromString(permissions));
-    Files.move(newFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.writeWithoutFsync(file, text, PosixFilePermissions.fromString(permissions));
     return true;
   }
 }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Preserves the user's configuration files: the original {@code postgresql.conf} under its new
  * name, {@code pg_hba.conf} and {@code pg_ident.conf}. Each has a copy {@code NAME.backup} in the
- * data directory, from which a missing file is restored (contract, section 1.6).
+ * data directory, from which a missing file is restored.
  */
 final class OriginalFiles {
   private static final Logger LOG = LoggerFactory.getLogger("patroni");
@@ -43,7 +43,9 @@ final class OriginalFiles {
       Files.move(main, base, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } else if (!restoreFromCopy(base)) {
       if (Files.exists(main)) {
-        LOG.warn("{} is lost; what only stood there has PostgreSQL's defaults", base);
+        LOG.warn(
+            "{} is missing and has no backup; parameters set only there revert to their defaults",
+            base);
       }
       folder.write(base, "");
     }
@@ -87,7 +89,7 @@ final class OriginalFiles {
       Path source = inData(each);
       if (Files.exists(source) && !(original && ServerParameters.isAgents(text(source)))) {
         folder.write(file, Files.readAllBytes(source));
-        LOG.info("{} was not there, and is taken from {}", file, source);
+        LOG.info("restored missing file {} from {}", file, source);
         return true;
       }
     }

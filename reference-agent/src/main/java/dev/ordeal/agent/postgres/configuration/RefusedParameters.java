@@ -4,7 +4,6 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,7 +53,10 @@ final class RefusedParameters {
     Map<String, String> updated = new TreeMap<>(refused);
     written.forEach((name, value) -> {
       if (rejectedNames.contains(name.toLowerCase(Locale.ROOT))) {
-        LOG.warn("{} is left out: the server does not start with `{}`", name, value);
+        LOG.warn(
+            "parameter {} is ignored: PostgreSQL does not start with the value `{}`; correct it",
+            name,
+            value);
         updated.put(name, value);
       }
     });
@@ -64,18 +66,15 @@ final class RefusedParameters {
   }
 
   private Set<String> rejectedNames(List<String> commandLine) {
-    List<String> words = new ArrayList<>();
-    words.add(settings.tool("postgres").toString());
-    words.add("-D");
-    words.add(settings.dataDirectory().toString());
-    words.addAll(commandLine);
+    List<String> command = settings.command("postgres", "-D", settings.dataDirectory().toString());
+    command.addAll(commandLine);
     // The errors are parsed, but the configuration may select another language.
-    words.add("--lc_messages=C");
-    words.add("-C");
-    words.add("port");
+    command.add("--lc_messages=C");
+    command.add("-C");
+    command.add("port");
     Set<String> names = new TreeSet<>();
     try {
-      PostgresTool.Result result = PostgresTool.run(words, Map.of(), LIMIT);
+      PostgresTool.Result result = PostgresTool.run(command, Map.of(), LIMIT);
       if (!result.ok()) {
         Matcher name = NAME.matcher(result.output());
         while (name.find()) {
@@ -83,7 +82,7 @@ final class RefusedParameters {
         }
       }
     } catch (PortFailure e) {
-      LOG.warn("the server does not say why it did not start: {}", e.getMessage());
+      LOG.warn("could not determine why PostgreSQL failed to start: {}", e.getMessage());
     }
     return names;
   }

@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres.configuration;
 import dev.ordeal.agent.configuration.GeneratedConfiguration;
 import dev.ordeal.agent.configuration.GeneratedConfiguration.RunningServer;
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,11 +48,12 @@ public final class RunningServerDescription {
   }
 
   /**
-   * @throws PortFailure when the server does not answer or the user is no superuser
+   * @throws PortFailure when the server does not answer or the user is not a superuser
    */
   public RunningServer answer() {
     if (!query("SELECT pg_catalog.current_setting('is_superuser')").equals(List.of("on"))) {
-      throw new PortFailure.Refused("a superuser has to ask, as postgres");
+      throw new PortFailure.Refused(
+          "the user is not a superuser; connect as one, for example with --dsn user=postgres");
     }
     Map<String, String> parameters = new LinkedHashMap<>();
     for (String line : query(PARAMETERS)) {
@@ -77,7 +79,7 @@ public final class RunningServerDescription {
   }
 
   private List<String> query(String statement) {
-    List<String> words =
+    List<String> command =
         new ArrayList<>(
             List.of(
                 "psql",
@@ -87,10 +89,10 @@ public final class RunningServerDescription {
                 "--no-align",
                 // A parameter may have several lines.
                 "--record-separator-zero"));
-    words.add("--command=" + statement);
-    words.add("--dbname=" + (dsn.isEmpty() ? "dbname=postgres" : dsn));
+    command.add("--command=" + statement);
+    command.add("--dbname=" + (dsn.isEmpty() ? "dbname=postgres" : dsn));
     return Pattern.compile("\0")
-        .splitAsStream(PostgresTool.runOrFail(words, environment, LIMIT))
+        .splitAsStream(PostgresTool.runOrFail(command, environment, LIMIT))
         .map(String::strip)
         .filter(row -> !row.isEmpty())
         .toList();
@@ -105,7 +107,11 @@ public final class RunningServerDescription {
           .map(program -> String.valueOf(Path.of(program).getParent()))
           .orElse("");
     } catch (IOException | NumberFormatException e) {
-      throw new PortFailure.Refused("the server's data is not of this machine, or not readable", e);
+      throw new PortFailure.Refused(
+          "could not read postmaster.pid in "
+              + data
+              + "; run this on the host of the server as its user",
+          e);
     }
   }
 
@@ -120,7 +126,7 @@ public final class RunningServerDescription {
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
           .toList();
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot read " + own, e);
+      throw FileFailure.of("read " + own, e);
     }
   }
 }

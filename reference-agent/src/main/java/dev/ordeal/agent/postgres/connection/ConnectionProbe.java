@@ -14,12 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens a new connection now and then, in the background. If only the postmaster hangs, open
+ * Periodically opens a new connection, in the background. If only the postmaster hangs, open
  * sessions go on, the agent's own included, but no client can connect any more.
  *
  * <p>The connection ends before the login, so it takes none of {@code max_connections} and costs
- * the server one short-lived process. Whatever the server says is an answer, such as that it has
- * too many clients or is starting; so is a refused or closed connection.
+ * the server one short-lived process. Any response counts as an answer, such as that it has too
+ * many clients or is starting; so is a refused or closed connection.
  */
 public final class ConnectionProbe {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionProbe.class);
@@ -28,7 +28,7 @@ public final class ConnectionProbe {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * Asks for encryption by GSSAPI. If the client leaves after the answer, the server logs nothing,
+   * Requests GSSAPI encryption. If the client leaves after the answer, the server logs nothing,
    * unlike after a request for TLS.
    */
   private static final byte[] REQUEST = {0, 0, 0, 8, 0x04, (byte) 0xd2, 0x16, 0x30};
@@ -65,7 +65,7 @@ public final class ConnectionProbe {
     }
   }
 
-  /** For how long new connections to this server process have waited in vain. */
+  /** For how long new connections to this server process have gone unanswered. */
   public Duration unansweredFor() {
     return connections.unansweredFor(state.starts());
   }
@@ -77,7 +77,7 @@ public final class ConnectionProbe {
       connections.answered(world.monotonic());
     } else {
       connections.unanswered(limit, starts);
-      LOG.warn("the server has not answered a new connection for {} s", limit.toSeconds());
+      LOG.warn("PostgreSQL did not answer a new connection within {} s", limit.toSeconds());
     }
   }
 

@@ -23,11 +23,11 @@ public final class LeaderConnection {
 
   /**
    * The timelines of the first host that answers. For the remote source of a standby cluster only a
-   * primary is accepted: the history of a standby may be outdated (contract, section 6).
+   * primary is accepted: the history of a standby may be outdated.
    */
   public static TimelineFork.There timelines(ServerSettings settings, Upstream leader)
       throws SQLException {
-    SQLException last = new SQLException("no host of " + leader.name() + " is known");
+    SQLException last = new SQLException("the address of " + leader.name() + " is unknown");
     for (String host : leader.hosts()) {
       try {
         return timelines(settings, host, leader.port(), leader.remote());
@@ -46,7 +46,7 @@ public final class LeaderConnection {
       // own timeline.
       boolean isPrimary = isPrimary(statement);
       if (onlyPrimary && !isPrimary) {
-        throw new SQLException(host + " is no primary");
+        throw new SQLException(host + " is not a primary");
       }
       int timeline = timeline(statement);
       return new TimelineFork.There(
@@ -108,7 +108,7 @@ public final class LeaderConnection {
   static int timeline(Statement statement) throws SQLException {
     try (ResultSet rows = statement.executeQuery("IDENTIFY_SYSTEM")) {
       if (!rows.next()) {
-        throw new SQLException("IDENTIFY_SYSTEM answered nothing");
+        throw new SQLException("IDENTIFY_SYSTEM returned no row");
       }
       return rows.getInt(2);
     }

@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
 
-/**
- * Address of the local server: TCP, or a Unix socket with {@code use_unix_socket} (contract,
- * section 1.6).
- */
+/** Address of the local server: TCP, or a Unix socket with {@code use_unix_socket}. */
 public final class LocalAddress {
   private final ServerSettings settings;
   private final Supplier<Path> socketDirectory;

@@ -7,6 +7,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,7 @@ public final class LocalSession implements AutoCloseable {
   private final boolean unlimited;
   private @Nullable Connection connection;
 
-  /** Work on a connection. */
-  public interface Work<T> {
+  private interface Work<T> {
     T on(Connection connection) throws SQLException;
   }
 
@@ -57,7 +58,7 @@ public final class LocalSession implements AutoCloseable {
     this.unlimited = unlimited;
   }
 
-  public synchronized <T> T use(Work<T> work) throws SQLException {
+  private synchronized <T> T use(Work<T> work) throws SQLException {
     Connection used = open();
     try {
       return work.on(used);
@@ -88,6 +89,25 @@ public final class LocalSession implements AutoCloseable {
           return rows.next() && rows.getString(1) != null ? rows.getString(1) : "";
         }
       }
+    });
+  }
+
+  /** Reads the current row of a result. */
+  public interface RowReader<T> {
+    T read(ResultSet row) throws SQLException;
+  }
+
+  /** All rows of a query. */
+  public <T> List<T> rows(String sql, RowReader<T> reader) throws SQLException {
+    return use(each -> {
+      List<T> rows = new ArrayList<>();
+      try (Statement statement = each.createStatement();
+          ResultSet result = statement.executeQuery(sql)) {
+        while (result.next()) {
+          rows.add(reader.read(result));
+        }
+      }
+      return rows;
     });
   }
 

@@ -62,7 +62,8 @@ public final class PemSocketFactory extends WrappedFactory {
     int mode = (Integer) Files.getAttribute(key, "unix:mode");
     boolean ownedByRoot = Files.getAttribute(key, "unix:uid").equals(0);
     if ((mode & (ownedByRoot ? FORBIDDEN_MODE_OF_ROOT : FORBIDDEN_MODE)) != 0) {
-      throw new IOException(key + " can be read by others; take that right away: chmod 600");
+      throw new IOException(
+          "private key file " + key + " has group or world access; run chmod 600 on it");
     }
   }
 }

@@ -215,7 +215,7 @@ public final class ServerQuery {
     return text("archive").filter(each -> !each.isEmpty()).map(each -> "in archive recovery");
   }
 
-  /** Start time with minutes in the offset, as in the contract. */
+  /** Start time with minutes in the offset, as Patroni reports it. */
   String startTime() {
     String text = text("start").orElse("");
     return text.matches(".*[+-][0-9]{2}") ? text + ":00" : text;

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class StandbyPosition {
   private static final Logger LOG = LoggerFactory.getLogger(StandbyPosition.class);
 
-  /** Asks the server which timeline it is replaying; that needs a new connection. */
+  /** Queries the timeline that the server is replaying; that needs a new connection. */
   public interface ReplayedTimeline {
-    int ask() throws SQLException;
+    int query() throws SQLException;
   }
 
   private final TimelineFiles files;
@@ -38,7 +38,7 @@ public final class StandbyPosition {
   // All of these describe the server that was started at this time.
   private String started = "";
   private int replaying;
-  private Optional<Lsn> askedAt = Optional.empty();
+  private Optional<Lsn> queriedAt = Optional.empty();
   private Optional<Integer> received = Optional.empty();
   private WalEnd walEnd;
   private String lastProblem = "";
@@ -58,7 +58,7 @@ public final class StandbyPosition {
     if (!answer.startTime().equals(started)) {
       started = answer.startTime();
       replaying = 0;
-      askedAt = Optional.empty();
+      queriedAt = Optional.empty();
       received = Optional.empty();
       walEnd = new WalEnd(files.folder());
     }
@@ -77,9 +77,9 @@ public final class StandbyPosition {
 
   private ServerQuery complete(ServerQuery answer, Lsn replayed) throws IOException, SQLException {
     List<Integer> passed = files.startedBefore(replaying, replayed);
-    if (!passed.isEmpty() && !askedAt.equals(Optional.of(replayed))) {
-      replaying = replayedTimeline.ask();
-      askedAt = Optional.of(replayed);
+    if (!passed.isEmpty() && !queriedAt.equals(Optional.of(replayed))) {
+      replaying = replayedTimeline.query();
+      queriedAt = Optional.of(replayed);
       passed = files.startedBefore(replaying, replayed);
     }
     if (followsOneOf(passed, answer)) {

@@ -4,9 +4,9 @@ import dev.ordeal.world.Moment;
 import java.time.Duration;
 
 /**
- * When the next new connection to the server is due, and for how long the last ones have waited in
- * vain. That is the sum of the waits and not the time since the first, in which the agent or the
- * machine may have been stopped. The simulated server is judged by it too.
+ * When the next new connection to the server is due, and for how long the last ones have gone
+ * unanswered. That is the sum of the waits and not the time since the first, in which the agent or
+ * the machine may have been stopped. The simulated server uses this class too.
  */
 public final class UnansweredConnections {
   /** The wait for an answer. A loaded machine may take seconds to start a process. */
@@ -42,7 +42,7 @@ public final class UnansweredConnections {
   }
 
   /**
-   * A connection has waited in vain.
+   * A connection was not answered.
    *
    * @param starts number of server starts before it
    */
@@ -51,9 +51,10 @@ public final class UnansweredConnections {
   }
 
   /**
-   * For how long the last connections have waited in vain.
+   * For how long the last connections have gone unanswered.
    *
-   * @param starts number of server starts until now; a new server process is not held responsible
+   * @param starts number of server starts until now; waits for an earlier server process do not
+   *     count
    */
   public Duration unansweredFor(long starts) {
     Waits waits = last;

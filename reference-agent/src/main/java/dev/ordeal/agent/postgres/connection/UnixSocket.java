@@ -19,6 +19,10 @@ import java.nio.file.Path;
 /**
  * Wraps a Unix socket connection as a {@link Socket}, the only type that the JDBC driver accepts.
  * TCP options have no effect.
+ *
+ * <p>The JDK has only channels for Unix sockets. junixsocket provides such a class, but its first
+ * connection costs about 7 MiB, nearly all of the agent's remaining memory budget, and it has to
+ * extract a native library into a directory that is writable and executable.
  */
 final class UnixSocket extends Socket {
   private static final int BUFFER = 8192;
@@ -40,7 +44,7 @@ final class UnixSocket extends Socket {
     try {
       channel.configureBlocking(false);
       if (!channel.connect(UnixDomainSocketAddress.of(file))) {
-        throw new SocketTimeoutException(file + " takes no connections");
+        throw new SocketTimeoutException(file + " does not accept connections: its queue is full");
       }
       Selector readable = Selector.open();
       Selector writable = Selector.open();

@@ -1,10 +1,11 @@
 package dev.ordeal.agent.postgres.control;
 
+import dev.ordeal.agent.configuration.ParameterChanges;
+import dev.ordeal.agent.configuration.SettingRow;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
-import dev.ordeal.agent.postgres.configuration.PendingRestart;
 import dev.ordeal.agent.postgres.connection.LocalSession;
 import dev.ordeal.world.Moment;
 import java.sql.SQLException;
@@ -43,7 +44,7 @@ public final class ConfigurationReload {
     if (valid && parts.postmaster().isAlive()) {
       if (!parts.configuration().knowsSynchronousNames()) {
         throw new PortFailure.Unavailable(
-            "the server has not reported its synchronous standbys yet");
+            "waiting for PostgreSQL to report synchronous_standby_names");
       }
       boolean replica = parts.directory().hasStandbySignal();
       boolean decided = !replica || parts.configuration().knowsUpstream();
@@ -79,7 +80,8 @@ public final class ConfigurationReload {
   /** A server that has ended meanwhile reads its files at the next start. */
   private void requestReload() {
     if (!parts.postmaster().signal(parts.settings(), "HUP") && parts.postmaster().isAlive()) {
-      throw new PortFailure.Unavailable("the server could not be told to reload its configuration");
+      throw new PortFailure.Unavailable(
+          "could not send SIGHUP to PostgreSQL to reload its configuration");
     }
   }
 
@@ -112,7 +114,9 @@ public final class ConfigurationReload {
           nextPendingCheck = parts.world().monotonic().plus(RELOAD_TIME);
           return pending;
         }
-        pending = PendingRestart.read(work, parts.configuration().wanted());
+        pending =
+            ParameterChanges.pendingRestart(
+                parts.configuration().wanted(), work.rows(SettingRow.QUERY, SettingRow::read));
         nextPendingCheck = null;
       } catch (SQLException e) {
         nextPendingCheck = parts.world().monotonic().plus(RELOAD_TIME);

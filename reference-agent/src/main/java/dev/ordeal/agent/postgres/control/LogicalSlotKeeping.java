@@ -46,7 +46,8 @@ public final class LogicalSlotKeeping {
           && hasLogicalWalLevel()
           && parts.slotCopies().fetch(leader.orElseThrow(), plan.toCopy());
     } catch (SQLException e) {
-      throw new PortFailure.Unavailable("cannot keep the logical slots: " + e.getMessage(), e);
+      throw new PortFailure.Unavailable(
+          "could not update the logical replication slots: " + e.getMessage(), e);
     }
   }
 

@@ -67,12 +67,12 @@ public final class ReplicaStreaming {
     try {
       while (!parts.sessions().work().text(RECEIVERS).equals("0")) {
         if (parts.world().monotonic().isAfter(end)) {
-          throw new PortFailure.Unavailable("the server does not stop receiving");
+          throw new PortFailure.Unavailable("timed out waiting for the WAL receiver to stop");
         }
         parts.pauseBetweenChecks();
       }
     } catch (SQLException e) {
-      throw new PortFailure.Unavailable("cannot stop receiving: " + e.getMessage(), e);
+      throw new PortFailure.Unavailable("could not stop the WAL receiver: " + e.getMessage(), e);
     }
   }
 }

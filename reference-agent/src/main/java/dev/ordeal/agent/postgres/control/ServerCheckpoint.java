@@ -22,7 +22,7 @@ public final class ServerCheckpoint {
         LocalSession.withoutTimeout(parts.settings(), parts.address(), "Patroni heartbeat")) {
       session.execute("CHECKPOINT");
     } catch (SQLException e) {
-      throw new PortFailure.Unavailable("cannot write a checkpoint: " + e.getMessage(), e);
+      throw new PortFailure.Unavailable("CHECKPOINT failed: " + e.getMessage(), e);
     }
   }
 
@@ -31,7 +31,7 @@ public final class ServerCheckpoint {
     try {
       parts.sessions().work().execute(CANCEL);
     } catch (SQLException e) {
-      throw new PortFailure.Unavailable("cannot cancel the checkpoint: " + e.getMessage(), e);
+      throw new PortFailure.Unavailable("could not cancel the checkpoint: " + e.getMessage(), e);
     }
   }
 }

@@ -30,7 +30,7 @@ public final class ServerPromotion {
       awaitEndOfRecovery(parts.sessions().work());
     } catch (SQLException e) {
       parts.directory().removePromoteSignal();
-      throw new PortFailure.Unavailable("cannot promote: " + e.getMessage(), e);
+      throw new PortFailure.Unavailable("could not promote PostgreSQL: " + e.getMessage(), e);
     }
     inspection.promoted();
     parts.configuration().streamFrom(Optional.empty());
@@ -45,7 +45,7 @@ public final class ServerPromotion {
   private void awaitEndOfRecovery(LocalSession work) throws SQLException {
     String backend = work.text("SELECT CASE WHEN pg_promote(false) THEN pg_backend_pid() END");
     if (backend.isEmpty()) {
-      throw new SQLException("the server could not be told");
+      throw new SQLException("pg_promote() could not signal the postmaster");
     }
     String inRecovery = backend;
     while (inRecovery.equals(backend)) {
@@ -53,7 +53,7 @@ public final class ServerPromotion {
       inRecovery = work.text("SELECT CASE WHEN pg_is_in_recovery() THEN pg_backend_pid() END");
     }
     if (!inRecovery.isEmpty()) {
-      throw new SQLException("the session in which that was asked has ended");
+      throw new SQLException("PostgreSQL restarted its processes during the promotion");
     }
   }
 }

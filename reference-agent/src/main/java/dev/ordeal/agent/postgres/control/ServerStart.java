@@ -8,7 +8,6 @@ import dev.ordeal.agent.postgres.configuration.ConfigurationFolder;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -47,7 +46,7 @@ public final class ServerStart {
    */
   private void requireStopped() {
     if (parts.postmaster().isAlive()) {
-      throw new PortFailure.Refused("the server runs already");
+      throw new PortFailure.Refused("PostgreSQL is already running");
     }
   }
 
@@ -62,7 +61,8 @@ public final class ServerStart {
     parts.directory().writeStandbySignal(replica);
     parts.configuration().write(replica);
     if (!mayStart.getAsBoolean()) {
-      throw new PortFailure.Refused("not started as a primary: leadership was lost meanwhile");
+      throw new PortFailure.Refused(
+          "did not start PostgreSQL as a primary: this node has lost the leader key");
     }
     launch(replica ? parts.controlFile().read() : Optional.empty(), ServerState.STARTING, limit);
     parts.state().become(ServerState.RUNNING);
@@ -75,17 +75,15 @@ public final class ServerStart {
    * @param control control data of a replica: some parameters must not be lower than on its primary
    */
   public void launch(Optional<ControlData> control, ServerState starting, Duration limit) {
-    List<String> words = new ArrayList<>();
-    words.add(parts.settings().tool("postgres").toString());
-    words.add("-D");
-    words.add(parts.directory().path().toString());
+    List<String> command =
+        parts.settings().command("postgres", "-D", parts.directory().path().toString());
     List<String> commandLine = parts.configuration().commandLine(control);
-    words.addAll(commandLine);
+    command.addAll(commandLine);
     reload.onServerStart();
-    // Connections to the server before this one would fail once, as if this one did not answer.
+    // A connection to the previous server process would fail once and look like a missing answer.
     parts.sessions().close();
     parts.state().starting(starting);
-    parts.postmaster().start(words);
+    parts.postmaster().start(command);
     Moment end = parts.world().monotonic().plus(limit);
     while (!parts.postmaster().takesConnections()) {
       if (!parts.postmaster().isAlive()) {
@@ -97,10 +95,10 @@ public final class ServerStart {
           }
           parts.state().become(ServerState.START_FAILED);
         }
-        throw new PortFailure.Refused("the server ended while it was starting" + missingFile());
+        throw new PortFailure.Refused("PostgreSQL exited during startup" + missingFile());
       }
       if (parts.world().monotonic().isAfter(end)) {
-        throw new PortFailure.Unavailable("the server is still starting");
+        throw new PortFailure.Unavailable("PostgreSQL is still starting");
       }
       parts.pauseBetweenChecks();
     }
@@ -109,7 +107,7 @@ public final class ServerStart {
   private String missingFile() {
     return new ConfigurationFolder(parts.settings())
         .missingCustom()
-        .map(file -> ": there is no file " + file + ", which custom_conf names")
-        .orElse("");
+        .map(file -> ": custom_conf file " + file + " does not exist")
+        .orElse("; see the PostgreSQL log");
   }
 }

@@ -82,7 +82,7 @@ public final class ServerStop {
     return parts.state().get() == ServerState.STOPPING || !parts.postmaster().isAlive();
   }
 
-  /** Asked beforehand, since a server that is stopping answers no query. */
+  /** Queried beforehand, since a server that is stopping answers no query. */
   private List<ProcessHandle> logicalSenders() {
     try {
       return Pattern.compile("\\d+")

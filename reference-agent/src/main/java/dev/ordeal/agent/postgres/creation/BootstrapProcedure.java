@@ -57,7 +57,8 @@ public final class BootstrapProcedure {
       throw e;
     } catch (SQLException e) {
       failed(isCustom);
-      throw new PortFailure.Refused("cannot create the roles: " + e.getMessage(), e);
+      throw new PortFailure.Refused(
+          "could not create the roles of the new cluster: " + e.getMessage(), e);
     }
   }
 
@@ -78,7 +79,8 @@ public final class BootstrapProcedure {
     serverStart.launch(parts.controlFile().read(), ServerState.BOOTSTRAP_STARTING, RECOVERY);
     while (!parts.directory().isInProduction()) {
       if (!parts.postmaster().isAlive()) {
-        throw new PortFailure.Refused("the server ended before its recovery did");
+        throw new PortFailure.Refused(
+            "PostgreSQL exited before it finished recovery; see the PostgreSQL log");
       }
       parts.pauseBetweenChecks();
     }

@@ -3,12 +3,11 @@ package dev.ordeal.agent.postgres.creation;
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.ConnectionStrings;
 import dev.ordeal.agent.configuration.CustomMethod;
-import dev.ordeal.agent.configuration.HostAndPort;
 import dev.ordeal.agent.configuration.ShellWords;
-import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.postgres.configuration.ConfigurationFiles;
 import dev.ordeal.agent.postgres.connection.LocalAddress;
 import dev.ordeal.agent.postgres.connection.LocalSession;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
@@ -27,7 +26,7 @@ import java.util.TreeMap;
 
 /**
  * Creates the data directory of a new cluster with initdb or a custom method, and its roles once
- * the server accepts writes (contract, section 7.1).
+ * the server accepts writes.
  */
 final class NewCluster {
   private static final Duration LONG = Duration.ofHours(12);
@@ -62,7 +61,7 @@ final class NewCluster {
       PostgresTool.runOrFail(
           custom()
               .get()
-              .words(List.of("--scope=" + settings.scope(), "--datadir=" + directory.path())),
+              .commandLine(List.of("--scope=" + settings.scope(), "--datadir=" + directory.path())),
           Map.of(),
           LONG);
     } else {
@@ -76,21 +75,19 @@ final class NewCluster {
       Path password = Files.createTempFile("ordeal-agent", ".pw");
       try {
         Files.writeString(password, settings.logins().superuser().password().orElse("") + "\n");
-        List<String> words = new ArrayList<>();
-        words.add(settings.tool("initdb").toString());
-        words.add("--pgdata=" + directory.path());
+        List<String> command = settings.command("initdb", "--pgdata=" + directory.path());
         // If an option is repeated, the last one wins: the agent's superuser must take precedence.
-        words.addAll(bootstrap.initdbOptions());
-        words.add("--username=" + settings.logins().superuser().name());
+        command.addAll(bootstrap.initdbOptions());
+        command.add("--username=" + settings.logins().superuser().name());
         if (settings.logins().superuser().password().isPresent()) {
-          words.add("--pwfile=" + password);
+          command.add("--pwfile=" + password);
         }
-        PostgresTool.runOrFail(words, Map.of(), SHORT);
+        PostgresTool.runOrFail(command, Map.of(), SHORT);
       } finally {
         Files.deleteIfExists(password);
       }
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write initdb's password file: " + e, e);
+      throw FileFailure.of("write the password file for initdb", e);
     }
   }
 
@@ -111,7 +108,7 @@ final class NewCluster {
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write " + rules + ": " + e, e);
+      throw FileFailure.of("write " + rules, e);
     }
   }
 
@@ -138,20 +135,17 @@ final class NewCluster {
    * @param commandLine the server's arguments
    */
   void setSuperuserPassword(List<String> commandLine) {
-    List<String> words = new ArrayList<>();
-    words.add(settings.tool("postgres").toString());
-    words.add("--single");
-    words.add("-D");
-    words.add(directory.path().toString());
-    words.addAll(commandLine);
-    words.add("template1");
+    List<String> command =
+        settings.command("postgres", "--single", "-D", directory.path().toString());
+    command.addAll(commandLine);
+    command.add("template1");
     // One of the two statements always fails; the next login shows whether the other succeeded.
     String statements =
         ClusterRoles.create(settings.logins().superuser(), SUPERUSER)
             + "\n"
             + ClusterRoles.alter(settings.logins().superuser(), SUPERUSER)
             + "\n";
-    PostgresTool.run(words, Map.of(), SHORT, statements);
+    PostgresTool.run(command, Map.of(), SHORT, statements);
   }
 
   /** Runs {@code post_bootstrap}, then creates the replication and rewind roles. */
@@ -182,32 +176,25 @@ final class NewCluster {
         exists ? ClusterRoles.alter(user, attributes) : ClusterRoles.create(user, attributes));
   }
 
-  private void runPostBootstrap(String command) {
-    List<String> words = new ArrayList<>(ShellWords.of(command));
-    words.add(ConnectionStrings.text(connection()));
+  private void runPostBootstrap(String script) {
+    List<String> command = new ArrayList<>(ShellWords.of(script));
+    command.add(ConnectionStrings.text(connection()));
     ServerSettings.User user = settings.logins().superuser();
-    String line =
-        ConnectionStrings.passwordLine(
-            new HostAndPort("*", settings.address().port()),
-            user.name(),
-            user.password().orElse(""));
-    try {
-      ConfigurationFiles.replace(settings.logins().pgpass(), line + "\n");
-    } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write " + settings.logins().pgpass() + ": " + e, e);
-    }
+    ConfigurationFiles.writePassword(
+        settings.logins().pgpass(), user, List.of("*"), settings.address().port());
     Map<String, String> variables = new TreeMap<>();
     variables.put("PGPASSFILE", settings.logins().pgpass().toString());
     variables.put("PGOPTIONS", "-c synchronous_commit=local -c statement_timeout=0");
-    PostgresTool.runOrFail(words, variables, LONG);
+    PostgresTool.runOrFail(command, variables, LONG);
   }
 
   private SequencedMap<String, String> connection() {
-    SequencedMap<String, String> words = new TreeMap<>(settings.logins().superuser().connection());
-    words.put("host", address.host());
-    words.put("port", Integer.toString(settings.address().port()));
-    words.put("user", settings.logins().superuser().name());
-    words.put("dbname", settings.logins().database());
-    return words;
+    SequencedMap<String, String> options =
+        new TreeMap<>(settings.logins().superuser().connection());
+    options.put("host", address.host());
+    options.put("port", Integer.toString(settings.address().port()));
+    options.put("user", settings.logins().superuser().name());
+    options.put("dbname", settings.logins().database());
+    return options;
   }
 }

@@ -22,7 +22,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates a replica's data directory by a copy or pg_rewind (contract, 6 and 7.2). */
+/** Creates a replica's data directory by a copy or pg_rewind. */
 public final class ReplicaCreation {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaCreation.class);
   private static final Duration LONG = Duration.ofHours(12);
@@ -122,7 +121,9 @@ public final class ReplicaCreation {
     if (configuration.parameter("wal_sender_timeout").isEmpty()) {
       source.ifPresent(ConnectionStrings::waitForCopy);
     }
-    PortFailure last = new PortFailure.Refused("no method to create a replica is configured");
+    PortFailure last =
+        new PortFailure.Refused(
+            "no usable method to create a replica; check create_replica_methods");
     for (String method : methods) {
       try {
         CustomMethod custom = settings.replicaMethods().custom().get(method);
@@ -141,26 +142,23 @@ public final class ReplicaCreation {
 
   private void baseBackup(Optional<SortedMap<String, String>> source) {
     if (source.isEmpty()) {
-      throw new PortFailure.Refused("pg_basebackup needs a host to copy from");
+      throw new PortFailure.Refused("cannot run pg_basebackup: the source has no known host");
     }
     String from = ConnectionStrings.text(source.get());
     requireReachable(from);
     directory.beginCopy();
     directory.empty();
-    List<String> words = new ArrayList<>();
-    words.add(settings.tool("pg_basebackup").toString());
-    words.add("--pgdata=" + directory.path());
-    words.add("-X");
-    words.add("stream");
-    words.add("--dbname=" + from);
-    words.addAll(settings.replicaMethods().baseBackupOptions());
-    PostgresTool.runOrFail(words, passwordOf(settings.logins().replication()), LONG);
+    List<String> command =
+        settings.command(
+            "pg_basebackup", "--pgdata=" + directory.path(), "-X", "stream", "--dbname=" + from);
+    command.addAll(settings.replicaMethods().baseBackupOptions());
+    PostgresTool.runOrFail(command, passwordOf(settings.logins().replication()), LONG);
   }
 
   /** Checks the source before deleting the local data, which may be the last copy. */
   private void requireReachable(String source) {
     PostgresTool.runOrFail(
-        List.of(settings.tool("pg_isready").toString(), "--dbname=" + source, "--timeout=5"),
+        settings.command("pg_isready", "--dbname=" + source, "--timeout=5"),
         Map.of(),
         ANSWER_LIMIT);
   }
@@ -176,8 +174,8 @@ public final class ReplicaCreation {
             "--role=replica",
             "--datadir=" + directory.path(),
             "--connstring=" + source.map(ConnectionStrings::text).orElse(""));
-    List<String> words = method.words(own);
-    PostgresTool.runOrFail(words, passwordOf(settings.logins().replication()), LONG);
+    List<String> command = method.commandLine(own);
+    PostgresTool.runOrFail(command, passwordOf(settings.logins().replication()), LONG);
   }
 
   /**
@@ -189,15 +187,16 @@ public final class ReplicaCreation {
     SortedMap<String, String> source =
         connection(leader.host(), leader.port(), settings.logins().rewind());
     source.put(ConnectionStrings.WHICH_SERVER, "read-write");
-    List<String> words = new ArrayList<>();
-    words.add(settings.tool("pg_rewind").toString());
-    words.add("--target-pgdata=" + directory.path());
-    words.add("--source-server=" + ConnectionStrings.text(source));
-    words.addAll(configuration.forRewind());
+    List<String> command =
+        settings.command(
+            "pg_rewind",
+            "--target-pgdata=" + directory.path(),
+            "--source-server=" + ConnectionStrings.text(source));
+    command.addAll(configuration.forRewind());
     directory.writeStandbySignal(false);
     directory.unfinished().begin("pg_rewind from " + leader.name());
     PostgresTool.Result result =
-        PostgresTool.run(words, passwordOf(settings.logins().rewind()), LONG);
+        PostgresTool.run(command, passwordOf(settings.logins().rewind()), LONG);
     boolean wrote = result.output().contains(REWIND_WRITES);
     slotCopies.forget();
     if (result.ok() && wrote) {
@@ -208,7 +207,7 @@ public final class ReplicaCreation {
     if (result.ok() || !wrote) {
       directory.unfinished().end();
     }
-    PostgresTool.requireSuccess(words, result);
+    PostgresTool.requireSuccess(command, result);
     if (wrote) {
       requestWalRecord(leader);
     }
@@ -224,22 +223,26 @@ public final class ReplicaCreation {
         Statement statement = session.createStatement()) {
       statement.execute("SELECT pg_logical_emit_message(false, 'rewound', '')");
     } catch (SQLException e) {
-      LOG.warn("{} was not asked to write: {}", leader.name(), e.getMessage());
+      LOG.warn(
+          "could not write a WAL record on {} after pg_rewind; this replica may not start until the"
+              + " primary writes: {}",
+          leader.name(),
+          e.getMessage());
     }
   }
 
   private SortedMap<String, String> connection(String host, int port, ServerSettings.User user) {
-    SortedMap<String, String> words = new TreeMap<>(user.connection());
-    words.put("host", host);
-    words.put("port", Integer.toString(port));
-    words.put("user", user.name());
-    words.put("dbname", settings.logins().database());
-    words.put("connect_timeout", "5");
-    ConnectionStrings.endWithPeer(words);
+    SortedMap<String, String> options = new TreeMap<>(user.connection());
+    options.put("host", host);
+    options.put("port", Integer.toString(port));
+    options.put("user", user.name());
+    options.put("dbname", settings.logins().database());
+    options.put("connect_timeout", "5");
+    ConnectionStrings.endWithPeer(options);
     if (host.contains(",")) {
-      words.put(ConnectionStrings.WHICH_SERVER, "read-write");
+      options.put(ConnectionStrings.WHICH_SERVER, "read-write");
     }
-    return words;
+    return options;
   }
 
   private static int port(URI address) {

@@ -66,8 +66,8 @@ public final class Callbacks {
   }
 
   private void launch(String action, MemberRole role) {
-    String command = settings.commands().callbacks().get(action);
-    if (command == null || command.isBlank()) {
+    String script = settings.commands().callbacks().get(action);
+    if (script == null || script.isBlank()) {
       return;
     }
     running.forEach((before, process) -> {
@@ -77,12 +77,12 @@ public final class Callbacks {
         PostgresTool.kill(process);
       }
     });
-    List<String> words = new ArrayList<>(ShellWords.of(command));
-    words.addAll(List.of(action, role.text(), settings.scope()));
+    List<String> command = new ArrayList<>(ShellWords.of(script));
+    command.addAll(List.of(action, role.text(), settings.scope()));
     try {
-      running.put(action, PostgresTool.builder(words).inheritIO().start());
+      running.put(action, PostgresTool.builder(command).inheritIO().start());
     } catch (IOException e) {
-      LOG.error("cannot run the callback {}: {}", action, e.getMessage());
+      LOG.error("could not run callback {}: {}", action, e.getMessage());
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.ordeal.agent.postgres.process;
 import dev.ordeal.agent.configuration.KnownParameters;
 import dev.ordeal.agent.cycle.PortFailure;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,17 +32,18 @@ public final class InstalledServer {
     try {
       known = KnownParameters.of(print("--version"), print("--describe-config"));
     } catch (PortFailure.Refused e) {
-      LOG.warn("parameters of the server are not checked: {}", e.getMessage());
-      known = KnownParameters.UNASKED;
+      LOG.warn(
+          "PostgreSQL parameters will not be validated: {}; check postgresql.bin_dir",
+          e.getMessage());
+      known = KnownParameters.UNCHECKED;
     } catch (PortFailure.Unavailable e) {
-      return KnownParameters.UNASKED;
+      return KnownParameters.UNCHECKED;
     }
     parameters = known;
     return known;
   }
 
   private String print(String option) {
-    return PostgresTool.runOrFail(
-        List.of(settings.tool("postgres").toString(), option), Map.of(), LIMIT);
+    return PostgresTool.runOrFail(settings.command("postgres", option), Map.of(), LIMIT);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.postgres.process;
 
+import dev.ordeal.agent.configuration.ConfigurationReader;
 import dev.ordeal.agent.cycle.PortFailure;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,10 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Runs PostgreSQL's tools and user commands without the agent's environment variables (contract,
- * section 1.1).
- */
+/** Runs PostgreSQL's tools and user commands without the agent's environment variables. */
 public final class PostgresTool {
   private PostgresTool() {}
 
@@ -27,12 +25,10 @@ public final class PostgresTool {
   }
 
   /** Builds a process without the agent's variables. */
-  static ProcessBuilder builder(List<String> words) {
-    var builder = new ProcessBuilder(words);
+  static ProcessBuilder builder(List<String> command) {
+    var builder = new ProcessBuilder(command);
     Map<String, String> environment = builder.environment();
-    environment
-        .keySet()
-        .removeIf(name -> name.startsWith("PATRONI_") || name.equals("NOTIFY_SOCKET"));
+    environment.keySet().removeIf(ConfigurationReader::isAgentVariable);
     environment.put("LC_ALL", "C.UTF-8");
     environment.put("PGAPPNAME", "Patroni");
     return builder;
@@ -42,8 +38,8 @@ public final class PostgresTool {
    * Runs a command and returns its combined output and errors. Throws {@link
    * PortFailure.Unavailable} when it exceeds the limit.
    */
-  public static Result run(List<String> words, Map<String, String> variables, Duration limit) {
-    return run(words, variables, limit, "");
+  public static Result run(List<String> command, Map<String, String> variables, Duration limit) {
+    return run(command, variables, limit, "");
   }
 
   /**
@@ -52,8 +48,8 @@ public final class PostgresTool {
    * @param input a few lines, on standard input
    */
   public static Result run(
-      List<String> words, Map<String, String> variables, Duration limit, String input) {
-    return run(words, variables, limit, input, _ -> {});
+      List<String> command, Map<String, String> variables, Duration limit, String input) {
+    return run(command, variables, limit, input, _ -> {});
   }
 
   /**
@@ -62,12 +58,12 @@ public final class PostgresTool {
    * @param onStart receives the process, so that another task can {@link #kill} it
    */
   static Result run(
-      List<String> words,
+      List<String> command,
       Map<String, String> variables,
       Duration limit,
       String input,
       Consumer<Process> onStart) {
-    ProcessBuilder builder = builder(words).redirectErrorStream(true);
+    ProcessBuilder builder = builder(command).redirectErrorStream(true);
     builder.environment().putAll(variables);
     Path output = null;
     try {
@@ -84,15 +80,16 @@ public final class PostgresTool {
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
         kill(process);
         throw new PortFailure.Unavailable(
-            words.getFirst() + " took longer than " + limit.toSeconds() + " s");
+            command.getFirst() + " timed out after " + limit.toSeconds() + " s");
       }
       return new Result(
           process.exitValue(), Files.readString(output, StandardCharsets.UTF_8).strip());
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot run " + words.getFirst() + ": " + e.getMessage(), e);
+      throw new PortFailure.Refused(
+          "could not run " + command.getFirst() + ": " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new PortFailure.Unavailable(words.getFirst() + " was interrupted", e);
+      throw new PortFailure.Unavailable(command.getFirst() + " was interrupted", e);
     } finally {
       delete(output);
     }
@@ -109,15 +106,15 @@ public final class PostgresTool {
 
   /** As {@link #run}, but throws {@link PortFailure.Refused} when the command fails. */
   public static String runOrFail(
-      List<String> words, Map<String, String> variables, Duration limit) {
-    return requireSuccess(words, run(words, variables, limit));
+      List<String> command, Map<String, String> variables, Duration limit) {
+    return requireSuccess(command, run(command, variables, limit));
   }
 
   /** Returns the output; throws {@link PortFailure.Refused} when the command failed. */
-  public static String requireSuccess(List<String> words, Result result) {
+  public static String requireSuccess(List<String> command, Result result) {
     if (!result.ok()) {
       throw new PortFailure.Refused(
-          Path.of(words.getFirst()).getFileName() + " failed: " + reason(result.output()));
+          Path.of(command.getFirst()).getFileName() + " failed: " + reason(result.output()));
     }
     return result.output();
   }

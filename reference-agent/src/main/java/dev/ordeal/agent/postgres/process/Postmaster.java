@@ -59,17 +59,17 @@ public final class Postmaster {
       try {
         Files.deleteIfExists(file);
       } catch (IOException e) {
-        throw new PortFailure.Refused("cannot remove " + file + ": " + e, e);
+        throw FileFailure.of("remove " + file, e);
       }
     }
     return !alive;
   }
 
   /** Starts the server as a child process with the agent's output streams. */
-  public synchronized void start(List<String> words) {
+  public synchronized void start(List<String> command) {
     try {
       Process process =
-          PostgresTool.builder(words)
+          PostgresTool.builder(command)
               .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
               .redirectOutput(ProcessBuilder.Redirect.INHERIT)
               .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -77,7 +77,7 @@ public final class Postmaster {
       handle = process.toHandle();
       process.onExit().thenRun(() -> ended(process.toHandle()));
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot start the server: " + e.getMessage(), e);
+      throw new PortFailure.Refused("could not start PostgreSQL: " + e.getMessage(), e);
     }
   }
 
@@ -93,7 +93,7 @@ public final class Postmaster {
         .flatMap(ProcessHandle::of)
         .ifPresent(found -> {
           handle = found;
-          world.group("postmaster").spawn("await its end", () -> await(found));
+          world.group("postmaster").spawn("wait for the postmaster to exit", () -> await(found));
         });
   }
 
@@ -148,7 +148,9 @@ public final class Postmaster {
 
   /** Whether the server accepts connections, perhaps read-only. */
   public boolean takesConnections() {
-    return status().filter(word -> word.equals("ready") || word.equals("standby")).isPresent();
+    return status()
+        .filter(status -> status.equals("ready") || status.equals("standby"))
+        .isPresent();
   }
 
   /** Sends a signal to the postmaster only; returns whether it was sent. */
@@ -156,7 +158,7 @@ public final class Postmaster {
     return pid()
         .filter(pid ->
             PostgresTool.run(
-                    List.of(settings.tool("pg_ctl").toString(), "kill", name, Long.toString(pid)),
+                    settings.command("pg_ctl", "kill", name, Long.toString(pid)),
                     java.util.Map.of(),
                     Duration.ofSeconds(5))
                 .ok())

@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres.process;
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.CustomMethod;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,8 +181,12 @@ public final class ServerSettings {
     }
   }
 
-  public Path tool(String name) {
-    return programs.folder.resolve(programs.names.getOrDefault(name, name));
+  /** A mutable command line that runs one of PostgreSQL's programs. */
+  public List<String> command(String program, String... arguments) {
+    List<String> command = new ArrayList<>(List.of(arguments));
+    command.addFirst(
+        programs.folder.resolve(programs.names.getOrDefault(program, program)).toString());
+    return command;
   }
 
   /** {@code pg_hba.conf}, unless a parameter names another file. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Locates the server's sockets (contract, section 1.6) and their lock files. */
+/** Locates the server's sockets and their lock files. */
 public final class SocketDirectory {
   /** Compiled-in defaults of Debian and of PostgreSQL. */
   private static final List<Path> DEFAULTS =

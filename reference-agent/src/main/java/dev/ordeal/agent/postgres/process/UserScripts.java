@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the user's commands before a promotion and before a stop (contract, sections 1.2 and 4.2),
- * without additional arguments and without the agent's environment variables.
+ * Runs the user's commands before a promotion and before a stop, without additional arguments and
+ * without the agent's environment variables.
  */
 public final class UserScripts {
   private static final Logger LOG = LoggerFactory.getLogger(UserScripts.class);
@@ -48,18 +48,18 @@ public final class UserScripts {
   public void beforeStop(StopMode mode, Duration limit) {
     Optional<String> beforeStop = commands.get().beforeStop().filter(line -> !line.isBlank());
     if (beforeStop.isPresent()) {
-      List<String> words = ShellWords.of(beforeStop.get());
+      List<String> command = ShellWords.of(beforeStop.get());
       try {
         if (mode == StopMode.IMMEDIATE) {
-          PostgresTool.builder(words).inheritIO().start();
+          PostgresTool.builder(command).inheritIO().start();
         } else {
-          PostgresTool.Result result = run(words, limit.dividedBy(2));
+          PostgresTool.Result result = run(command, limit.dividedBy(2));
           if (!result.ok()) {
-            LOG.warn("before_stop ended with exit code {}", result.code());
+            LOG.warn("before_stop failed with exit code {}", result.code());
           }
         }
       } catch (IOException | PortFailure e) {
-        LOG.warn("before_stop: {}", e.getMessage());
+        LOG.warn("before_stop failed: {}", e.getMessage());
       }
     }
   }
@@ -76,7 +76,7 @@ public final class UserScripts {
     return running.isPresent();
   }
 
-  private PostgresTool.Result run(List<String> words, Duration limit) {
-    return PostgresTool.run(words, Map.of(), limit, "", process -> last = Optional.of(process));
+  private PostgresTool.Result run(List<String> command, Duration limit) {
+    return PostgresTool.run(command, Map.of(), limit, "", process -> last = Optional.of(process));
   }
 }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /**
  * Plans the changes to permanent logical slots, so that a consumer can continue on the next leader
- * without losing changes (contract, section 6). Pure.
+ * without losing changes. Pure.
  *
  * <p>The leader creates the slots. A replica cannot create one at an earlier position, so it copies
  * the leader's slot and advances it with the leader's consumer.

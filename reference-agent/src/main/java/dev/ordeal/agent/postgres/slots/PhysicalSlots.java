@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Determines which physical replication slots to create, advance or drop (contract, section 6).
- * Pure. For permanent logical slots see {@link LogicalSlots}.
+ * Determines which physical replication slots to create, advance or drop. Pure. For permanent
+ * logical slots see {@link LogicalSlots}.
  */
 public final class PhysicalSlots {
   private static final String PHYSICAL = "physical";
@@ -163,12 +163,12 @@ public final class PhysicalSlots {
 
   private static boolean matches(Map<String, Object> matcher, Slot slot) {
     return matcher.entrySet().stream()
-        .allMatch(word ->
-            switch (word.getKey()) {
-              case "name" -> slot.name().equals(word.getValue());
-              case "type" -> slot.type().equals(word.getValue());
-              case "database" -> slot.database().filter(word.getValue()::equals).isPresent();
-              case "plugin" -> slot.plugin().filter(word.getValue()::equals).isPresent();
+        .allMatch(property ->
+            switch (property.getKey()) {
+              case "name" -> slot.name().equals(property.getValue());
+              case "type" -> slot.type().equals(property.getValue());
+              case "database" -> slot.database().filter(property.getValue()::equals).isPresent();
+              case "plugin" -> slot.plugin().filter(property.getValue()::equals).isPresent();
               default -> false;
             });
   }
@@ -183,27 +183,27 @@ public final class PhysicalSlots {
       StoreView store,
       DynamicSettings settings,
       String ownName,
-      boolean leads,
+      boolean isLeader,
       Set<String> retained) {
     SortedMap<String, Wanted> wanted = new TreeMap<>();
     boolean retains = settings.slots().memberTtl().isPositive();
-    boolean mayLead = leads || PermanentSlots.keepsPhysical(store, ownName);
-    Set<String> always = mayLead ? permanent(settings) : Set.of();
+    boolean mayBecomeLeader = isLeader || PermanentSlots.keepsPhysical(store, ownName);
+    Set<String> always = mayBecomeLeader ? permanent(settings) : Set.of();
     for (Member member : store.membersBut(ownName)) {
       String name = SlotNames.of(member.name());
       boolean streamsHere =
-          leads ? !streamsElsewhere(store, member, ownName) : streamsFrom(member, ownName);
-      boolean isRequired = streamsHere || mayLead && retains || always.contains(name);
+          isLeader ? !streamsElsewhere(store, member, ownName) : streamsFrom(member, ownName);
+      boolean isRequired = streamsHere || mayBecomeLeader && retains || always.contains(name);
       if (!member.tags().noStream() && isRequired) {
         Optional<Lsn> position =
-            leads && streamsHere ? Optional.empty() : position(published(store, name), member);
+            isLeader && streamsHere ? Optional.empty() : position(published(store, name), member);
         wanted.put(name, new Wanted(position, !streamsHere));
       }
     }
     Set<String> others = new TreeSet<>(always);
-    others.addAll(mayLead && retains ? retained : Set.of());
+    others.addAll(mayBecomeLeader && retains ? retained : Set.of());
     for (String name : others) {
-      Optional<Lsn> position = leads ? Optional.empty() : published(store, name);
+      Optional<Lsn> position = isLeader ? Optional.empty() : published(store, name);
       wanted.putIfAbsent(name, new Wanted(position, false));
     }
     wanted.remove(SlotNames.of(ownName));

@@ -1,16 +1,15 @@
 package dev.ordeal.agent.postgres.slots;
 
-import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.Connections;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Array;
 import java.sql.Connection;
@@ -86,26 +85,14 @@ public final class SlotCopies {
           Files.createDirectory(
               folder,
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-          Files.write(
-              folder.resolve("state"),
-              slot.getValue(),
-              StandardOpenOption.CREATE_NEW,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.SYNC);
-          sync(folder);
-          sync(folder.resolveSibling(""));
+          AtomicFile.write(folder.resolve("state"), slot.getValue());
+          AtomicFile.fsync(folder.resolveSibling(""));
         }
       }
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot take over the leader's logical slots: " + e, e);
+      throw FileFailure.of("install the logical slots copied from the leader", e);
     } finally {
       forget();
-    }
-  }
-
-  private static void sync(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder)) {
-      channel.force(true);
     }
   }
 }

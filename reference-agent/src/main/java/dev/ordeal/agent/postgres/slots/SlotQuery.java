@@ -2,10 +2,7 @@ package dev.ordeal.agent.postgres.slots;
 
 import dev.ordeal.agent.postgres.connection.LocalSession;
 import dev.ordeal.names.Lsn;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,36 +53,27 @@ public final class SlotQuery {
 
   /** All slots except temporary ones. */
   public static List<PhysicalSlots.Slot> read(LocalSession session) throws SQLException {
-    return session.use(connection -> {
-      List<PhysicalSlots.Slot> slots = new ArrayList<>();
-      try (Statement statement = connection.createStatement();
-          ResultSet rows =
-              statement.executeQuery(
-                  // Some columns exist only since PostgreSQL 16 or 17; as JSON they may be absent.
-                  "SELECT slot_name, slot_type, active, restart_lsn::text,"
-                      + " confirmed_flush_lsn::text, database, plugin, xmin IS NOT NULL,"
-                      + " wal_status IS NOT DISTINCT FROM 'lost'"
-                      + " OR to_jsonb(slot) ->> 'conflicting' IS NOT DISTINCT FROM 'true',"
-                      + " to_jsonb(slot) ->> 'failover' IS NOT DISTINCT FROM 'true',"
-                      + " to_jsonb(slot) ->> 'synced' IS NOT DISTINCT FROM 'true'"
-                      + " FROM pg_replication_slots AS slot WHERE NOT temporary")) {
-        while (rows.next()) {
-          slots.add(
-              new PhysicalSlots.Slot(
-                  rows.getString(1),
-                  rows.getString(2),
-                  rows.getBoolean(3),
-                  Optional.ofNullable(rows.getString(4)).map(Lsn::parse),
-                  Optional.ofNullable(rows.getString(5)).map(Lsn::parse),
-                  Optional.ofNullable(rows.getString(6)),
-                  Optional.ofNullable(rows.getString(7)),
-                  rows.getBoolean(8),
-                  rows.getBoolean(9),
-                  rows.getBoolean(10),
-                  rows.getBoolean(11)));
-        }
-      }
-      return slots;
-    });
+    return session.rows(
+        // Some columns exist only since PostgreSQL 16 or 17; as JSON they may be absent.
+        "SELECT slot_name, slot_type, active, restart_lsn::text,"
+            + " confirmed_flush_lsn::text, database, plugin, xmin IS NOT NULL,"
+            + " wal_status IS NOT DISTINCT FROM 'lost'"
+            + " OR to_jsonb(slot) ->> 'conflicting' IS NOT DISTINCT FROM 'true',"
+            + " to_jsonb(slot) ->> 'failover' IS NOT DISTINCT FROM 'true',"
+            + " to_jsonb(slot) ->> 'synced' IS NOT DISTINCT FROM 'true'"
+            + " FROM pg_replication_slots AS slot WHERE NOT temporary",
+        row ->
+            new PhysicalSlots.Slot(
+                row.getString(1),
+                row.getString(2),
+                row.getBoolean(3),
+                Optional.ofNullable(row.getString(4)).map(Lsn::parse),
+                Optional.ofNullable(row.getString(5)).map(Lsn::parse),
+                Optional.ofNullable(row.getString(6)),
+                Optional.ofNullable(row.getString(7)),
+                row.getBoolean(8),
+                row.getBoolean(9),
+                row.getBoolean(10),
+                row.getBoolean(11)));
   }
 }

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Archives one WAL segment with {@code archive_command}, as the server does. */
 public final class ArchiveCommand {
@@ -24,21 +26,13 @@ public final class ArchiveCommand {
 
   /** Replaces {@code %p}, {@code %f} and {@code %%} as PostgreSQL does. */
   static String expand(String command, String segment) {
-    var expanded = new StringBuilder();
-    for (int i = 0; i < command.length(); i++) {
-      char character = command.charAt(i);
-      char next = i + 1 < command.length() ? command.charAt(i + 1) : ' ';
-      if (character != '%' || "pf%".indexOf(next) < 0) {
-        expanded.append(character);
-        continue;
-      }
-      switch (next) {
-        case 'p' -> expanded.append("pg_wal/").append(segment);
-        case 'f' -> expanded.append(segment);
-        default -> expanded.append('%');
-      }
-      i++;
-    }
-    return expanded.toString();
+    return Pattern.compile("%[pf%]")
+        .matcher(command)
+        .replaceAll(placeholder ->
+            switch (placeholder.group()) {
+              case "%p" -> Matcher.quoteReplacement("pg_wal/" + segment);
+              case "%f" -> Matcher.quoteReplacement(segment);
+              default -> "%";
+            });
   }
 }

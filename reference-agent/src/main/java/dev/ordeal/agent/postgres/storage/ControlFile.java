@@ -4,7 +4,6 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,9 +28,7 @@ public final class ControlFile {
   public Optional<ControlData> readAnyway() {
     PostgresTool.Result result =
         PostgresTool.run(
-            List.of(settings.tool("pg_controldata").toString(), directory.path().toString()),
-            Map.of(),
-            LIMIT);
+            settings.command("pg_controldata", directory.path().toString()), Map.of(), LIMIT);
     return result.ok() ? ControlData.parse(result.output()) : Optional.empty();
   }
 

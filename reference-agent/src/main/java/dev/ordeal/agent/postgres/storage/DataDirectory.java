@@ -2,7 +2,9 @@ package dev.ordeal.agent.postgres.storage;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.AtomicFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +12,6 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
@@ -133,7 +134,7 @@ public record DataDirectory(Path path) {
         Files.createFile(signal);
       }
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write " + name + ": " + e, e);
+      throw FileFailure.of("write " + name, e);
     }
   }
 
@@ -160,7 +161,7 @@ public record DataDirectory(Path path) {
       FileTree.empty(path);
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot empty " + path + ": " + e, e);
+      throw FileFailure.of("empty data directory " + path, e);
     }
   }
 
@@ -186,7 +187,7 @@ public record DataDirectory(Path path) {
       folders.addAll(new LinkedFolders(path).find().values());
       return folders;
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot read the links in " + path + ": " + e, e);
+      throw FileFailure.of("read the symbolic links in " + path, e);
     }
   }
 
@@ -199,12 +200,10 @@ public record DataDirectory(Path path) {
       Path file = history(taken);
       try {
         if (!Files.exists(file)) {
-          Path draft = file.resolveSibling(file.getFileName() + ".draft");
-          Files.writeString(draft, RESERVED);
-          Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+          AtomicFile.write(file, RESERVED);
         }
       } catch (IOException e) {
-        throw new PortFailure.Refused("cannot write " + file + ": " + e, e);
+        throw FileFailure.of("write " + file, e);
       }
     }
   }
@@ -237,7 +236,7 @@ public record DataDirectory(Path path) {
         }
       }
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot remove a timeline's history: " + e, e);
+      throw FileFailure.of("remove a timeline history file", e);
     }
   }
 
@@ -254,7 +253,7 @@ public record DataDirectory(Path path) {
     try {
       Files.deleteIfExists(path.resolve("promote"));
     } catch (IOException e) {
-      throw new PortFailure.Unavailable("cannot take a promotion back: " + e, e);
+      throw new PortFailure.Unavailable("could not cancel the promotion request: " + e, e);
     }
   }
 
@@ -302,7 +301,7 @@ public record DataDirectory(Path path) {
         Files.createSymbolicLink(linked.getKey(), folder);
       }
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot set " + path + " aside: " + e, e);
+      throw FileFailure.of("rename " + path + " after the failed bootstrap", e);
     }
   }
 

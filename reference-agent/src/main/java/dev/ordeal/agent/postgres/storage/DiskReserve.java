@@ -1,6 +1,6 @@
 package dev.ordeal.agent.postgres.storage;
 
-import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -76,7 +76,7 @@ public record DiskReserve(Path file, DataDirectory directory) {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot remove " + file + ": " + e, e);
+      throw FileFailure.of("remove " + file, e);
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordeal.agent.postgres.storage;
 
-import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -36,7 +36,7 @@ public record PartialSegments(Path walDirectory) {
         }
       }
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot read " + walDirectory + ": " + e, e);
+      throw FileFailure.of("read " + walDirectory, e);
     }
     return partial;
   }
@@ -48,7 +48,7 @@ public record PartialSegments(Path walDirectory) {
       try {
         Files.delete(fragment);
       } catch (IOException e) {
-        throw new PortFailure.Refused("cannot remove " + fragment + ": " + e, e);
+        throw FileFailure.of("remove " + fragment, e);
       }
     }
     return partial.stream().map(each -> String.valueOf(each.getFileName())).toList();

@@ -43,7 +43,7 @@ public record TimelineFiles(Path folder) {
 
   /**
    * The newer timelines that recovery can find, oldest first: PostgreSQL stops at the first number
-   * without a history file. Numbers that are only reserved are left out.
+   * without a history file. Numbers that are only reserved are omitted.
    */
   List<Integer> after(int timeline) throws IOException {
     List<Integer> later = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares a member's WAL with its leader's timeline history (contract, section 6). Pure. */
+/** Compares a member's WAL with its leader's timeline history. Pure. */
 public final class TimelineFork {
   private TimelineFork() {}
 

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.postgres.storage;
 
-import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public record UndoneTimelines(Path walDirectory) {
         Files.delete(file);
       }
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot remove the WAL of undone timelines: " + e, e);
+      throw FileFailure.of("remove the WAL files left over after pg_rewind", e);
     }
   }
 

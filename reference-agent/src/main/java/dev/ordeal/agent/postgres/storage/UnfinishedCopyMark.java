@@ -2,7 +2,7 @@ package dev.ordeal.agent.postgres.storage;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +31,10 @@ public record UnfinishedCopyMark(Path mark) {
   }
 
   /**
-   * Writes the mark synchronously, so that it survives a power loss.
+   * Writes the mark synchronously, so that it survives a power loss; in place, so that it can be
+   * rewritten after a copy has filled the disk.
    *
-   * @param the operation that starts to write
+   * @param what the operation that starts to write
    */
   public void begin(String what) {
     begin(what, new TreeSet<>());
@@ -56,7 +57,7 @@ public record UnfinishedCopyMark(Path mark) {
           StandardOpenOption.WRITE,
           StandardOpenOption.SYNC);
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot write " + mark + " before " + what + ": " + e, e);
+      throw FileFailure.of("write " + mark + " before " + what, e);
     }
   }
 
@@ -78,7 +79,7 @@ public record UnfinishedCopyMark(Path mark) {
     try {
       Files.deleteIfExists(mark);
     } catch (IOException e) {
-      throw new PortFailure.Refused("cannot remove " + mark + ": " + e, e);
+      throw FileFailure.of("remove " + mark, e);
     }
   }
 }

@@ -97,7 +97,7 @@ public final class WalEnd {
   }
 
   /**
-   * Reads records of the first of {@code timelines} up to {@code until}; empty if it cannot be told
+   * Reads records of the first of {@code timelines} up to {@code until}; empty if it is unknown
    * whether the first record belongs there.
    */
   private Optional<Point> read(

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Validates WAL records in segment files, as PostgreSQL's {@code xlogreader.c} does: by page
  * address, length and checksum. The layout ({@code xlog_internal.h}, {@code xlogrecord.h}) is the
- * same in all supported versions. pg_waldump does not serve here: it prints where records start,
- * not where the last one ends, and it waits five seconds for a segment that is missing.
+ * same in all supported versions. pg_waldump is not suitable: it prints where records start, not
+ * where the last one ends, and it waits five seconds for a segment that is missing.
  */
 public final class WalRecords implements AutoCloseable {
   private static final int SHORT_PAGE_HEADER = 24;

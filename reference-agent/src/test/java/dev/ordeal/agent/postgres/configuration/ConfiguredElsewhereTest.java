@@ -140,7 +140,8 @@ final class ConfiguredElsewhereTest {
   @Test
   void a_program_may_have_another_name() {
     ServerSettings settings = Servers.in(folder, Servers.by("true", false, Map.of()));
-    assertThat(settings.tool("postgres")).isEqualTo(folder.resolve("bin/postgres"));
-    assertThat(settings.tool("initdb")).isEqualTo(folder.resolve("bin/mkdb"));
+    assertThat(settings.command("postgres"))
+        .containsExactly(folder.resolve("bin/postgres").toString());
+    assertThat(settings.command("initdb")).containsExactly(folder.resolve("bin/mkdb").toString());
   }
 }

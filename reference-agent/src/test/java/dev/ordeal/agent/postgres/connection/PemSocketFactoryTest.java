@@ -115,6 +115,6 @@ class PemSocketFactoryTest {
     Path key = certificates.keyFile("client");
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
     assertThatThrownBy(() -> clientNameSeenByServer(connection(key, "ca")))
-        .hasMessage(key + " can be read by others; take that right away: chmod 600");
+        .hasMessage("private key file " + key + " has group or world access; run chmod 600 on it");
   }
 }

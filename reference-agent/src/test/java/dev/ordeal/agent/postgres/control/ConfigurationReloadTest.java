@@ -74,7 +74,7 @@ final class ConfigurationReloadTest {
     pgCtlExitsWith(1);
     assertThatThrownBy(() -> reload.configure(workMemory("8MB"), false))
         .isInstanceOf(PortFailure.Unavailable.class)
-        .hasMessage("the server could not be told to reload its configuration");
+        .hasMessage("could not send SIGHUP to PostgreSQL to reload its configuration");
     pgCtlExitsWith(0);
     reload.configure(workMemory("8MB"), false);
     assertThat(signals()).containsExactly("HUP", "HUP");

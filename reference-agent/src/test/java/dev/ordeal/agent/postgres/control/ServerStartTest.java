@@ -60,7 +60,7 @@ final class ServerStartTest {
   void a_server_that_ends_during_startup_stays_in_the_failed_state() {
     assertThatThrownBy(() -> serverStart.asPrimary(HOUR, () -> true))
         .isInstanceOf(PortFailure.Refused.class)
-        .hasMessage("the server ended while it was starting");
+        .hasMessage("PostgreSQL exited during startup; see the PostgreSQL log");
     assertThat(new ServerInspection(parts).inspect().state()).isEqualTo(ServerState.START_FAILED);
   }
 
@@ -77,12 +77,12 @@ final class ServerStartTest {
     ServerStart start = new ServerStart(including, new ConfigurationReload(including));
     assertThatThrownBy(() -> start.asPrimary(HOUR, () -> true))
         .hasMessage(
-            "the server ended while it was starting: there is no file "
+            "PostgreSQL exited during startup: custom_conf file "
                 + folder.resolve("data/mine.conf")
-                + ", which custom_conf names");
+                + " does not exist");
     Files.createFile(folder.resolve("data/mine.conf"));
     assertThatThrownBy(() -> start.asPrimary(HOUR, () -> true))
-        .hasMessage("the server ended while it was starting");
+        .hasMessage("PostgreSQL exited during startup; see the PostgreSQL log");
   }
 
   /** Only the server can validate values such as time zones. */

@@ -269,7 +269,7 @@ final class ReplicaCreationTest {
     Member backup = Member.unknown("a backup");
     ReplicaCreation needsLeader = replicaCreationWith(treeCopyMethod(false));
     assertThat(needsLeader.worksWithoutLeader()).isFalse();
-    assertThatThrownBy(() -> needsLeader.copyFrom(backup)).hasMessageContaining("no method");
+    assertThatThrownBy(() -> needsLeader.copyFrom(backup)).hasMessageContaining("no usable method");
     assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
     ReplicaCreation needsNone = replicaCreationWith(treeCopyMethod(true));
     assertThat(needsNone.worksWithoutLeader()).isTrue();

@@ -1,5 +1,9 @@
-package dev.ordeal.agent.configuration;
+package dev.ordeal.agent.configuration.etcd;
 
+import dev.ordeal.agent.configuration.Credentials;
+import dev.ordeal.agent.configuration.HostAndPort;
+import dev.ordeal.agent.configuration.Section;
+import dev.ordeal.agent.configuration.TlsFiles;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +20,7 @@ import java.util.regex.Pattern;
  *     are used
  * @param discoverySuffix of the SRV service's name
  * @param useProxies whether the endpoints are used as given, without querying the member list
- * @param authentication of the store's own users
+ * @param authentication of an etcd user
  */
 public record EtcdSection(
     List<URI> endpoints,
@@ -28,8 +32,13 @@ public record EtcdSection(
     TlsFiles tls) {
   static final int PORT = 2379;
 
-  /** The keys that can locate the store, in the order of precedence. */
-  static final List<String> WHERE = List.of("proxy", "url", "hosts", "host", "srv");
+  /** All keys, separated by blanks. */
+  public static final String KEYS =
+      "host hosts port url proxy srv srv_suffix protocol use_proxies username password cacert cert"
+          + " key";
+
+  /** The keys that can give the address, in the order of precedence. */
+  public static final List<String> ADDRESS_KEYS = List.of("proxy", "url", "hosts", "host", "srv");
 
   private static final Pattern WITH_USER = Pattern.compile("([a-z]+://)([^/:@]+):([^/@]*)@([^@]+)");
 
@@ -37,11 +46,11 @@ public record EtcdSection(
     endpoints = List.copyOf(endpoints);
   }
 
-  /** Empty, with a problem noted, if it does not locate the store. */
-  static Optional<EtcdSection> of(Section section) {
-    Optional<String> where = WHERE.stream().filter(section::has).findFirst();
+  /** Empty, with a problem noted, if it has no address. */
+  public static Optional<EtcdSection> of(Section section) {
+    Optional<String> where = ADDRESS_KEYS.stream().filter(section::has).findFirst();
     if (where.isEmpty()) {
-      section.missing("hosts", "one of host, hosts, url, proxy, srv");
+      section.missing("hosts", "set one of host, hosts, url, proxy, srv");
       return Optional.empty();
     }
     String protocol = section.word("protocol", "http", List.of("http", "https"));
@@ -78,7 +87,7 @@ public record EtcdSection(
     for (String each : written) {
       Optional<URI> endpoint = endpoint(each, protocol, port);
       if (endpoint.isEmpty()) {
-        section.wrong(where, "expected host:port or http://host:port, as 10.0.0.1:2379");
+        section.wrong(where, "expected host:port or http://host:port, such as 10.0.0.1:2379");
       }
       endpoint.ifPresent(endpoints::add);
     }
