@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- Provided: they are copied into this artifact, and no business of whoever depends on it. -->
+    <!-- Provided: they are copied into this artifact, and are not transitive dependencies. -->
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reference-agent</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>provided</scope></dependency>
@@ -37,7 +37,7 @@
           <exclude>.secrets</exclude>
         </excludes>
       </resource>
-      <!-- For an image of Ordeal (docker/ordeal), which plays scenarios where a build cannot reach members. -->
+      <!-- For an image of Ordeal (docker/ordeal), which runs scenarios if a build cannot reach the containers. -->
       <resource>
         <directory>${project.basedir}/..</directory>
         <targetPath>${installation}</targetPath>

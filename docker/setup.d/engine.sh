@@ -6,32 +6,32 @@ engine_log=/var/log/ordeal-dockerd.log
 
 engine_answers() { timeout 10 docker version --format '{{.Server.Version}}' 2>/dev/null; }
 
-# Fails where an engine runs but this user may not use it: no installation and no restart would help.
+# Fails if an engine is running but this user may not use it; installing or restarting would not help.
 require_access() {
-    local said user
-    said=$(timeout 10 docker version 2>&1 >/dev/null) || true
-    [[ $said == *'permission denied'* ]] || return 0
+    local output user
+    output=$(timeout 10 docker version 2>&1 >/dev/null) || true
+    [[ $output == *'permission denied'* ]] || return 0
     user=$(id -un 2>/dev/null) || user=$EUID
     die "user $user has no permission to use the container engine at ${DOCKER_HOST:-/var/run/docker.sock}; run 'sudo usermod -aG docker $user' and log in again"
 }
 
-# Fails where the client is configured for another engine than the one that start_engine would start.
+# Fails if the client is configured for a different engine than the one that start_engine would start.
 require_default_address() {
     local address=${DOCKER_HOST:-}
     [[ -n $address ]] || address=$(docker context inspect --format '{{.Endpoints.docker.Host}}' 2>/dev/null) || true
     case $address in
         '' | unix:///var/run/docker.sock | unix:///run/docker.sock) ;;
-        *) die "no container engine answers at $address; start it, or change DOCKER_HOST or the docker context" ;;
+        *) die "could not connect to the container engine at $address; start it, or change DOCKER_HOST or the docker context" ;;
     esac
 }
 
-# A zombie does not count, though it does for dockerd, which then waits for it in vain.
+# A zombie does not count as running here. dockerd does count it, and would wait for it forever.
 process_is() {
     local name state
     read -r _ name state _ 2>/dev/null <"/proc/$1/stat" && [[ $name == "($2)" && $state != Z ]]
 }
 
-# What an engine leaves behind when it was ended hard would keep the next one from starting.
+# Removes the PID files and sockets of a killed engine, which would prevent the next one from starting.
 forget_dead_engine() {
     local file pid
     for file in "$engine_pid" /run/docker.pid /run/docker/containerd/containerd.pid; do
@@ -46,11 +46,11 @@ start_engine() {
     require_access
     forget_dead_engine
     if [[ -e $engine_pid || -e /run/docker.pid ]]; then
-        die "the running container engine does not answer; stop it (docker/teardown, if docker/setup started it) and try again"
+        die "the container engine is running but does not respond; stop it (docker/teardown, if docker/setup started it) and try again"
     fi
     local from=$EPOCHREALTIME
-    # Published ports on loopback, unless a container asks for more. Addresses from the range for
-    # benchmarks, which no real network uses. Detached, and without our lock.
+    # Publish ports on loopback by default. Use the address range reserved for benchmarks, which no real
+    # network uses. Detach, and do not inherit the lock.
     as_root setsid sh -c "exec dockerd --pidfile $engine_pid --storage-driver overlay2 \
         --ip 127.0.0.1 --bip 198.18.0.1/24 --default-address-pool base=198.18.32.0/19,size=24 >>$engine_log 2>&1" </dev/null >/dev/null 2>&1 9>&- &
     local starting=$!
@@ -66,7 +66,7 @@ start_engine() {
     remove_leftovers
 }
 
-# Only after the engine itself was down: nobody can be using what carries our label.
+# Safe only right after the engine has started, when no run can be using objects with Ordeal's label.
 remove_leftovers() {
     local kind ids
     for kind in container network volume; do
@@ -77,6 +77,6 @@ remove_leftovers() {
         [[ -n $ids ]] || continue
         # shellcheck disable=SC2086 # one word each
         docker "$kind" rm -f $ids >/dev/null 2>&1 || docker "$kind" rm $ids >/dev/null
-        say "removed $(wc -w <<<"$ids") ${kind}s left behind by a run"
+        report "removed $(wc -w <<<"$ids") ${kind}s left behind by a run"
     done
 }

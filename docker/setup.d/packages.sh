@@ -7,18 +7,18 @@ as_root() {
     elif command -v sudo >/dev/null; then
         sudo "$@"
     else
-        die "'$*' needs root or sudo"
+        die "could not run '$*' as root; run docker/setup as root, or install sudo"
     fi
 }
 
 lists_updated=
 
-# Once, before the first question: a new machine or container has no package lists.
+# Runs once, before the first query: a new machine or container has no package lists.
 update_lists() {
     [[ -z $lists_updated ]] || return 0
     lists_updated=1
-    # A third party's broken repository must not stop us: what we install comes from the distribution.
-    as_root apt-get -q update >.cache/log/apt-update.log 2>&1 || say "apt-get update failed; see $here/.cache/log/apt-update.log"
+    # A broken third-party repository is not fatal, since all packages come from the distribution.
+    as_root apt-get -q update >.cache/log/apt-update.log 2>&1 || report "apt-get update failed; see $here/.cache/log/apt-update.log"
 }
 
 is_available() {
@@ -31,18 +31,18 @@ apt_install() { as_root env DEBIAN_FRONTEND=noninteractive apt-get -qy --no-inst
 
 install_packages() {
     (($# > 0)) || return 0
-    command -v apt-get >/dev/null || die "install these packages first: $* (done automatically only on Debian and Ubuntu)"
-    [[ $EUID == 0 ]] || command -v sudo >/dev/null || die "install these packages first: $* (done automatically only with root or sudo)"
+    command -v apt-get >/dev/null || die "cannot install packages without apt-get; install these yourself: $*"
+    [[ $EUID == 0 ]] || command -v sudo >/dev/null || die "cannot install packages without root or sudo; install these yourself: $*"
     update_lists
     step "apt-$1" "installed $*" apt_install "$@"
 }
 
-# Adds to `packages` what is missing of the engine and its client.
+# Adds the missing packages of the engine and its client to `packages`.
 add_engine_packages() {
     local package
     if ! command -v dockerd >/dev/null; then
         packages+=(docker.io iptables mmdebstrap debian-archive-keyring)
-        # Only recommended, but no container starts without it where the kernel enforces AppArmor.
+        # Only a recommended package, but no container starts without it if the kernel enforces AppArmor.
         ! grep -qs Y /sys/module/apparmor/parameters/enabled || packages+=(apparmor)
     fi
     ! command -v docker >/dev/null || return 0

@@ -1,5 +1,5 @@
-# Certifies an objective on twenty machines. In a checkout of Ordeal: .github/workflows/certify.yml
-# The secret CERTIFICATE_KEY holds the private key, the text of ~/.config/ordeal/certificate-key.pem.
+# Certifies an objective on twenty machines. In a checkout of Ordeal, save as .github/workflows/certify.yml
+# The secret CERTIFICATE_KEY holds the private key, the content of ~/.config/ordeal/certificate-key.pem.
 name: certify
 on:
   workflow_dispatch:
@@ -25,7 +25,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      # The number of the workflow run is the seed: the same for all shards, another one next time.
+      # The run ID is the seed: the same for all shards, and different for each workflow run.
       - run: |
           ./ordeal certify "$OBJECTIVE" --shard ${{ matrix.shard }}/20 --seed ${{ github.run_id }} --folder shard
       - uses: actions/upload-artifact@v6

@@ -1,6 +1,6 @@
-# Certifies an objective on twenty machines. In a checkout of Ordeal: .gitlab-ci.yml
-# The runners have the tag `ordeal`: a shell executor with a JDK 25, Maven and a container engine.
-# The variable CERTIFICATE_KEY, of the type File, holds the private key, the text of
+# Certifies an objective on twenty machines. In a checkout of Ordeal, save as .gitlab-ci.yml
+# Needs runners with the tag `ordeal`: shell executors with JDK 25, Maven and a container engine.
+# The variable CERTIFICATE_KEY (type File) holds the private key, the content of
 # ~/.config/ordeal/certificate-key.pem.
 stages: [trials, certificate]
 
@@ -15,7 +15,7 @@ shard:
     matrix:
       - SHARD: ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15", "16", "17", "18", "19", "20"]
   script:
-    # The number of the pipeline is the seed: the same for all shards, another one next time.
+    # The pipeline ID is the seed: the same for all shards, and different for each pipeline.
     - ./ordeal certify "$OBJECTIVE" --shard "$SHARD/20" --seed "$CI_PIPELINE_ID" --folder "shards/$SHARD"
   artifacts:
     when: always

@@ -2,8 +2,8 @@
 #   kubectl apply -f kubernetes.yml
 # Needs an image with a JDK 25, Maven, the docker client and a built checkout of Ordeal in /ordeal; a
 # volume claim `certification` that all pods can write to; and nodes that allow privileged pods, since
-# each pod has a container engine of its own. A pod that is started again goes on where it was.
-# Then, with the volume: ./ordeal merge /certification/shard-* --into /certification/joined
+# each pod runs its own container engine. A restarted pod resumes its shard.
+# Afterwards, with the volume mounted: ./ordeal merge /certification/shard-* --into /certification/joined
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -17,7 +17,7 @@ spec:
     spec:
       restartPolicy: Never
       automountServiceAccountToken: false
-      # The trial under way is played to its end.
+      # Allows the current trial to complete.
       terminationGracePeriodSeconds: 90
       initContainers:
         - name: engine
@@ -50,7 +50,7 @@ spec:
           env:
             - name: DOCKER_HOST
               value: unix:///run/engine/docker.sock
-            # The same for all pods; another one for the next certificate.
+            # The same for all pods. Change it for each certification.
             - name: SEED
               value: "20270101"
           command: ["bash", "-c"]

@@ -107,7 +107,8 @@ class BesideEngineIT {
 
     assertThat(output)
         .hasContent(
-            "ordeal: members cannot be reached from this container; start it with --network host");
+            "ordeal: could not reach the engine's containers from inside this container; start it"
+                + " with --network host");
     assertThat(code).isEqualTo(4);
   }
 

@@ -99,7 +99,7 @@ class LauncherTest {
     writeProgram("docker/find-jdk", "exit 1");
     assertThat(launched("list", Map.of())).isEqualTo(BESIDE + ": list");
     writeProgram("commands/docker", "exit 1");
-    assertThat(launched("list", Map.of())).contains("there is no JDK 25");
+    assertThat(launched("list", Map.of())).contains("could not find JDK 25");
   }
 
   @Test
@@ -135,7 +135,7 @@ class LauncherTest {
     Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
     assertThat(launched(adopt, here))
         .doesNotContain("setting up")
-        .contains("there is no Docker Compose; install it")
+        .contains("Docker Compose 2 is not installed; install it")
         .endsWith(HERE);
     assertThat(launched(adopt + " --start", here)).contains("setting up");
   }
@@ -146,6 +146,6 @@ class LauncherTest {
     assertThat(launched(RUN, remote)).isEqualTo(HERE);
     assertThat(launched("list", Map.of("ORDEAL_WHERE", "engine"))).isEqualTo(BESIDE + ": list");
     assertThat(launched("list", Map.of("ORDEAL_WHERE", "moon")))
-        .isEqualTo("ORDEAL_WHERE: 'moon'; expected here or engine");
+        .isEqualTo("ordeal: invalid value 'moon' for ORDEAL_WHERE; expected here or engine");
   }
 }

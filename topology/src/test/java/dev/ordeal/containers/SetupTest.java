@@ -116,7 +116,7 @@ class SetupTest {
     writeProgram("docker/find-jdk", "echo /jdk");
     writeProgram("commands/docker", "exit 1");
     assertThat(outputOf("docker/setup", Map.of("DOCKER_HOST", "tcp://engine.example:2376")))
-        .contains("no container engine answers at tcp://engine.example:2376")
+        .contains("could not connect to the container engine at tcp://engine.example:2376")
         .doesNotContain("apt-get");
   }
 
