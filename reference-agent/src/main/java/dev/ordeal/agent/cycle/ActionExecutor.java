@@ -1,5 +1,7 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Decision;
@@ -66,7 +68,7 @@ final class ActionExecutor {
         }
         tookKey = tookKey || action instanceof Action.TakeLeaderKey;
       } catch (PortFailure e) {
-        parts.log().warning(e.getMessage() == null ? "failed" : e.getMessage());
+        parts.log().warning(e.getMessage());
         return tookKey;
       }
     }
@@ -138,10 +140,7 @@ final class ActionExecutor {
             () -> work.copy(source, upstream, baseBackup));
       }
       case Action.StartAsPrimary() -> {
-        if (!isKeyMine(seen)) {
-          yield false;
-        }
-        if (!keeper.guardServer(lease(seen))) {
+        if (!isKeyMine(seen) || !keeper.guardServer(lease(seen))) {
           yield false;
         }
         if (!keeper.activateWatchdog()) {
@@ -183,12 +182,13 @@ final class ActionExecutor {
             Job.Kind.HAND_OVER,
             "switchover",
             handingOver ->
-                work.handOver(
-                    seen,
-                    candidates,
-                    stopLimit(seen),
-                    handingOver,
-                    () -> handingOver.isCurrent() && stillHoldsKey(me) && isBeforeFence()));
+                work.handover()
+                    .run(
+                        seen,
+                        candidates,
+                        stopLimit(seen),
+                        handingOver,
+                        () -> handingOver.isCurrent() && stillHoldsKey(me) && isBeforeFence()));
         yield true;
       }
       case Action.Demote demotion ->
@@ -342,8 +342,7 @@ final class ActionExecutor {
   /** How long a fast stop may take before the guardian kills the server. */
   private Duration beforeFence() {
     Moment now = parts.world().monotonic();
-    Duration left = keeper.view().fenceBy().since(now).minus(BEFORE_FENCE);
-    return left.compareTo(LEAST_STOP) < 0 ? LEAST_STOP : left;
+    return max(keeper.view().fenceBy().since(now).minus(BEFORE_FENCE), LEAST_STOP);
   }
 
   private static Duration stopLimit(Observation seen) {

@@ -17,8 +17,10 @@ import dev.ordeal.world.TaskFailed;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The main loop: observe, decide, act. Woken by its timer, a change in the store, the end of the
@@ -27,6 +29,9 @@ import java.util.Optional;
 public final class Agent {
   private static final Duration RELEASE_POLL = Duration.ofMillis(10);
   private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
+  private static final Set<Job.Kind> GUARDED_JOBS =
+      EnumSet.of(
+          Job.Kind.START, Job.Kind.PROMOTE, Job.Kind.RESTART, Job.Kind.HAND_OVER, Job.Kind.DEMOTE);
 
   private final AgentParts parts;
   private final World world;
@@ -237,7 +242,7 @@ public final class Agent {
         }
       } catch (PortFailure e) {
         settingsPending = true;
-        parts.log().warning(String.valueOf(e.getMessage()));
+        parts.log().warning(e.getMessage());
       }
     }
   }
@@ -250,7 +255,7 @@ public final class Agent {
           keptConfiguration = fresh;
         }
       } catch (PortFailure e) {
-        parts.log().warning(String.valueOf(e.getMessage()));
+        parts.log().warning(e.getMessage());
       }
     }
   }
@@ -265,14 +270,7 @@ public final class Agent {
   private void guard(Observation seen) {
     boolean mayWrite =
         seen.server().mayTakeWrites()
-            || seen.job()
-                .map(job ->
-                    job.kind() == Job.Kind.START
-                        || job.kind() == Job.Kind.PROMOTE
-                        || job.kind() == Job.Kind.RESTART
-                        || job.kind() == Job.Kind.HAND_OVER
-                        || job.kind() == Job.Kind.DEMOTE)
-                .orElse(false);
+            || seen.job().filter(job -> GUARDED_JOBS.contains(job.kind())).isPresent();
     if (seen.settings().paused() || !mayWrite) {
       keeper.releaseServer();
     } else if (seen.leads() && isKeyUnderMyLease(seen)) {
@@ -316,7 +314,7 @@ public final class Agent {
                     seen.store(), leads, agentState.retained(seen.store(), seen.me(), leads));
         work.checkpointAfterPromotion(seen);
       } catch (PortFailure e) {
-        parts.log().warning(String.valueOf(e.getMessage()));
+        parts.log().warning(e.getMessage());
       }
     }
     logicalSlots.keep(seen);

@@ -1,5 +1,7 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
@@ -26,6 +28,7 @@ final class AgentRequests implements Requests {
 
   private static final Duration STATUS_LIMIT = Duration.ofMillis(500);
   private static final Duration RESTART_LIMIT = Duration.ofMinutes(5);
+  private static final Duration PATRONI_MINIMUM_TTL = Duration.ofSeconds(20);
 
   private final AgentParts parts;
   private final World world;
@@ -255,18 +258,12 @@ final class AgentRequests implements Requests {
     }
     boolean ours = leader.containsKey("agent");
     Duration timeToLive = now.settings().timing().timeToLive();
-    Duration remembered = ours ? timeToLive : longer(timeToLive);
+    Duration remembered = ours ? timeToLive : max(timeToLive, PATRONI_MINIMUM_TTL);
     agentState.failsafeFrom(
         String.valueOf(leader.getOrDefault("name", "")),
         SlotPositions.read(Optional.ofNullable(leader.get("slots"))),
         world.monotonic().plus(remembered));
     return new Outcome(true, "Accepted");
-  }
-
-  /** At least Patroni's minimum time to live, for senders that run Patroni. */
-  private static Duration longer(Duration timeToLive) {
-    Duration least = Duration.ofSeconds(20);
-    return timeToLive.compareTo(least) < 0 ? least : timeToLive;
   }
 
   @Override

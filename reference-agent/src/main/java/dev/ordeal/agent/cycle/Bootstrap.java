@@ -32,7 +32,7 @@ final class Bootstrap {
       dcs.writeConfiguration(parts.bootstrapConfiguration());
       lead(me, seen, guarded.get(), ServerJobs.NO_WATCHDOG);
     } catch (PortFailure e) {
-      giveUp(String.valueOf(e.getMessage()));
+      giveUp(e.getMessage());
       throw e;
     }
   }
@@ -82,7 +82,7 @@ final class Bootstrap {
     try {
       parts.postgres().abandonBootstrap();
     } catch (PortFailure e) {
-      parts.log().error(String.valueOf(e.getMessage()));
+      parts.log().error(e.getMessage());
     }
     try {
       parts.dcs().deleteInitialize(parts.identity().name());

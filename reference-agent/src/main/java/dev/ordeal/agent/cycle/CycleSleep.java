@@ -1,5 +1,7 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -43,7 +45,7 @@ final class CycleSleep {
   void await(Moment next) {
     while (!stopped.getAsBoolean()) {
       Duration left = next.since(parts.world().monotonic());
-      Optional<WakeReason> wake = wakes.take(left.isNegative() ? Duration.ZERO : left);
+      Optional<WakeReason> wake = wakes.take(max(left, Duration.ZERO));
       if (wake.isEmpty() || needsCycle(wake.get())) {
         break;
       }

@@ -174,7 +174,7 @@ final class Handover {
       }
       return handed;
     } catch (PortFailure.Refused e) {
-      parts.log().warning(e.getMessage() == null ? "the key was not handed over" : e.getMessage());
+      parts.log().warning(e.getMessage());
       return false;
     } catch (PortFailure.Unavailable e) {
       agentState.keyMayPass = true;

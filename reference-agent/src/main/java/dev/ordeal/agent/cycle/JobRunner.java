@@ -135,7 +135,7 @@ final class JobRunner {
                 work.accept(begins);
               } catch (PortFailure e) {
                 boolean refused = e instanceof PortFailure.Refused;
-                failure = Optional.of(new Job.Failure(String.valueOf(e.getMessage()), refused));
+                failure = Optional.of(new Job.Failure(e.getMessage(), refused));
                 begins.pause();
               } catch (RuntimeException e) {
                 log.internalError(what, e);

@@ -1,5 +1,8 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -146,9 +149,7 @@ final class LeaseKeeper {
    */
   private Moment asIfSent(Moment sent, Duration stood) {
     Moment latest = world.monotonic().plus(ANSWER).minus(held().demoteAfter());
-    Moment earlier = sent.minus(stood);
-    Moment counted = earlier.isAfter(latest) ? earlier : latest;
-    return counted.isBefore(sent) ? counted : sent;
+    return min(max(sent.minus(stood), latest), sent);
   }
 
   /**
@@ -156,9 +157,7 @@ final class LeaseKeeper {
    * small.
    */
   private Duration wallClockAhead() {
-    Duration one = aheadNow();
-    Duration other = aheadNow();
-    return one.compareTo(other) > 0 ? one : other;
+    return max(aheadNow(), aheadNow());
   }
 
   private Duration aheadNow() {

@@ -1,5 +1,8 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.clamp;
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import java.time.Duration;
 
 /**
@@ -27,19 +30,13 @@ public record LeaseTiming(
     Duration stop = clamp(timeToLive.dividedBy(7), LEAST_STOP, MOST_STOP);
     Duration fenceAfter = timeToLive.minus(margin);
     Duration demoteAfter = fenceAfter.minus(stop);
-    Duration most = loopWait.compareTo(MOST_RENEWAL) < 0 ? loopWait : MOST_RENEWAL;
-    Duration renewEvery = clamp(timeToLive.dividedBy(6), LEAST_RENEWAL, most);
+
+    Duration renewEvery =
+        clamp(timeToLive.dividedBy(6), LEAST_RENEWAL, min(loopWait, MOST_RENEWAL));
     return new LeaseTiming(
         renewEvery,
         demoteAfter.minus(renewEvery).dividedBy(2).plusMillis(300),
         demoteAfter,
         fenceAfter);
-  }
-
-  private static Duration clamp(Duration value, Duration least, Duration most) {
-    if (value.compareTo(most) > 0) {
-      return most;
-    }
-    return value.compareTo(least) < 0 ? least : value;
   }
 }

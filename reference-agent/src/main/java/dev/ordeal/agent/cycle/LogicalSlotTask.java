@@ -54,7 +54,7 @@ final class LogicalSlotTask {
         restart.run();
       }
     } catch (PortFailure e) {
-      problem = String.valueOf(e.getMessage());
+      problem = e.getMessage();
       if (!problem.equals(lastProblem)) {
         parts.log().warning(problem);
       }

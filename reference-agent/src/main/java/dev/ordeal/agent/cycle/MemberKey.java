@@ -57,7 +57,7 @@ final class MemberKey {
     try {
       parts.dcs().writeMember(seen.me(), value, lease.get());
     } catch (PortFailure e) {
-      parts.log().warning(String.valueOf(e.getMessage()));
+      parts.log().warning(e.getMessage());
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
@@ -70,11 +72,7 @@ final class MemberValue {
    * replayed.
    */
   private static Optional<Lsn> received(Server server) {
-    return server
-        .wal()
-        .received()
-        .map(lsn ->
-            server.wal().replayed().filter(replayed -> replayed.compareTo(lsn) > 0).orElse(lsn));
+    return server.wal().received().map(lsn -> max(lsn, server.wal().replayed().orElse(lsn)));
   }
 
   /** This node's role as named in the contract. */

@@ -10,7 +10,6 @@ import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -104,10 +103,5 @@ public record NodeSnapshot(
   /** Whether the server is being demoted. */
   public boolean isStandingDown() {
     return job.filter(work -> work.kind() == Job.Kind.DEMOTE).isPresent();
-  }
-
-  /** All known members of the cluster except {@code name}. */
-  public List<dev.ordeal.agent.policy.model.Member> others(String name) {
-    return store.map(view -> view.membersBut(name)).orElse(List.of());
   }
 }

@@ -1,5 +1,9 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.clamp;
+import static dev.ordeal.agent.policy.model.Comparables.max;
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import dev.ordeal.agent.policy.PeersToAsk;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
@@ -202,8 +206,7 @@ final class Observer {
 
   /** An unreachable peer must not delay a cycle so long that the lease is no longer renewed. */
   static Duration peerLimit(LeaseTiming timing) {
-    Duration half = timing.demoteAfter().dividedBy(2);
-    return half.compareTo(PEER_LIMIT) < 0 ? half : PEER_LIMIT;
+    return min(timing.demoteAfter().dividedBy(2), PEER_LIMIT);
   }
 
   /** The lease of a former leader that lost its key and may still write. */
@@ -253,13 +256,9 @@ final class Observer {
     if (agentState.store.isLeader(parts.identity().name())) {
       Moment latest = keeper.view().demoteBy();
       Duration left = (settings.failsafeMode() ? latest.minus(AGREEMENT) : latest).since(now);
-      limit = left.compareTo(limit) < 0 ? left : limit;
+      limit = min(left, limit);
     }
-    parts
-        .dcs()
-        .useTiming(
-            limit.compareTo(LEAST_STORE_LIMIT) < 0 ? LEAST_STORE_LIMIT : limit,
-            keeper.timing().renewalLimit());
+    parts.dcs().useTiming(max(limit, LEAST_STORE_LIMIT), keeper.timing().renewalLimit());
     try {
       agentState.store = parts.dcs().read();
       agentState.storeSeen = true;
@@ -332,9 +331,7 @@ final class Observer {
    * @param untilFence time until the guardian kills the server
    */
   static Duration failsafeLimit(Duration untilFence) {
-    Duration left = untilFence.minus(STOP_TAKES);
-    Duration limit = left.compareTo(LEAST_PEER_LIMIT) < 0 ? LEAST_PEER_LIMIT : left;
-    return limit.compareTo(PEER_LIMIT) < 0 ? limit : PEER_LIMIT;
+    return clamp(untilFence.minus(STOP_TAKES), LEAST_PEER_LIMIT, PEER_LIMIT);
   }
 
   /** Without the store the leader asks all members to keep following it (contract, section 4.6). */

@@ -31,10 +31,4 @@ public interface Peers {
       Map<String, Object> body,
       Duration limit,
       BiConsumer<String, Lsn> positions);
-
-  /** As above, ignoring the positions. */
-  default boolean sendFailsafe(
-      Map<String, String> addresses, Map<String, Object> body, Duration limit) {
-    return sendFailsafe(addresses, body, limit, (name, position) -> {});
-  }
 }

@@ -10,6 +10,12 @@ public abstract sealed class PortFailure extends RuntimeException {
     super(message, cause);
   }
 
+  /** Never null: every constructor takes a message. */
+  @Override
+  public String getMessage() {
+    return String.valueOf(super.getMessage());
+  }
+
   /** It may have taken effect: the answer was lost or late. */
   public static final class Unavailable extends PortFailure {
     private static final long serialVersionUID = 1;

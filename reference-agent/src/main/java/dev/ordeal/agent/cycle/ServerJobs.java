@@ -11,7 +11,6 @@ import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -177,15 +176,8 @@ final class ServerJobs {
             });
   }
 
-  /** See {@link Handover#run}. */
-  void handOver(
-      Observation seen,
-      List<String> candidates,
-      Duration stopLimit,
-      JobRunner.RunningJob work,
-      BooleanSupplier mayLead) {
-    new Handover(parts, group, agentState, listener, this)
-        .run(seen, candidates, stopLimit, work, mayLead);
+  Handover handover() {
+    return new Handover(parts, group, agentState, listener, this);
   }
 
   ClusterStatus lastStatus(String me, Lsn end) {

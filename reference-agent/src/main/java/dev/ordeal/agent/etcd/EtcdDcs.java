@@ -5,6 +5,7 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Condition;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Transacted;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
+import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -186,7 +187,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   @Override
   public void writeMember(String name, Map<String, Object> value, long lease) {
-    Write.Put write = new Write.Put(keys.member(name), StoreEncoding.json(value), lease);
+    Write.Put write = new Write.Put(keys.member(name), Json.text(value), lease);
     requests.inTurn("write the member key", (member, time) -> put(member, write, time), limit);
   }
 
@@ -226,17 +227,17 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
     return commit(
         "write config",
         List.of(unchanged("config", revision)),
-        List.of(put("config", StoreEncoding.json(configuration))));
+        List.of(put("config", Json.text(configuration))));
   }
 
   @Override
   public void writeConfiguration(Map<String, Object> configuration) {
-    write("config", StoreEncoding.json(configuration));
+    write("config", Json.text(configuration));
   }
 
   @Override
   public void writeFailover(Map<String, Object> wish) {
-    write("failover", StoreEncoding.json(wish));
+    write("failover", Json.text(wish));
   }
 
   @Override
@@ -258,7 +259,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
     Write write =
         addresses.isEmpty()
             ? new Write.Delete(keys.key("failsafe"))
-            : put("failsafe", StoreEncoding.json(addresses));
+            : put("failsafe", Json.text(addresses));
     return commit("write failsafe", List.of(holds("leader", leader)), List.of(write));
   }
 

@@ -1,5 +1,8 @@
 package dev.ordeal.agent.etcd;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -7,7 +10,6 @@ import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +62,7 @@ final class EtcdRequests {
   <T> T inTurn(String what, Request<T> request, Duration within) {
     awaitMembers(what);
     Moment end = world.monotonic().plus(within);
-    Duration attemptLimit = share(within, MIN_ATTEMPT);
+    Duration attemptLimit = max(within.dividedBy(members.size()), MIN_ATTEMPT);
     int first = preferred;
     var refusals = new Refusals(what);
     Optional<MemberFailure> last = Optional.empty();
@@ -71,8 +73,7 @@ final class EtcdRequests {
       }
       int index = (first + i) % members.size();
       try {
-        T answer =
-            request.of(members.get(index), left.compareTo(attemptLimit) < 0 ? left : attemptLimit);
+        T answer = request.of(members.get(index), min(left, attemptLimit));
         preferred = index;
         return answer;
       } catch (MemberFailure e) {
@@ -97,7 +98,7 @@ final class EtcdRequests {
       return inTurn(what, request, within);
     }
     Moment end = world.monotonic().plus(within);
-    Duration interval = share(within, Duration.ZERO);
+    Duration interval = within.dividedBy(members.size());
     Mailbox<Reply<T>> replies = world.mailbox();
     Deque<Integer> idle = inOrder();
     Moment next = world.monotonic();
@@ -151,23 +152,19 @@ final class EtcdRequests {
   }
 
   private Deque<Integer> inOrder() {
-    List<Integer> order = new ArrayList<>();
+    Deque<Integer> order = new ArrayDeque<>();
     int first = preferred;
     for (int i = 0; i < members.size(); i++) {
       order.add((first + i) % members.size());
     }
-    return new ArrayDeque<>(order);
-  }
-
-  private Duration share(Duration within, Duration least) {
-    Duration share = within.dividedBy(members.size());
-    return share.compareTo(least) < 0 ? least : share;
+    return order;
   }
 
   private void awaitMembers(String what) {
     if (members.isEmpty()) {
       world.sleep(RETRY_INTERVAL);
-      throw new PortFailure.Unavailable("cannot " + what + ": no member of the store is known");
+      throw new PortFailure.Unavailable(
+          "could not " + what + ": no etcd member is known; check the etcd3 section and DNS");
     }
   }
 
@@ -188,16 +185,18 @@ final class EtcdRequests {
         refusing.add(index);
       }
       if (failure.kind() == MemberFailure.Kind.LEASE_GONE || 2 * refusing.size() > members.size()) {
-        throw new PortFailure.Refused("cannot " + what + ": " + failure.getMessage(), failure);
+        throw new PortFailure.Refused(
+            "could not " + what + ": etcd rejected the request: " + failure.getMessage(), failure);
       }
       return failure;
     }
   }
 
   private static PortFailure.Unavailable unavailable(String what, Optional<MemberFailure> last) {
-    MemberFailure cause =
-        last.orElseGet(
-            () -> new MemberFailure(MemberFailure.Kind.UNREACHABLE, "no answer in time"));
-    return new PortFailure.Unavailable("cannot " + what + ": " + cause.getMessage(), cause);
+    return last.map(cause ->
+            new PortFailure.Unavailable(
+                "could not " + what + ": etcd is unavailable: " + cause.getMessage(), cause))
+        .orElseGet(() ->
+            new PortFailure.Unavailable("could not " + what + ": etcd did not answer in time"));
   }
 }

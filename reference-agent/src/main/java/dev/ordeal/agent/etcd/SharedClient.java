@@ -34,14 +34,10 @@ final class SharedClient {
   }
 
   void giveBack() {
-    boolean last;
     synchronized (this) {
       users--;
-      last = closesNow();
     }
-    if (last) {
-      client.close();
-    }
+    closeIfUnused();
   }
 
   synchronized void answered() {
@@ -55,23 +51,23 @@ final class SharedClient {
 
   /** Closes the client as soon as no call uses it. */
   void retire() {
-    boolean unused;
     synchronized (this) {
       retired = true;
-      unused = closesNow();
     }
-    if (unused) {
-      client.close();
-    }
+    closeIfUnused();
   }
 
   synchronized boolean isRetired() {
     return retired;
   }
 
-  private boolean closesNow() {
-    boolean now = retired && users == 0 && !closed;
-    closed |= now;
-    return now;
+  private void closeIfUnused() {
+    synchronized (this) {
+      if (!retired || users > 0 || closed) {
+        return;
+      }
+      closed = true;
+    }
+    client.close();
   }
 }

@@ -22,11 +22,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -230,16 +230,12 @@ final class StoreDecoding {
     if (!readable && !emptied) {
       return SyncState.unreadable(entry.modRevision());
     }
-    Set<String> standbys = new TreeSet<>();
-    value
-        .flatMap(each -> text(each, "sync_standby"))
-        .ifPresent(names -> {
-          for (String name : names.split(",", -1)) {
-            if (!name.isBlank()) {
-              standbys.add(name.strip());
-            }
-          }
-        });
+    List<String> standbys =
+        value.flatMap(each -> text(each, "sync_standby")).stream()
+            .flatMap(names -> Stream.of(names.split(",", -1)))
+            .map(String::strip)
+            .filter(name -> !name.isEmpty())
+            .toList();
     return new SyncState(
         value.flatMap(each -> text(each, "leader")),
         new TreeSet<>(standbys),

@@ -4,7 +4,6 @@ import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.SyncState;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +11,6 @@ import java.util.Map;
 /** Encodes the values in etcd as compact JSON (contract, section 2). Pure. */
 final class StoreEncoding {
   private StoreEncoding() {}
-
-  static String json(Object value) {
-    return Json.text(value);
-  }
 
   static String status(ClusterStatus status) {
     Map<String, Object> value = new LinkedHashMap<>();
@@ -28,7 +23,7 @@ final class StoreEncoding {
     if (!status.retainSlots().isEmpty()) {
       value.put("retain_slots", List.copyOf(status.retainSlots()));
     }
-    return json(value);
+    return Json.text(value);
   }
 
   static String sync(SyncState state) {
@@ -37,18 +32,10 @@ final class StoreEncoding {
     value.put("quorum", state.quorum());
     value.put(
         "sync_standby", state.standbys().isEmpty() ? null : String.join(",", state.standbys()));
-    return json(value);
+    return Json.text(value);
   }
 
   static String history(List<HistoryLine> lines) {
-    List<List<Object>> value = new ArrayList<>();
-    for (HistoryLine line : lines) {
-      List<Object> fields =
-          new ArrayList<>(List.of(line.timeline(), line.at().bytes(), line.reason()));
-      line.time().ifPresent(fields::add);
-      line.newLeader().ifPresent(fields::add);
-      value.add(fields);
-    }
-    return json(value);
+    return Json.text(lines.stream().map(HistoryLine::fields).toList());
   }
 }

@@ -2,10 +2,11 @@ package dev.ordeal.agent.guardian;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import java.lang.invoke.VarHandle;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -82,7 +83,7 @@ final class LeaseFile implements AutoCloseable {
     try {
       lock = channel.tryLock(0, 1, false);
       return lock != null;
-    } catch (IOException | java.nio.channels.OverlappingFileLockException e) {
+    } catch (IOException | OverlappingFileLockException e) {
       return false;
     }
   }
@@ -90,17 +91,13 @@ final class LeaseFile implements AutoCloseable {
   // The file lock does not order memory accesses between processes; an aligned long is written
   // atomically.
   private long read(int at) {
-    java.lang.invoke.VarHandle.fullFence();
-    return buffer().getLong(at);
+    VarHandle.fullFence();
+    return memory.getLong(at);
   }
 
   private void write(int at, long value) {
-    buffer().putLong(at, value);
-    java.lang.invoke.VarHandle.fullFence();
-  }
-
-  private ByteBuffer buffer() {
-    return memory;
+    memory.putLong(at, value);
+    VarHandle.fullFence();
   }
 
   @Override

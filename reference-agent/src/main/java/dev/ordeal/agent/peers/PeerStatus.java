@@ -11,6 +11,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Parses an agent's answer to {@code GET /patroni} (contract, section 3.2). Pure. */
 final class PeerStatus {
@@ -68,11 +69,8 @@ final class PeerStatus {
   }
 
   private static Optional<Lsn> greater(Map<String, Object> wal, String one, String other) {
-    Optional<Lsn> first = number(wal, one);
-    Optional<Lsn> second = number(wal, other);
-    return first
-        .filter(lsn -> second.filter(than -> than.compareTo(lsn) > 0).isEmpty())
-        .or(() -> second);
+    return Stream.concat(number(wal, one).stream(), number(wal, other).stream())
+        .max(Lsn::compareTo);
   }
 
   /** Zero stands for an unknown position. */

@@ -1,5 +1,8 @@
 package dev.ordeal.agent.peers;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import dev.ordeal.agent.cycle.Peers;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.peers.PeerCalls.Reply;
@@ -44,13 +47,9 @@ public final class RestPeers implements Peers {
     int missing = addresses.size();
     boolean formerMissing = former.filter(addresses::containsKey).isPresent();
     while (missing > 0) {
-      Duration left = end.since(world.monotonic());
+      Duration left = max(end.since(world.monotonic()), Duration.ZERO);
       boolean onlyFormer = formerMissing && missing == 1 && addresses.size() > 1;
-      Optional<PeerAnswer> answer =
-          mailbox.take(
-              onlyFormer && left.compareTo(FORMER_LEADER_WAIT) > 0
-                  ? FORMER_LEADER_WAIT
-                  : positive(left));
+      Optional<PeerAnswer> answer = mailbox.take(onlyFormer ? min(left, FORMER_LEADER_WAIT) : left);
       if (answer.isEmpty()) {
         break;
       }
@@ -59,10 +58,6 @@ public final class RestPeers implements Peers {
       missing--;
     }
     return answers;
-  }
-
-  private static Duration positive(Duration left) {
-    return left.isNegative() ? Duration.ZERO : left;
   }
 
   private PeerAnswer status(String name, String address, Duration limit) {
@@ -86,7 +81,7 @@ public final class RestPeers implements Peers {
             () -> mailbox.put(new Answer(name, calls.post(address, "/failsafe", json, limit)))));
     Moment end = world.monotonic().plus(limit);
     for (int i = 0; i < addresses.size(); i++) {
-      Optional<Answer> response = mailbox.take(positive(end.since(world.monotonic())));
+      Optional<Answer> response = mailbox.take(max(end.since(world.monotonic()), Duration.ZERO));
       if (response.filter(Answer::accepts).isEmpty()) {
         return false;
       }

@@ -1,5 +1,8 @@
 package dev.ordeal.agent.policy;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.RemainingLease;
@@ -33,20 +36,20 @@ public final class CyclePace {
   public static Moment due(Observation seen, LeaseView lease, boolean jobRunning) {
     Duration sleep = seen.settings().timing().loopWait();
     if (!seen.storeReachable()) {
-      sleep = least(sleep, WITHOUT_STORE);
+      sleep = min(sleep, WITHOUT_STORE);
     }
     if (seen.isNamedLeader()) {
-      sleep = least(sleep, LEADER_PACE);
+      sleep = min(sleep, LEADER_PACE);
     }
     if (seen.job().isPresent() && !jobRunning) {
-      sleep = least(sleep, JOB_OVER);
+      sleep = min(sleep, JOB_OVER);
     }
-    sleep = least(sleep, SynchronousPace.of(seen).orElse(sleep));
+    sleep = min(sleep, SynchronousPace.of(seen).orElse(sleep));
     if (seen.store().leader().isEmpty()) {
-      sleep = least(sleep, WITHOUT_LEADER);
+      sleep = min(sleep, WITHOUT_LEADER);
     }
     sleep =
-        least(
+        min(
             sleep,
             seen.fromStore().leaderLease().map(left -> untilNextQuery(left, seen)).orElse(sleep));
     Optional<Moment> vacant =
@@ -62,16 +65,10 @@ public final class CyclePace {
 
   private static Duration untilNextQuery(RemainingLease left, Observation seen) {
     Duration inTime = left.askAgainBy().since(seen.now());
-    return left.isOverdue(seen.settings().timing()) || inTime.compareTo(LEASE_OVERDUE) < 0
-        ? LEASE_OVERDUE
-        : inTime;
+    return left.isOverdue(seen.settings().timing()) ? LEASE_OVERDUE : max(inTime, LEASE_OVERDUE);
   }
 
   private static Moment sooner(Moment due, Optional<Moment> other) {
     return other.filter(due::isAfter).orElse(due);
-  }
-
-  private static Duration least(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
   }
 }

@@ -7,7 +7,6 @@ import dev.ordeal.agent.policy.rules.JobInProgress;
 import dev.ordeal.agent.policy.rules.JobStalled;
 import dev.ordeal.agent.policy.rules.RestoredLeaderKey;
 import dev.ordeal.agent.policy.rules.ServerSilent;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,9 +27,7 @@ public final class PeersToAsk {
     }
     SortedMap<String, String> addresses = new TreeMap<>(seen.memory().lastLeader().members());
     seen.store().members().values().forEach(each -> addresses.put(each.name(), each.apiUrl()));
-    for (Map.Entry<String, String> each : seen.store().failsafe().entrySet()) {
-      addresses.putIfAbsent(each.getKey(), each.getValue());
-    }
+    seen.store().failsafe().forEach(addresses::putIfAbsent);
     addresses.remove(seen.me());
     addresses.values().removeIf(String::isEmpty);
     return addresses;

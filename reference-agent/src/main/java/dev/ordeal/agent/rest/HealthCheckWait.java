@@ -1,5 +1,7 @@
 package dev.ordeal.agent.rest;
 
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,7 @@ final class HealthCheckWait {
     }
     return DurationText.of(patience)
         .filter(Duration::isPositive)
-        .map(requested -> requested.compareTo(MAXIMUM) < 0 ? requested : MAXIMUM)
+        .map(requested -> min(requested, MAXIMUM))
         .orElse(Duration.ZERO);
   }
 }

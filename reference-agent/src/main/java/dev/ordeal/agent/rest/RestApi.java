@@ -6,6 +6,7 @@ import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Requests;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.rest.SwitchoverRules.Action;
@@ -83,14 +84,7 @@ public final class RestApi {
       case "patroni" -> RestResponse.json(200, StatusBody.of(identity, queriedNode()));
       case "cluster" ->
           RestResponse.json(200, ClusterBody.of(identity, snapshot, requests.memberValues()));
-      case "history" ->
-          RestResponse.json(
-              200,
-              HistoryBody.of(
-                  snapshot
-                      .store()
-                      .flatMap(storeView -> storeView.timelines().history())
-                      .orElse(List.of())));
+      case "history" -> RestResponse.json(200, history(snapshot));
       case "config" ->
           freshView()
               .flatMap(storeView -> storeView.configuration().value())
@@ -109,6 +103,12 @@ public final class RestApi {
             StatusBody.of(identity, node));
       }
     };
+  }
+
+  private static List<List<Object>> history(NodeSnapshot snapshot) {
+    return snapshot.store().flatMap(view -> view.timelines().history()).orElse(List.of()).stream()
+        .map(HistoryLine::fields)
+        .toList();
   }
 
   /** As GET, but a health check makes no server query for the body. */

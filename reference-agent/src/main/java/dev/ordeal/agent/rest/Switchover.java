@@ -1,5 +1,7 @@
 package dev.ordeal.agent.rest;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.PortFailure;
@@ -79,8 +81,7 @@ final class Switchover {
   private RestResponse awaitResult(
       Request request, Optional<String> before, NodeSnapshot snapshot) {
     Duration loopWait = snapshot.settings().timing().loopWait();
-    Duration limit =
-        (loopWait.compareTo(MINIMUM_WAIT) > 0 ? loopWait : MINIMUM_WAIT).multipliedBy(2);
+    Duration limit = max(loopWait, MINIMUM_WAIT).multipliedBy(2);
     Moment end = world.monotonic().plus(limit);
     while (world.monotonic().isBefore(end)) {
       world.sleep(POLL_INTERVAL);

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.watchdog;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -81,8 +82,7 @@ final class CLibrary {
         "write",
         (arena, state) -> {
           byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-          MemorySegment from = arena.allocate(bytes.length);
-          from.copyFrom(MemorySegment.ofArray(bytes));
+          MemorySegment from = arena.allocateFrom(JAVA_BYTE, bytes);
           return (long) WRITE.invoke(state, file, from, (long) bytes.length);
         });
   }

@@ -1,5 +1,7 @@
 package dev.ordeal.agent.watchdog;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.agent.configuration.WatchdogSection;
 import dev.ordeal.agent.configuration.WatchdogSection.Mode;
 import dev.ordeal.agent.cycle.AgentMessages;
@@ -130,8 +132,8 @@ public final class DeviceWatchdog implements Watchdog {
       return;
     }
     Duration margin = timeToLive.minus(section.timeout(timeToLive));
-    Duration allowed = margin.compareTo(MIN_MARGIN) < 0 ? MIN_MARGIN : margin;
-    if (world.monotonic().since(sent).compareTo(allowed) > 0) {
+
+    if (world.monotonic().since(sent).compareTo(max(margin, MIN_MARGIN)) > 0) {
       log.warning("watchdog " + section.device() + " is not fed: the renewal took too long");
       return;
     }

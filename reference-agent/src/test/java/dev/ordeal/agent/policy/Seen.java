@@ -12,6 +12,7 @@ import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
+import dev.ordeal.agent.policy.model.NameHolder;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -133,7 +134,7 @@ public final class Seen {
         AgentMemory.NONE.failures(),
         new AgentMemory.LastLeader(
             Optional.of("node2"), new TreeMap<>(), Optional.empty(), Optional.empty()),
-        Optional.of(new LastStoreRead(NOW, 8, 0, 0)),
+        Optional.of(new LastStoreRead(NOW, 8, 0, 0, Optional.empty())),
         Optional.empty(),
         false,
         new AgentMemory.Synchronous(
@@ -408,7 +409,7 @@ public final class Seen {
             memory.server(),
             memory.failures(),
             memory.lastLeader(),
-            Optional.of(new LastStoreRead(now.minus(time), LEASE, 0, 0)),
+            Optional.of(new LastStoreRead(now.minus(time), LEASE, 0, 0, Optional.empty())),
             memory.vacancy(),
             memory.takeUnanswered(),
             memory.synchronous());
@@ -580,7 +581,7 @@ public final class Seen {
     return new Observation(
         now,
         Instant.parse("2026-11-25T00:00:00Z"),
-        new Observation.ThisNode("node1", tags, watchdogFailed),
+        new Observation.ThisNode("node1", tags, watchdogFailed, NameHolder.THIS_NODE),
         settings,
         new Observation.StoreReport(reachable, store, lease, leaseLeft),
         new Observation.ServerReport(server, silentSince, fit, stall),

@@ -67,20 +67,12 @@ public final class Election {
     return seen.settings().synchronous().mode() != SynchronousMode.ON
         || !sync.exists()
         || sync.names(name)
-        || (isCandidate(seen, name)
+        || (seen.store().isCandidate(name)
             && seen.store().failover().filter(request -> !request.isSwitchover()).isPresent());
   }
 
   private static boolean isCandidate(Observation seen) {
-    return isCandidate(seen, seen.me());
-  }
-
-  private static boolean isCandidate(Observation seen, String name) {
-    return seen.store()
-        .failover()
-        .flatMap(ManualFailover::candidate)
-        .filter(name::equals)
-        .isPresent();
+    return seen.store().isCandidate(seen.me());
   }
 
   /**
@@ -140,13 +132,7 @@ public final class Election {
   }
 
   private static Optional<String> others(Observation seen) {
-    for (PeerAnswer answer : seen.answers()) {
-      Optional<String> better = better(seen, answer);
-      if (better.isPresent()) {
-        return better;
-      }
-    }
-    return Optional.empty();
+    return seen.answers().stream().flatMap(answer -> better(seen, answer).stream()).findFirst();
   }
 
   private static Optional<String> better(Observation seen, PeerAnswer answer) {

@@ -43,11 +43,8 @@ public final class Votes {
   static long count(Observation seen, SyncState sync, Voter candidate) {
     // Where positions cannot be confirmed, a manual failover is the operator's way to a primary.
     boolean forced =
-        seen.store()
-            .failover()
-            .filter(request -> !request.isSwitchover())
-            .flatMap(ManualFailover::candidate)
-            .equals(Optional.of(candidate.name()));
+        seen.store().isCandidate(candidate.name())
+            && seen.store().failover().filter(ManualFailover::isSwitchover).isEmpty();
     Stream<Voter> peers =
         seen.answers().stream()
             .filter(answer -> forced || reportsEndOfWal(seen, answer))

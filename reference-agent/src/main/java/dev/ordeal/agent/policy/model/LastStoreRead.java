@@ -17,10 +17,6 @@ public record LastStoreRead(
     long claimRevision,
     long released,
     Optional<NewestLeaderKey> leaderKey) {
-  /** A read by an agent that has never seen a leader key. */
-  public LastStoreRead(Moment at, long leaderLease, long claimRevision, long released) {
-    this(at, leaderLease, claimRevision, released, Optional.empty());
-  }
 
   public static LastStoreRead of(Observation seen) {
     StoreView store = seen.store();

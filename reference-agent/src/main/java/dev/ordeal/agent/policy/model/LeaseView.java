@@ -1,5 +1,8 @@
 package dev.ordeal.agent.policy.model;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import dev.ordeal.world.Moment;
 import java.util.Optional;
 
@@ -14,20 +17,12 @@ import java.util.Optional;
 public record LeaseView(Optional<Long> id, Moment demoteBy, Moment fenceBy) {
   /** This lease with the earlier deadlines of the two. */
   public LeaseView noLaterThan(LeaseView other) {
-    return new LeaseView(id, earlier(demoteBy, other.demoteBy), earlier(fenceBy, other.fenceBy));
+    return new LeaseView(id, min(demoteBy, other.demoteBy), min(fenceBy, other.fenceBy));
   }
 
   /** This lease with the later deadlines of the two. */
   public LeaseView noSoonerThan(LeaseView other) {
-    return new LeaseView(id, later(demoteBy, other.demoteBy), later(fenceBy, other.fenceBy));
-  }
-
-  private static Moment later(Moment one, Moment other) {
-    return one.isAfter(other) ? one : other;
-  }
-
-  private static Moment earlier(Moment one, Moment other) {
-    return one.isBefore(other) ? one : other;
+    return new LeaseView(id, max(demoteBy, other.demoteBy), max(fenceBy, other.fenceBy));
   }
 
   public boolean holds(Moment now) {

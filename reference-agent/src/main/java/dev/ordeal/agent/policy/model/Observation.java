@@ -33,11 +33,7 @@ public record Observation(
    *
    * @param watchdogFailed whether it needs a watchdog device to lead and has none
    */
-  public record ThisNode(String name, Tags tags, boolean watchdogFailed, NameHolder nameHolder) {
-    public ThisNode(String name, Tags tags, boolean watchdogFailed) {
-      this(name, tags, watchdogFailed, NameHolder.THIS_NODE);
-    }
-  }
+  public record ThisNode(String name, Tags tags, boolean watchdogFailed, NameHolder nameHolder) {}
 
   /**
    * What the store said.
@@ -59,11 +55,7 @@ public record Observation(
    * @param stall of this node's work as the leader; empty if it has none
    */
   public record ServerReport(
-      Server server, SilentSince silentSince, WalComparison walComparison, Optional<Stall> stall) {
-    public ServerReport(Server server, SilentSince silentSince, WalComparison walComparison) {
-      this(server, silentSince, walComparison, Optional.empty());
-    }
-  }
+      Server server, SilentSince silentSince, WalComparison walComparison, Optional<Stall> stall) {}
 
   /**
    * What the other members said.

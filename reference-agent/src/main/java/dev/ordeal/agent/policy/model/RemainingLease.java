@@ -1,5 +1,8 @@
 package dev.ordeal.agent.policy.model;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+import static dev.ordeal.agent.policy.model.Comparables.min;
+
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -54,10 +57,7 @@ public record RemainingLease(long lease, Moment asked, Moment until, Moment atMo
     boolean renewed = !until.isBefore(before.atMost);
     boolean narrows = !renewed && before.isOverdue(timing);
     return new RemainingLease(
-        lease,
-        asked,
-        later(until, before.until),
-        narrows ? earlier(atMost, before.atMost) : atMost);
+        lease, asked, max(until, before.until), narrows ? min(atMost, before.atMost) : atMost);
   }
 
   /**
@@ -79,16 +79,7 @@ public record RemainingLease(long lease, Moment asked, Moment until, Moment atMo
    */
   static Duration leastLeft(Timing timing) {
     Duration ttl = timing.timeToLive();
-    Duration sixth = ttl.dividedBy(6);
-    Duration pause = sixth.compareTo(timing.loopWait()) > 0 ? sixth : timing.loopWait();
+    Duration pause = max(ttl.dividedBy(6), timing.loopWait());
     return Duration.ofSeconds(ttl.minus(pause).toSeconds());
-  }
-
-  private static Moment later(Moment one, Moment other) {
-    return one.isAfter(other) ? one : other;
-  }
-
-  private static Moment earlier(Moment one, Moment other) {
-    return one.isBefore(other) ? one : other;
   }
 }

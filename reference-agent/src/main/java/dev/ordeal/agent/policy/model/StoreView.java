@@ -116,6 +116,11 @@ public record StoreView(
     return leader.map(key -> member(key.name()).orElseGet(() -> Member.unknown(key.name())));
   }
 
+  /** Whether the pending failover or switchover request names this candidate. */
+  public boolean isCandidate(String name) {
+    return failover.flatMap(ManualFailover::candidate).filter(name::equals).isPresent();
+  }
+
   public Optional<Member> member(String name) {
     return Optional.ofNullable(members.get(name));
   }

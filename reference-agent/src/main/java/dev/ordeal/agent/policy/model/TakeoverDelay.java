@@ -1,5 +1,7 @@
 package dev.ordeal.agent.policy.model;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Locale;
@@ -187,6 +189,6 @@ public record TakeoverDelay(Moment until) {
   private static boolean isRecent(Observation seen, Moment when) {
     Duration cycle = seen.settings().timing().loopWait().plus(LATE);
     Duration lease = RemainingLease.leastLeft(seen.settings().timing());
-    return seen.now().since(when).compareTo(cycle.compareTo(lease) > 0 ? cycle : lease) <= 0;
+    return seen.now().since(when).compareTo(max(cycle, lease)) <= 0;
   }
 }

@@ -9,24 +9,20 @@ import java.util.Optional;
  * Contract, sections 4.4 and 6. In maintenance mode no server is demoted. The key is kept until the
  * last WAL segment is archived: the remote primary may need it from there.
  */
-final class ClusterDemoted implements Rule {
-  @Override
-  public String name() {
-    return "cluster-demoted";
+final class ClusterDemoted extends Rule {
+  ClusterDemoted() {
+    super(
+        "cluster-demoted",
+        "A primary whose cluster is to follow another one stops, in order to be its standby.");
   }
 
   @Override
-  public String sentence() {
-    return "A primary whose cluster is to follow another one stops, in order to be its standby.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     boolean leads = seen.isNamedLeader() && seen.server().isPrimary();
     return leads && seen.isStandbyCluster() && !seen.settings().paused()
-        ? say(
+        ? decide(
             "demoting self: this cluster is to follow another one",
             new Action.DemoteCluster(seen.settings().isArchiving()))
-        : silent();
+        : Optional.empty();
   }
 }

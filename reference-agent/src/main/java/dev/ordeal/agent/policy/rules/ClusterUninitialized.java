@@ -14,35 +14,32 @@ import java.util.Optional;
  * acknowledged write. The last leader has them if all others answer and none is ahead of it: no
  * member has led since. Otherwise a primary has to return.
  */
-final class ClusterUninitialized implements Rule {
-  @Override
-  public String name() {
-    return "cluster-uninitialized";
+final class ClusterUninitialized extends Rule {
+  ClusterUninitialized() {
+    super(
+        "cluster-uninitialized",
+        "Where no cluster is known, this data directory becomes it; that of a replica only where"
+            + " it has seen the cluster led and, with synchronous replication, led it last.");
   }
 
   @Override
-  public String sentence() {
-    return "Where no cluster is known, this data directory becomes it; that of a replica only where"
-        + " it has seen the cluster led and, with synchronous replication, led it last.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (seen.store().initialize().isPresent()) {
-      return silent();
+      return Optional.empty();
     }
     Optional<String> mine = seen.server().data().systemIdentifier();
     if (mine.isEmpty()) {
-      return silent();
+      return Optional.empty();
     }
     if (seen.server().isReplica()
         && !seen.isStandbyCluster()
         && !seen.memory().server().wasPrimary()
         && !hasLostItsKeys(seen)
         && seen.store().leader().isEmpty()) {
-      return say("waiting: the cluster has no system identifier and this node is a replica");
+      return decide("waiting: the cluster has no system identifier and this node is a replica");
     }
-    return say("the cluster takes my system identifier", new Action.CreateInitialize(mine.get()));
+    return decide(
+        "the cluster takes my system identifier", new Action.CreateInitialize(mine.get()));
   }
 
   private static boolean hasLostItsKeys(Observation seen) {

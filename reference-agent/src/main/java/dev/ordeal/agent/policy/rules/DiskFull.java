@@ -14,21 +14,17 @@ import java.util.Optional;
  * cannot commit anything that needs a new page. A switchover keeps the committed writes; after a
  * PANIC for lack of WAL space there is no running server to hand over from.
  */
-public final class DiskFull implements Rule {
-  @Override
-  public String name() {
-    return "disk-full";
+public final class DiskFull extends Rule {
+  DiskFull() {
+    super(
+        "disk-full",
+        "A primary whose disk is full asks for a switchover where another node is fit.");
   }
 
   @Override
-  public String sentence() {
-    return "A primary whose disk is full asks for a switchover where another node is fit.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!concerns(seen) || isAlreadyRequested(seen)) {
-      return silent();
+      return Optional.empty();
     }
     List<String> fit =
         seen.answers().stream()
@@ -36,8 +32,8 @@ public final class DiskFull implements Rule {
             .map(PeerAnswer::name)
             .toList();
     return Switchovers.anyStreams(seen, fit)
-        ? say("my disk is full: another node is to lead", new Action.AskForSwitchover())
-        : silent();
+        ? decide("my disk is full: another node is to lead", new Action.AskForSwitchover())
+        : Optional.empty();
   }
 
   /** Whether this rule needs the answers of other members. */

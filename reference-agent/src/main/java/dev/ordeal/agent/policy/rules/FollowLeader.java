@@ -9,22 +9,16 @@ import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
 /** Contract, section 4.7. */
-final class FollowLeader implements Rule {
-  @Override
-  public String name() {
-    return "following";
+final class FollowLeader extends Rule {
+  FollowLeader() {
+    super("following", "A node that does not lead streams from the leader.");
   }
 
   @Override
-  public String sentence() {
-    return "A node that does not lead streams from the leader.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     Optional<Member> leader = seen.otherLeader();
     if (leader.isEmpty()) {
-      return silent();
+      return Optional.empty();
     }
     String reason =
         "no action. I am ("
@@ -33,15 +27,15 @@ final class FollowLeader implements Rule {
             + leader.get().name()
             + ")";
     if (seen.settings().paused() && seen.server().isPrimary()) {
-      return say("PAUSE: no action. I am (" + seen.me() + "), a primary without the lock");
+      return decide("PAUSE: no action. I am (" + seen.me() + "), a primary without the lock");
     }
     if (!leader.get().hasAddress() || !seen.server().isReplica()) {
-      return say(reason);
+      return decide(reason);
     }
     Optional<Upstream> wanted = ReplicationSources.upstream(seen);
     return wanted.equals(seen.server().replication().upstream())
-        ? say(reason)
-        : say(
+        ? decide(reason)
+        : decide(
             "following "
                 + wanted.map(Upstream::name).orElse("no member")
                 + ", not "

@@ -6,23 +6,17 @@ import dev.ordeal.agent.policy.model.Observation;
 import java.util.Optional;
 
 /** Contract, section 4.1 (7). */
-final class ForeignCluster implements Rule {
-  @Override
-  public String name() {
-    return "foreign-cluster";
+final class ForeignCluster extends Rule {
+  ForeignCluster() {
+    super("foreign-cluster", "A data directory of another cluster never joins this one.");
   }
 
   @Override
-  public String sentence() {
-    return "A data directory of another cluster never joins this one.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     Optional<String> mine = seen.server().data().systemIdentifier();
     Optional<String> theirs = seen.store().systemIdentifier();
     if (mine.isEmpty() || theirs.isEmpty() || mine.equals(theirs)) {
-      return silent();
+      return Optional.empty();
     }
     String reason =
         "system ID mismatch, node "
@@ -32,8 +26,8 @@ final class ForeignCluster implements Rule {
             + " != "
             + mine.get();
     if (!seen.settings().paused()) {
-      return say(reason, new Action.Exit(1));
+      return decide(reason, new Action.Exit(1));
     }
-    return seen.isNamedLeader() ? say(reason, new Action.ReleaseLeaderKey()) : silent();
+    return seen.isNamedLeader() ? decide(reason, new Action.ReleaseLeaderKey()) : Optional.empty();
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** An ordered list of rules; the first one that returns a decision wins. */
 public final class HaPolicy implements Policy {
-  private static final List<Rule> LADDER =
+  private static final List<Rule> RULES =
       List.of(
           new NameInUse(),
           new RestoredLeaderKey(),
@@ -44,7 +44,7 @@ public final class HaPolicy implements Policy {
           new WaitForLeader());
 
   /** The policy of the reference agent. */
-  public static final HaPolicy STANDARD = new HaPolicy(LADDER);
+  public static final HaPolicy STANDARD = new HaPolicy(RULES);
 
   private final List<Rule> rules;
 
@@ -60,7 +60,7 @@ public final class HaPolicy implements Policy {
   public HaPolicy without(String name) {
     List<Rule> others = rules.stream().filter(rule -> !rule.name().equals(name)).toList();
     if (others.size() == rules.size()) {
-      throw new IllegalArgumentException("no rule is called " + name);
+      throw new IllegalArgumentException("unknown rule \"" + name + "\"; the rules are " + names());
     }
     return new HaPolicy(others);
   }
@@ -68,25 +68,25 @@ public final class HaPolicy implements Policy {
   @Override
   public Decision decide(Observation seen) {
     for (Rule rule : rules) {
-      Optional<Decision> opinion = rule.opinion(seen);
-      if (opinion.isPresent()) {
-        return opinion.get();
+      Optional<Decision> decision = rule.evaluate(seen);
+      if (decision.isPresent()) {
+        return decision.get();
       }
     }
-    throw new IllegalStateException("the last rule of the ladder had no opinion");
+    throw new IllegalStateException("no rule returned a decision; the last rule must always apply");
   }
 
-  /** The names of the rules, in the order of the ladder. */
+  /** The names of the rules, in the order of evaluation. */
   public static List<String> names() {
-    return LADDER.stream().map(Rule::name).toList();
+    return RULES.stream().map(Rule::name).toList();
   }
 
-  /** The rules in order with their sentences, one a line, for review. */
+  /** The rules in order with their descriptions, one per line, for review. */
   public static String printed() {
     var text = new StringBuilder();
     int number = 10;
-    for (Rule rule : LADDER) {
-      text.append("%4d  %-22s  %s%n".formatted(number, rule.name(), rule.sentence()));
+    for (Rule rule : RULES) {
+      text.append("%4d  %-22s  %s%n".formatted(number, rule.name(), rule.description()));
       number += 10;
     }
     return text.toString();

@@ -9,21 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Contract, section 4.3. */
-public final class HandoverInProgress implements Rule {
-  @Override
-  public String name() {
-    return "handing-over";
+public final class HandoverInProgress extends Rule {
+  HandoverInProgress() {
+    super("handing-over", "On request the leader hands over to another node, if one is fit.");
   }
 
   @Override
-  public String sentence() {
-    return "On request the leader hands over to another node, if one is fit.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!seen.leads() || !leadsByServer(seen)) {
-      return silent();
+      return Optional.empty();
     }
     return seen.store().failover().flatMap(request -> answer(seen, request));
   }
@@ -36,21 +30,21 @@ public final class HandoverInProgress implements Rule {
   private Optional<Decision> answer(Observation seen, ManualFailover request) {
     Optional<String> stale = Switchovers.against(seen, request);
     if (stale.isPresent()) {
-      return say(stale.get(), new Action.ClearFailover(request.revision()));
+      return decide(stale.get(), new Action.ClearFailover(request.revision()));
     }
     if (!Switchovers.isDue(seen, request)) {
-      return silent();
+      return Optional.empty();
     }
     List<String> fit = Switchovers.fit(seen, request);
     if (fit.isEmpty()) {
-      return say(
+      return decide(
           "manual failover: no healthy members found, failover is not possible",
           new Action.ClearFailover(request.revision()));
     }
     if (request.isSwitchover() && seen.server().isPrimary() && !Switchovers.anyStreams(seen, fit)) {
-      return silent();
+      return Optional.empty();
     }
-    return say(
+    return decide(
         "manual failover: demoting myself",
         seen.server().isPrimary() ? new Action.HandOver(fit) : new Action.ReleaseLeaderKey());
   }

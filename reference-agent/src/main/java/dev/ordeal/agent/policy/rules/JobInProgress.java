@@ -6,24 +6,21 @@ import dev.ordeal.agent.policy.model.Observation;
 import java.util.Optional;
 
 /** A cycle neither waits for a running job nor begins a second one. */
-public final class JobInProgress implements Rule {
-  @Override
-  public String name() {
-    return "job-under-way";
+public final class JobInProgress extends Rule {
+  JobInProgress() {
+    super(
+        "job-under-way",
+        "While something long is under way, nothing else is done; but a primary that is about to"
+            + " hand over stops before its lease runs out or where it answers nothing, as any"
+            + " other.");
   }
 
   @Override
-  public String sentence() {
-    return "While something long is under way, nothing else is done; but a primary that is about to"
-        + " hand over stops before its lease runs out or where it answers nothing, as any other.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     return seen.job()
         .filter(job -> job.kind() != Job.Kind.HAND_OVER || mayGoOn(seen))
         .filter(job -> !isOvertaken(seen, job))
-        .flatMap(job -> say(job.what() + " in progress"));
+        .flatMap(job -> decide(job.what() + " in progress"));
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.ordeal.agent.policy.rules;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.election.Votes;
 import dev.ordeal.agent.policy.model.Action;
@@ -20,26 +22,23 @@ import java.util.Optional;
  * The deadline for a leader's job that makes no progress. A server that is starting has its own,
  * see {@link ServerStarting}.
  */
-public final class JobStalled implements Rule {
+public final class JobStalled extends Rule {
   /** On busy disks and processors a healthy server may stand still for seconds. */
   private static final Duration LEAST_PATIENCE = Duration.ofSeconds(5);
 
   private static final int MOST_DOUBLINGS = 10;
 
-  @Override
-  public String name() {
-    return "job-stalled";
+  JobStalled() {
+    super(
+        "job-stalled",
+        "A leader's job that makes no progress for a time to live, 5 s at least, is ended: a"
+            + " promotion if another node can lead, a switchover's checkpoint and a stop in any"
+            + " case.");
   }
 
   @Override
-  public String sentence() {
-    return "A leader's job that makes no progress for a time to live, 5 s at least, is ended: a"
-        + " promotion if another node can lead, a switchover's checkpoint and a stop in any case.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
-    return overdue(seen).flatMap(stall -> decide(seen, stall));
+  Optional<Decision> evaluate(Observation seen) {
+    return overdue(seen).flatMap(stall -> endJob(seen, stall));
   }
 
   /** Whether this rule needs the answers of other members. */
@@ -49,48 +48,48 @@ public final class JobStalled implements Rule {
         .isPresent();
   }
 
-  private Optional<Decision> decide(Observation seen, Stall stall) {
+  private Optional<Decision> endJob(Observation seen, Stall stall) {
     String stalled = " has made no progress for " + patience(seen, stall).toSeconds() + " s";
     return switch (stall.kind()) {
       case PROMOTE -> promotion(seen, (stall.script() ? "pre_promote" : "the promotion") + stalled);
       case HAND_OVER -> checkpoint(seen, "switchover canceled: the checkpoint" + stalled);
       case DEMOTE, RESTART ->
           seen.server().state() == ServerState.STOPPING
-              ? say(
+              ? decide(
                   (stall.script() ? "before_stop" : "the shutdown") + stalled + "; interrupting it",
                   new Action.InterruptJob())
-              : silent();
+              : Optional.empty();
       // The job starts a replica, so it can go on without the key.
       case REJOIN ->
           seen.server().isDown() && Eligibility.anotherCouldLead(seen)
-              ? say("removed leader key: the start" + stalled, new Action.ReleaseLeaderKey())
-              : silent();
-      case START, CLONE, BOOTSTRAP -> silent();
+              ? decide("removed leader key: the start" + stalled, new Action.ReleaseLeaderKey())
+              : Optional.empty();
+      case START, CLONE, BOOTSTRAP -> Optional.empty();
     };
   }
 
   private Optional<Decision> promotion(Observation seen, String reason) {
     if (seen.server().isPrimary()) {
-      return silent();
+      return Optional.empty();
     }
     if (seen.answers().stream().anyMatch(answer -> couldLeadInstead(seen, answer))) {
-      return say(reason + "; aborting the promotion", new Action.AbortPromotion());
+      return decide(reason + "; aborting the promotion", new Action.AbortPromotion());
     }
     // Without a job, a later rule tries again.
-    return seen.job().flatMap(_ -> say(reason + "; waiting, since no other node can lead"));
+    return seen.job().flatMap(_ -> decide(reason + "; waiting, since no other node can lead"));
   }
 
   /** The request is cleared first, or the next cycle would begin the switchover again. */
   private Optional<Decision> checkpoint(Observation seen, String reason) {
     if (!seen.leads() || !seen.storeReachable() || ServerSilent.concerns(seen)) {
-      return silent();
+      return Optional.empty();
     }
     List<Action> actions = new ArrayList<>();
     seen.store()
         .failover()
         .ifPresent(request -> actions.add(new Action.ClearFailover(request.revision())));
     actions.add(new Action.InterruptJob());
-    return say(reason, actions);
+    return decide(reason, actions);
   }
 
   /**
@@ -126,17 +125,13 @@ public final class JobStalled implements Rule {
    * must be allowed to finish.
    */
   private static Duration patience(Observation seen, Stall stall) {
-    Duration patience = longer(seen.settings().timing().timeToLive(), LEAST_PATIENCE);
+    Duration patience = max(seen.settings().timing().timeToLive(), LEAST_PATIENCE);
     boolean promotes = stall.kind() == Job.Kind.PROMOTE;
     if ((promotes && stall.script()) || stall.kind() == Job.Kind.REJOIN) {
-      patience = longer(patience, seen.settings().failover().primaryStartTimeout());
+      patience = max(patience, seen.settings().failover().primaryStartTimeout());
     }
     return promotes
         ? patience.multipliedBy(1L << Math.min(stall.failedPromotions(), MOST_DOUBLINGS))
         : patience;
-  }
-
-  private static Duration longer(Duration one, Duration other) {
-    return one.compareTo(other) > 0 ? one : other;
   }
 }

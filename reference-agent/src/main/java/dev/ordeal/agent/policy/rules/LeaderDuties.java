@@ -9,25 +9,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** Contract, section 2.5: what the leader writes, in this order. */
-final class LeaderDuties implements Rule {
-  @Override
-  public String name() {
-    return "leading";
+final class LeaderDuties extends Rule {
+  LeaderDuties() {
+    super(
+        "leading",
+        "The leader keeps the synchronous state, the history and the failsafe list right.");
   }
 
   @Override
-  public String sentence() {
-    return "The leader keeps the synchronous state, the history and the failsafe list right.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!seen.isNamedLeader()) {
-      return silent();
+      return Optional.empty();
     }
     List<Action> actions = new ArrayList<>();
     Housekeeping.leader(seen, actions);
     actions.addAll(SynchronousSteps.next(seen));
-    return say("no action. I am (" + seen.me() + "), the leader with the lock", actions);
+    return decide("no action. I am (" + seen.me() + "), the leader with the lock", actions);
   }
 }

@@ -10,27 +10,23 @@ import java.util.List;
 import java.util.Optional;
 
 /** Contract, section 4.2. What makes a node the healthiest is in {@link Election}. */
-final class LeaderRace implements Rule {
-  @Override
-  public String name() {
-    return "leader-race";
+final class LeaderRace extends Rule {
+  LeaderRace() {
+    super(
+        "leader-race",
+        "Where the leader key is free, the healthiest replica takes it and is promoted; in a"
+            + " standby cluster it follows the remote primary.");
   }
 
   @Override
-  public String sentence() {
-    return "Where the leader key is free, the healthiest replica takes it and is promoted; in a"
-        + " standby cluster it follows the remote primary.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (seen.store().leader().isPresent() || !seen.server().isReplica()) {
-      return silent();
+      return Optional.empty();
     }
     Optional<String> failsafe =
         seen.fromPeers().failsafeLeader().filter(leader -> !hasStopped(seen, leader));
     if (failsafe.isPresent()) {
-      return say(
+      return decide(
           "no action. I am ("
               + seen.me()
               + "), a secondary, and "
@@ -39,16 +35,16 @@ final class LeaderRace implements Rule {
     }
     Optional<String> against = Election.against(seen);
     if (against.isPresent()) {
-      return say(against.get());
+      return decide(against.get());
     }
     if (seen.isStandbyCluster()) {
-      return say(
+      return decide(
           "promoted self to a standby leader by acquiring session lock",
           StandbyLeader.takingOver(seen));
     }
     List<Action> actions = new ArrayList<>(List.of(new Action.TakeLeaderKey()));
     actions.addAll(Promotion.actions(seen));
-    return say("promoted self to leader by acquiring session lock", actions);
+    return decide("promoted self to leader by acquiring session lock", actions);
   }
 
   /** As after a switchover soon after the store came back: what it told before counts no more. */

@@ -15,25 +15,22 @@ import java.util.Optional;
  * changes the key {@code history}, which wakes all members. With synchronous replication replicas
  * connect at once, so that the first commit finds its standbys.
  */
-public final class LeaderToBePromoted implements Rule {
+public final class LeaderToBePromoted extends Rule {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  @Override
-  public String name() {
-    return "leader-to-be-promoted";
+  LeaderToBePromoted() {
+    super(
+        "leader-to-be-promoted",
+        "A leader that is yet to be promoted is left alone for a second, unless its commits will"
+            + " wait for standbys.");
   }
 
   @Override
-  public String sentence() {
-    return "A leader that is yet to be promoted is left alone for a second, unless its commits will"
-        + " wait for standbys.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     return waitsUntil(seen).isPresent()
-        ? say("waiting until " + seen.otherLeader().map(Member::name).orElse("") + " is promoted")
-        : silent();
+        ? decide(
+            "waiting until " + seen.otherLeader().map(Member::name).orElse("") + " is promoted")
+        : Optional.empty();
   }
 
   /** Until when this node waits for a new leader's promotion; empty if it does not wait. */

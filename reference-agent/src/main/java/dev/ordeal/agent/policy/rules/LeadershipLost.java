@@ -10,25 +10,19 @@ import java.util.Optional;
  * Contract, section 4.1: the key was lost to another node. In maintenance mode the server keeps
  * running.
  */
-final class LeadershipLost implements Rule {
-  @Override
-  public String name() {
-    return "leadership-lost";
+final class LeadershipLost extends Rule {
+  LeadershipLost() {
+    super("leadership-lost", "A primary that another node leads stops at once.");
   }
 
   @Override
-  public String sentence() {
-    return "A primary that another node leads stops at once.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!mayTakeWrites(seen) || seen.settings().paused()) {
-      return silent();
+      return Optional.empty();
     }
     return seen.otherLeader()
         .flatMap(leader ->
-            say(
+            decide(
                 "demoting self because I do not have the lock and I was a leader; "
                     + leader.name()
                     + " has it",

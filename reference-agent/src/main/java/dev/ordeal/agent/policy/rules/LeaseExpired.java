@@ -7,25 +7,19 @@ import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
 /** The deadline counts from the sending of the last successful renewal: design, "The agent". */
-final class LeaseExpired implements Rule {
-  @Override
-  public String name() {
-    return "lease-ran-out";
+final class LeaseExpired extends Rule {
+  LeaseExpired() {
+    super("lease-ran-out", "A primary whose lease is about to run out stops before it does.");
   }
 
   @Override
-  public String sentence() {
-    return "A primary whose lease is about to run out stops before it does.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!seen.isNamedLeader() || !seen.server().isPrimary() || seen.settings().paused()) {
-      return silent();
+      return Optional.empty();
     }
     return seen.lease().holds(seen.now())
-        ? silent()
-        : say(
+        ? Optional.empty()
+        : decide(
             "demoted self because failed to update leader lock in DCS",
             new Action.Demote(StopMode.FAST, true));
   }

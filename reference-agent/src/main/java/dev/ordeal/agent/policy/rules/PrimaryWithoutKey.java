@@ -9,26 +9,22 @@ import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
 /** Contract, section 4.2. */
-final class PrimaryWithoutKey implements Rule {
-  @Override
-  public String name() {
-    return "primary-without-key";
+final class PrimaryWithoutKey extends Rule {
+  PrimaryWithoutKey() {
+    super(
+        "primary-without-key",
+        "A running primary takes a free key at once, unless the cluster is on a later timeline,"
+            + " or it was promoted by hand and may lack acknowledged writes.");
   }
 
   @Override
-  public String sentence() {
-    return "A running primary takes a free key at once, unless the cluster is on a later timeline,"
-        + " or it was promoted by hand and may lack acknowledged writes.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (seen.store().leader().isPresent() || !seen.server().isPrimary()) {
-      return silent();
+      return Optional.empty();
     }
     int mine = seen.server().wal().timeline().orElse(0);
     if (mine < seen.store().timeline()) {
-      return say(
+      return decide(
           "demoting self because my timeline "
               + mine
               + " is behind the cluster's "
@@ -36,15 +32,15 @@ final class PrimaryWithoutKey implements Rule {
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
     if (seen.answers().stream().anyMatch(PeerAnswer::primary)) {
-      return say(
+      return decide(
           "demoting self because another node is primary and I do not have the lock",
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
     if (!seen.settings().paused() && ManualPromotion.mayLackWrites(seen)) {
-      return say(
+      return decide(
           "demoting self because I was promoted by hand and may lack acknowledged writes",
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
-    return say("acquired session lock as a leader", new Action.TakeLeaderKey());
+    return decide("acquired session lock as a leader", new Action.TakeLeaderKey());
   }
 }

@@ -13,35 +13,31 @@ import java.util.Optional;
  * then the promotion; the failover request is cleared afterwards, to save time. A key gained by a
  * request that had timed out is released: the members' fitness may have changed since.
  */
-final class Promotion implements Rule {
-  @Override
-  public String name() {
-    return "promotion";
+final class Promotion extends Rule {
+  Promotion() {
+    super(
+        "promotion",
+        "The leader whose server is a replica promotes it, after the synchronous state names"
+            + " it; in a standby cluster once it follows no other cluster any more. A node that is"
+            + " forbidden to be promoted gives the key back.");
   }
 
   @Override
-  public String sentence() {
-    return "The leader whose server is a replica promotes it, after the synchronous state names"
-        + " it; in a standby cluster once it follows no other cluster any more. A node that is"
-        + " forbidden to be promoted gives the key back.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!seen.leads() || !seen.server().isReplica() || seen.isStandbyCluster()) {
-      return silent();
+      return Optional.empty();
     }
     if (seen.memory().isOutAfterRefusedPromotion(seen.now())) {
-      return say(
+      return decide(
           "removed leader key: the promotion was refused",
           SynchronousSteps.afterFailedPromotion(seen));
     }
     if (seen.memory().takeUnanswered()) {
-      return say(
+      return decide(
           "released the key, which may have come by a request that was given up: looking anew",
           new Action.ReleaseLeaderKey());
     }
-    return say("promoting self, having acquired the session lock", actions(seen));
+    return decide("promoting self, having acquired the session lock", actions(seen));
   }
 
   /** Actions of the key's holder, in this order. */

@@ -9,28 +9,23 @@ import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
 /** Contract, section 3.4: POST /reinitialize. */
-final class Reinitialization implements Rule {
-  @Override
-  public String name() {
-    return "reinitialization";
+final class Reinitialization extends Rule {
+  Reinitialization() {
+    super(
+        "reinitialization", "On request a node that does not lead copies its data directory anew.");
   }
 
   @Override
-  public String sentence() {
-    return "On request a node that does not lead copies its data directory anew.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!isRequested(seen) || LeaderToBePromoted.waitsUntil(seen).isPresent()) {
-      return silent();
+      return Optional.empty();
     }
     boolean fromLeader = seen.wanted().reinitialize().filter(CopyOf.LEADER::equals).isPresent();
     Optional<Member> offered = fromLeader ? Optional.empty() : ReplicationSources.cloneFrom(seen);
     return seen.otherLeader()
         .filter(Member::hasAddress)
         .flatMap(leader ->
-            say(
+            decide(
                 "reinitialize in progress",
                 new Action.Clone(
                     offered.orElse(leader), ReplicationSources.upstream(seen), fromLeader)));

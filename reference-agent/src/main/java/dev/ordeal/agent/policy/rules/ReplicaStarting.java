@@ -13,28 +13,22 @@ import java.util.Optional;
  * the present leader for that. Waiting for the start to finish before changing the upstream could
  * therefore take forever. Contract, section 4.7.
  */
-final class ReplicaStarting implements Rule {
-  @Override
-  public String name() {
-    return "replica-starting";
+final class ReplicaStarting extends Rule {
+  ReplicaStarting() {
+    super("replica-starting", "A replica that is starting is told who leads now.");
   }
 
   @Override
-  public String sentence() {
-    return "A replica that is starting is told who leads now.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     boolean starts =
         seen.server().state() == ServerState.STARTING
             && seen.server().data().standbySignal()
             && (!seen.isNamedLeader() || seen.isStandbyCluster());
     Optional<Upstream> wanted = ReplicationSources.upstream(seen);
     return starts && wanted.isPresent() && !wanted.equals(seen.server().replication().upstream())
-        ? say(
+        ? decide(
             "following " + wanted.get().name() + " while postgres is starting",
             new Action.Follow(wanted))
-        : silent();
+        : Optional.empty();
   }
 }

@@ -10,26 +10,22 @@ import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import java.util.Optional;
 
 /** Contract, section 4.9; how a synchronous standby leaves is in {@link SynchronousStandbyExit}. */
-final class RestartRequested implements Rule {
-  @Override
-  public String name() {
-    return "restart-wanted";
+final class RestartRequested extends Rule {
+  RestartRequested() {
+    super(
+        "restart-wanted",
+        "On request the server is restarted, or in maintenance mode started; the lease is kept"
+            + " meanwhile. A synchronous standby first waits until no commit waits for it.");
   }
 
   @Override
-  public String sentence() {
-    return "On request the server is restarted, or in maintenance mode started; the lease is kept"
-        + " meanwhile. A synchronous standby first waits until no commit waits for it.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!seen.wanted().restart() || !canBeStarted(seen)) {
-      return silent();
+      return Optional.empty();
     }
     return SynchronousStandbyExit.waits(seen)
-        ? say("restart: waiting until I am no synchronous standby any more")
-        : say("restart in progress", restart(seen));
+        ? decide("restart: waiting until I am no synchronous standby any more")
+        : decide("restart in progress", restart(seen));
   }
 
   /**

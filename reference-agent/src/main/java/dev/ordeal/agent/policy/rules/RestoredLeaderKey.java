@@ -17,27 +17,22 @@ import java.util.Optional;
  * A store that was restored from a snapshot may name a former leader, while the present one still
  * takes writes. The member that it names has won no election and must not be promoted.
  */
-public final class RestoredLeaderKey implements Rule {
-  RestoredLeaderKey() {}
+public final class RestoredLeaderKey extends Rule {
 
-  @Override
-  public String name() {
-    return "store-restored";
+  RestoredLeaderKey() {
+    super(
+        "store-restored",
+        "A leader key that a restored store has brought back promotes no node. The running"
+            + " primary takes it back; otherwise its holder releases it once no former leader"
+            + " can write.");
   }
 
   @Override
-  public String sentence() {
-    return "A leader key that a restored store has brought back promotes no node. The running"
-        + " primary takes it back; otherwise its holder releases it once no former leader"
-        + " can write.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (mayTakeBack(seen)) {
       return seen.lease().id().isPresent()
-          ? say("the store was restored; taking the leader key back", new Action.TakeLeaderKey())
-          : say("the store was restored; waiting for a lease to take the leader key back");
+          ? decide("the store was restored; taking the leader key back", new Action.TakeLeaderKey())
+          : decide("the store was restored; waiting for a lease to take the leader key back");
     }
     return heldSince(seen).flatMap(restored -> holding(seen, restored));
   }
@@ -49,7 +44,7 @@ public final class RestoredLeaderKey implements Rule {
                 .allMatch(answer -> answer.isReplica() && answer.position().isPresent());
     if (!allReport
         && seen.now().isBefore(restored.noticed().plus(seen.settings().timing().timeToLive()))) {
-      return say(
+      return decide(
           "the store was restored with my former leader key; waiting, because "
               + restored.lastLeader()
               + " may still take writes");
@@ -61,7 +56,7 @@ public final class RestoredLeaderKey implements Rule {
       actions.add(new Action.DeleteSync(sync.revision()));
     }
     actions.add(new Action.ReleaseLeaderKey());
-    return say("the store was restored with my former leader key; releasing it", actions);
+    return decide("the store was restored with my former leader key; releasing it", actions);
   }
 
   /**

@@ -10,24 +10,35 @@ import java.util.Optional;
  * One rule of the policy: returns a decision for the observations that concern it, and none for
  * others.
  */
-interface Rule {
-  /** In kebab-case; stable, since recorded decisions contain it. */
-  String name();
+abstract class Rule {
+  private final String name;
+  private final String description;
 
-  /** When it applies and what it does, in one sentence. */
-  String sentence();
-
-  Optional<Decision> opinion(Observation seen);
-
-  default Optional<Decision> say(String reason, Action... actions) {
-    return say(reason, List.of(actions));
+  /**
+   * @param name in kebab-case; stable, since logs and recorded decisions contain it
+   * @param description when the rule applies and what it does, for the printed rule list
+   */
+  Rule(String name, String description) {
+    this.name = name;
+    this.description = description;
   }
 
-  default Optional<Decision> say(String reason, List<Action> actions) {
-    return Optional.of(new Decision(name(), reason, actions));
+  final String name() {
+    return name;
   }
 
-  default Optional<Decision> silent() {
-    return Optional.empty();
+  final String description() {
+    return description;
+  }
+
+  /** The decision; empty if this rule does not apply. */
+  abstract Optional<Decision> evaluate(Observation seen);
+
+  final Optional<Decision> decide(String reason, Action... actions) {
+    return decide(reason, List.of(actions));
+  }
+
+  final Optional<Decision> decide(String reason, List<Action> actions) {
+    return Optional.of(new Decision(name, reason, actions));
   }
 }

@@ -12,23 +12,19 @@ import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
 import java.util.Optional;
 
 /** Contract, section 4.4. */
-final class ServerDown implements Rule {
-  @Override
-  public String name() {
-    return "server-down";
+final class ServerDown extends Rule {
+  ServerDown() {
+    super(
+        "server-down",
+        "A server that is down is started: in place where it was the primary a moment ago, as a"
+            + " replica otherwise. A node that failed to be promoted gives the key back, and lets"
+            + " others lead again where it took no write.");
   }
 
   @Override
-  public String sentence() {
-    return "A server that is down is started: in place where it was the primary a moment ago, as a"
-        + " replica otherwise. A node that failed to be promoted gives the key back, and lets"
-        + " others lead again where it took no write.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!seen.server().isDown() || seen.server().data().directory() != Server.DataDirectory.VALID) {
-      return silent();
+      return Optional.empty();
     }
     if (seen.settings().paused()) {
       return paused(seen);
@@ -45,35 +41,35 @@ final class ServerDown implements Rule {
    */
   private Optional<Decision> paused(Observation seen) {
     if (seen.isNamedLeader()) {
-      return say(
+      return decide(
           "PAUSE: released leader key because postgres is not running",
           new Action.ReleaseLeaderKey());
     }
     return seen.memory().server().steppedDown() && seen.otherLeader().isPresent()
         ? rejoin(seen)
-        : say("PAUSE: postgres is not running");
+        : decide("PAUSE: postgres is not running");
   }
 
   private Optional<Decision> leading(Observation seen) {
     if (seen.memory().failures().start()) {
-      return say(
+      return decide(
           "removed leader key after trying and failing to start postgres",
           new Action.ReleaseLeaderKey());
     }
     if (!seen.memory().server().wasPrimary()
         && seen.memory().isOutAfterFailedPromotion(seen.now())) {
-      return say(
+      return decide(
           "removed leader key after failing to be promoted",
           SynchronousSteps.afterFailedPromotion(seen));
     }
     if (seen.node().watchdogFailed()) {
-      return say(
+      return decide(
           "removed leader key because the watchdog could not be activated",
           new Action.ReleaseLeaderKey());
     }
     boolean another = Eligibility.anotherCouldLead(seen);
     if (seen.settings().failover().primaryStartTimeout().isZero() && another) {
-      return say(
+      return decide(
           "primary is down and another node is fit; failing over at once",
           new Action.ReleaseLeaderKey());
     }
@@ -83,9 +79,9 @@ final class ServerDown implements Rule {
     if (seen.memory().server().wasPrimary()
         && !seen.server().data().standbySignal()
         && seen.leads()) {
-      return say("starting primary after failure", new Action.StartAsPrimary());
+      return decide("starting primary after failure", new Action.StartAsPrimary());
     }
-    return say(
+    return decide(
         "starting as a replica in order to be promoted", new Action.Rejoin(Optional.empty()));
   }
 
@@ -93,9 +89,9 @@ final class ServerDown implements Rule {
     return seen.memory()
         .failures()
         .rejoin()
-        .flatMap(why -> say(why + "; removed leader key", new Action.ReleaseLeaderKey()))
+        .flatMap(why -> decide(why + "; removed leader key", new Action.ReleaseLeaderKey()))
         .or(() ->
-            say(
+            decide(
                 "starting as a standby leader",
                 new Action.Rejoin(ReplicationSources.remote(seen))));
   }
@@ -103,12 +99,12 @@ final class ServerDown implements Rule {
   private Optional<Decision> rejoin(Observation seen) {
     Optional<Member> leader = seen.otherLeader();
     if (leader.isEmpty()) {
-      return say("starting as a secondary", new Action.Rejoin(ReplicationSources.remote(seen)));
+      return decide("starting as a secondary", new Action.Rejoin(ReplicationSources.remote(seen)));
     }
     if (seen.memory().failures().rejoin().isPresent()) {
       return again(seen, leader.get());
     }
-    return say(
+    return decide(
         "starting as a secondary of " + leader.get().name(),
         new Action.Rejoin(ReplicationSources.upstream(seen)));
   }
@@ -118,10 +114,10 @@ final class ServerDown implements Rule {
     WalComparison fit = seen.fromServer().walComparison();
     boolean diverged = fit == WalComparison.DIVERGED || fit == WalComparison.DUPLICATE_TIMELINE;
     if (diverged && seen.settings().rewind().mayRemoveData()) {
-      return say(
+      return decide(
           why + "; reinitializing from " + leader.name(),
           new Action.Clone(leader, ReplicationSources.upstream(seen)));
     }
-    return say(why + "; trying again", new Action.Rejoin(ReplicationSources.upstream(seen)));
+    return decide(why + "; trying again", new Action.Rejoin(ReplicationSources.upstream(seen)));
   }
 }

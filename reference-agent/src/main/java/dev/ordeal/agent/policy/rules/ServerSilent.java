@@ -1,5 +1,7 @@
 package dev.ordeal.agent.policy.rules;
 
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
 import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
@@ -15,34 +17,31 @@ import java.util.Optional;
  * earlier keeps its role. Unlike Patroni, the same goes for a server that answers in open sessions
  * but takes no new connection, since only its postmaster hangs.
  */
-public final class ServerSilent implements Rule {
+public final class ServerSilent extends Rule {
   /** On busy disks and processors a healthy server may take seconds to answer. */
   private static final Duration QUERIES = Duration.ofSeconds(5);
 
   /** For a new connection a busy server has to start a process first, and clients try again. */
   private static final Duration CONNECTIONS = Duration.ofSeconds(10);
 
-  @Override
-  public String name() {
-    return "server-silent";
+  ServerSilent() {
+    super(
+        "server-silent",
+        "A leader whose server has answered no query for a time to live, 5 s at least, or no new"
+            + " connection, 10 s at least, ends it and gives the key back where another node is"
+            + " fit.");
   }
 
   @Override
-  public String sentence() {
-    return "A leader whose server has answered no query for a time to live, 5 s at least, or no new"
-        + " connection, 10 s at least, ends it and gives the key back where another node is fit.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     // During a handover the candidates have been found fit already and are not asked again.
     return concerns(seen) && (seen.job().isPresent() || Eligibility.anotherCouldLead(seen))
-        ? say(
+        ? decide(
             isSilent(seen, seen.fromServer().silentSince().queries(), QUERIES)
                 ? "demoting self because postgres does not answer"
                 : "demoting self because postgres takes no new connections",
             new Action.Demote(StopMode.IMMEDIATE, true))
-        : silent();
+        : Optional.empty();
   }
 
   /** Whether this rule needs the answers of other members. */
@@ -55,8 +54,7 @@ public final class ServerSilent implements Rule {
   }
 
   private static boolean isSilent(Observation seen, Optional<Moment> since, Duration least) {
-    Duration lease = seen.settings().timing().timeToLive();
-    Duration patience = lease.compareTo(least) > 0 ? lease : least;
+    Duration patience = max(seen.settings().timing().timeToLive(), least);
     return since.filter(begun -> !seen.now().isBefore(begun.plus(patience))).isPresent();
   }
 }

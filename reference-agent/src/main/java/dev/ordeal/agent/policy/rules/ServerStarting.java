@@ -8,29 +8,25 @@ import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
 /** Contract, section 4.4. */
-final class ServerStarting implements Rule {
-  @Override
-  public String name() {
-    return "server-starting";
+final class ServerStarting extends Rule {
+  ServerStarting() {
+    super(
+        "server-starting",
+        "A server that is starting is waited for; a primary not longer than"
+            + " primary_start_timeout.");
   }
 
   @Override
-  public String sentence() {
-    return "A server that is starting is waited for; a primary not longer than"
-        + " primary_start_timeout.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (seen.server().isRunning() || seen.server().isDown()) {
-      return silent();
+      return Optional.empty();
     }
     if (takesTooLong(seen) && Eligibility.anotherCouldLead(seen)) {
-      return say(
+      return decide(
           "demoting self because it takes too long to start",
           new Action.Demote(StopMode.IMMEDIATE, true));
     }
-    return say("postgres is " + seen.server().state().text());
+    return decide("postgres is " + seen.server().state().text());
   }
 
   /**

@@ -10,22 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** Contract, section 6: the leader of a standby cluster is a replica, and the others follow it. */
-final class StandbyLeader implements Rule {
-  @Override
-  public String name() {
-    return "standby-leader";
+final class StandbyLeader extends Rule {
+  StandbyLeader() {
+    super(
+        "standby-leader",
+        "The leader of a standby cluster streams from the remote primary and publishes how far"
+            + " it is.");
   }
 
   @Override
-  public String sentence() {
-    return "The leader of a standby cluster streams from the remote primary and publishes how far"
-        + " it is.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (!seen.isNamedLeader() || !seen.isStandbyCluster() || !seen.server().isReplica()) {
-      return silent();
+      return Optional.empty();
     }
     List<Action> actions = new ArrayList<>();
     Optional<Upstream> wanted = ReplicationSources.upstream(seen);
@@ -33,7 +29,7 @@ final class StandbyLeader implements Rule {
       actions.add(new Action.Follow(wanted));
     }
     Housekeeping.standbyLeader(seen, actions);
-    return say("no action. I am (" + seen.me() + "), the standby leader with the lock", actions);
+    return decide("no action. I am (" + seen.me() + "), the standby leader with the lock", actions);
   }
 
   /** Actions of a node that takes the free key of a standby cluster, in this order. */

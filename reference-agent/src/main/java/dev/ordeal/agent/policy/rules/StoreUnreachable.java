@@ -11,41 +11,37 @@ import java.util.Optional;
 /**
  * Contract, sections 4.5 and 4.6. A replica keeps replicating; in maintenance mode no server stops.
  */
-final class StoreUnreachable implements Rule {
-  @Override
-  public String name() {
-    return "store-unreachable";
+final class StoreUnreachable extends Rule {
+  StoreUnreachable() {
+    super(
+        "store-unreachable",
+        "Without the store a primary stops before its lease runs out, unless failsafe mode lets"
+            + " it go on.");
   }
 
   @Override
-  public String sentence() {
-    return "Without the store a primary stops before its lease runs out, unless failsafe mode lets"
-        + " it go on.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (seen.storeReachable()) {
-      return silent();
+      return Optional.empty();
     }
     Server server = seen.server();
     if (seen.settings().paused()) {
-      return say("PAUSE: DCS is not accessible");
+      return decide("PAUSE: DCS is not accessible");
     }
     if (!server.isPrimary()) {
       return server.isDown() && !seen.lease().holds(seen.now())
           ? startAlone(seen)
-          : say("DCS is not accessible; waiting for it");
+          : decide("DCS is not accessible; waiting for it");
     }
     if (seen.settings().failsafeMode() && seen.fromPeers().failsafeAgreed()) {
-      return say(
+      return decide(
           "continue to run as a leader because failsafe mode is enabled and all members are"
               + " accessible");
     }
     if (seen.lease().holds(seen.now()) && seen.isNamedLeader() && !hasFailsafeFailed(seen)) {
-      return say("DCS is not accessible; the lease has not run out yet");
+      return decide("DCS is not accessible; the lease has not run out yet");
     }
-    return say(
+    return decide(
         "demoted self because DCS is not accessible and I was a leader",
         new Action.Demote(StopMode.FAST, false, true));
   }
@@ -65,7 +61,8 @@ final class StoreUnreachable implements Rule {
   private Optional<Decision> startAlone(Observation seen) {
     return seen.server().data().directory() == Server.DataDirectory.VALID
             && !seen.memory().failures().start()
-        ? say("starting as a replica; DCS is not accessible", new Action.Rejoin(Optional.empty()))
-        : say("DCS is not accessible; waiting for it");
+        ? decide(
+            "starting as a replica; DCS is not accessible", new Action.Rejoin(Optional.empty()))
+        : decide("DCS is not accessible; waiting for it");
   }
 }

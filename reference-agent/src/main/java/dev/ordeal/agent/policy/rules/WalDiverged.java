@@ -14,24 +14,20 @@ import java.util.Optional;
  * A running replica cannot switch to another branch of the WAL: it is stopped and rewound.
  * Contract, section 6.
  */
-final class WalDiverged implements Rule {
-  @Override
-  public String name() {
-    return "log-diverged";
+final class WalDiverged extends Rule {
+  WalDiverged() {
+    super(
+        "log-diverged",
+        "A replica whose log has left the leader's, in a standby cluster the remote primary's,"
+            + " is rewound to it.");
   }
 
   @Override
-  public String sentence() {
-    return "A replica whose log has left the leader's, in a standby cluster the remote primary's,"
-        + " is rewound to it.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     if (seen.fromServer().walComparison() != WalComparison.DIVERGED
         || !seen.server().isReplica()
         || seen.settings().paused()) {
-      return silent();
+      return Optional.empty();
     }
     Optional<Upstream> upstream = ReplicationSources.upstream(seen);
     return ReplicationSources.authority(seen, upstream)
@@ -42,15 +38,15 @@ final class WalDiverged implements Rule {
   private Optional<Decision> repair(Observation seen, Optional<Upstream> upstream, String problem) {
     DynamicSettings.Rewind rewind = seen.settings().rewind();
     if (rewind.used()) {
-      return say(problem + "; rewinding", new Action.Rejoin(upstream));
+      return decide(problem + "; rewinding", new Action.Rejoin(upstream));
     }
     Optional<Member> leader = seen.otherLeader().filter(Member::hasAddress);
     if (rewind.removeDataOnDivergedTimelines() && leader.isPresent()) {
-      return say(problem + "; reinitializing", new Action.Clone(leader.get(), upstream));
+      return decide(problem + "; reinitializing", new Action.Clone(leader.get(), upstream));
     }
     // The rules below still apply: another leader may be one that this WAL has not diverged from.
     return upstream.equals(seen.server().replication().upstream()) && !seen.isNamedLeader()
-        ? say(problem + " and use_pg_rewind is off; reinitialize this member")
-        : silent();
+        ? decide(problem + " and use_pg_rewind is off; reinitialize this member")
+        : Optional.empty();
   }
 }

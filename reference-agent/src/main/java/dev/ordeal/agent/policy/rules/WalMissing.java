@@ -14,30 +14,26 @@ import java.util.Optional;
  * its leader lacks. A manually promoted server may have begun a timeline with the same number as
  * its leader's. Patroni leaves both cases until an operator reinitializes the member.
  */
-final class WalMissing implements Rule {
-  @Override
-  public String name() {
-    return "log-left-behind";
+final class WalMissing extends Rule {
+  WalMissing() {
+    super(
+        "log-left-behind",
+        "A replica whose leader does not have the WAL that it needs next is copied anew, unless"
+            + " there is an archive that may have it; always where both have written to a timeline"
+            + " of the same number.");
   }
 
   @Override
-  public String sentence() {
-    return "A replica whose leader does not have the WAL that it needs next is copied anew, unless"
-        + " there is an archive that may have it; always where both have written to a timeline of"
-        + " the same number.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     WalComparison fit = seen.fromServer().walComparison();
     boolean namesake = fit == WalComparison.DUPLICATE_TIMELINE;
     boolean lost = namesake || (fit == WalComparison.WAL_MISSING && !seen.settings().hasArchive());
     Optional<Member> leader = seen.otherLeader().filter(Member::hasAddress);
     if (!lost || !seen.server().isReplica() || seen.settings().paused() || leader.isEmpty()) {
-      return silent();
+      return Optional.empty();
     }
     String name = leader.get().name();
-    return say(
+    return decide(
         namesake
             ? "my timeline and that of " + name + " are two of one number; copying its data anew"
             : name + " does not have the WAL that I need; copying its data anew",

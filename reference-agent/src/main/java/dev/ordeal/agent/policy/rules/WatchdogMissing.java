@@ -7,27 +7,23 @@ import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
 /** Contract, section 4.10: {@code required} means no leadership without the device. */
-final class WatchdogMissing implements Rule {
-  @Override
-  public String name() {
-    return "watchdog-missing";
+final class WatchdogMissing extends Rule {
+  WatchdogMissing() {
+    super(
+        "watchdog-missing",
+        "A primary that must have a watchdog device and has none leads no more.");
   }
 
   @Override
-  public String sentence() {
-    return "A primary that must have a watchdog device and has none leads no more.";
-  }
-
-  @Override
-  public Optional<Decision> opinion(Observation seen) {
+  Optional<Decision> evaluate(Observation seen) {
     boolean wouldLead = seen.isNamedLeader() || seen.store().leader().isEmpty();
     if (!seen.node().watchdogFailed() || seen.settings().paused() || !wouldLead) {
-      return silent();
+      return Optional.empty();
     }
     return seen.server().isPrimary()
-        ? say(
+        ? decide(
             "demoting self because the watchdog could not be activated",
             new Action.Demote(StopMode.FAST, seen.isNamedLeader()))
-        : silent();
+        : Optional.empty();
   }
 }
