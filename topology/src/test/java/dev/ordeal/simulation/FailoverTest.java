@@ -226,7 +226,7 @@ final class FailoverTest {
           SimulationTestSupport.until(
               world, Duration.ofSeconds(30), () -> SimulationTestSupport.writes(environment, 1));
           assertThat(cluster.node(others.getLast()).log().lines())
-              .filteredOn(line -> line.contains("WARNING: no answer in time from the REST API"))
+              .filteredOn(line -> line.contains("WARNING: no response from the REST API"))
               .singleElement()
               .asString()
               .contains(others.getFirst().value());

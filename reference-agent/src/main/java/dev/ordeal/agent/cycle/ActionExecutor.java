@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Carries out decisions: short actions at once, long ones as a job. */
 final class ActionExecutor {
   private static final Duration LEAST_STOP = Duration.ofMillis(100);
-  private static final Duration PATIENT_STOP = Duration.ofMinutes(5);
+  private static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration BEFORE_FENCE = Duration.ofMillis(100);
 
   private final AgentParts parts;
@@ -62,7 +62,12 @@ final class ActionExecutor {
     for (Action action : decision.actions()) {
       try {
         if (!act(seen, decision, action)) {
-          parts.log().info("not done: " + action.getClass().getSimpleName() + "; looking again");
+          parts
+              .log()
+              .info(
+                  "skipped the action "
+                      + action.getClass().getSimpleName()
+                      + ": its precondition no longer holds; checking the cluster state again");
           wakes.put(new WakeReason.Requested());
           return tookKey;
         }
@@ -295,7 +300,7 @@ final class ActionExecutor {
     return seen.settings().paused() || stillHoldsKey(seen.me()) && isBeforeFence();
   }
 
-  /** Whether the guardian would still tolerate a server that takes writes. */
+  /** Whether the guardian would still tolerate a server that accepts writes. */
   private boolean isBeforeFence() {
     return parts.world().monotonic().isBefore(keeper.view().fenceBy());
   }
@@ -317,19 +322,23 @@ final class ActionExecutor {
     }
   }
 
-  /** Now, or after crash recovery. */
+  /** Whether the server accepts writes now or will after crash recovery. */
   private static boolean mayTakeWrites(Server server) {
     boolean starting = !server.isRunning() && !server.isDown();
     return server.isPrimary() || starting && !server.data().standbySignal();
   }
 
   private static long lease(Observation seen) {
-    return seen.lease().id().orElseThrow(() -> new PortFailure.Refused("there is no lease yet"));
+    return seen.lease()
+        .id()
+        .orElseThrow(() ->
+            new PortFailure.Refused(
+                "cannot hold the leader key: this node has no DCS lease yet; retrying"));
   }
 
   /**
-   * Starts guarding a server that takes writes; the lease to lead by, or empty if this node may not
-   * lead.
+   * Starts guarding a server that accepts writes; the lease to lead by, or empty if this node may
+   * not lead.
    */
   private Optional<Long> leaseToLeadBy() {
     return keeper.view().id().filter(keeper::guardServer).filter(_ -> keeper.activateWatchdog());
@@ -347,11 +356,11 @@ final class ActionExecutor {
 
   private static Duration stopLimit(Observation seen) {
     return seen.settings().isSynchronous()
-        ? seen.settings().failover().primaryStopTimeout().orElse(PATIENT_STOP)
-        : PATIENT_STOP;
+        ? seen.settings().failover().primaryStopTimeout().orElse(DEFAULT_STOP_TIMEOUT)
+        : DEFAULT_STOP_TIMEOUT;
   }
 
-  /** Contract, section 1.4. A value written in the meantime takes precedence. */
+  /** A value written in the meantime takes precedence. */
   private boolean restoreConfiguration(Observation seen) {
     boolean restored =
         parts
@@ -359,7 +368,9 @@ final class ActionExecutor {
             .replaceConfiguration(
                 agentState.configuration.orElse(parts.bootstrapConfiguration()),
                 seen.store().configuration().revision());
-    parts.log().warning("the key config was no configuration, and is written as it was last");
+    if (restored) {
+      parts.log().warning("invalid /config in the DCS; restored the last valid configuration");
+    }
     return restored;
   }
 

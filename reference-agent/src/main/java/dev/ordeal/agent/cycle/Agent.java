@@ -83,7 +83,12 @@ public final class Agent {
     this.memberKey = new MemberKey(parts, agentState, keeper, pending);
     this.cycleSleep =
         new CycleSleep(
-            parts, agentState, requests, wakes, () -> standAside(settings.timing()), () -> stopped);
+            parts,
+            agentState,
+            requests,
+            wakes,
+            () -> promotionBackoff(settings.timing()),
+            () -> stopped);
     this.logicalSlots =
         new LogicalSlotTask(
             parts,
@@ -97,7 +102,7 @@ public final class Agent {
             parts,
             group,
             agentState,
-            new ServerJobs.RoleListener(requests::standingDown, this::demoted, requests::primary));
+            new ServerJobs.RoleListener(requests::steppingDown, this::demoted, requests::primary));
     this.actor = new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work);
   }
 
@@ -121,26 +126,26 @@ public final class Agent {
 
   /**
    * Stops the agent: stops the server and gives up leadership as in a switchover; in maintenance
-   * mode the server keeps running (contract, section 7.4).
+   * mode the server keeps running.
    */
   public void stop() {
     awaitRelease();
     stopped = true;
     jobs.close();
-    new Shutdown(parts, agentState, keeper, settings).say();
+    new Shutdown(parts, agentState, keeper, settings).run();
     if (parts.postgres().process().isEmpty()) {
       parts.watchdog().disable();
     }
   }
 
-  /** A synchronous standby stops only when no commit waits for it (contract, section 7.4). */
+  /** A synchronous standby stops only when no commit waits for it. */
   private void awaitRelease() {
     if (!isHeld()) {
       return;
     }
     pending.stop();
     wakes.put(new WakeReason.Requested());
-    Moment end = world.monotonic().plus(SynchronousStandbyExit.patience(settings.timing()));
+    Moment end = world.monotonic().plus(SynchronousStandbyExit.timeout(settings.timing()));
     while (isHeld() && world.monotonic().isBefore(end)) {
       world.sleep(RELEASE_POLL);
     }
@@ -168,8 +173,8 @@ public final class Agent {
     }
   }
 
-  private void cycleFailed(RuntimeException mistake) {
-    parts.log().internalError("a cycle", mistake);
+  private void cycleFailed(RuntimeException error) {
+    parts.log().internalError("the HA cycle", error);
     world.sleep(PAUSE_AFTER_ERROR);
   }
 
@@ -184,7 +189,7 @@ public final class Agent {
     // Whether the key was won is known only afterwards.
     boolean contested = decision.actions().contains(new Action.TakeLeaderKey());
     if (!contested) {
-      say(decision);
+      log(decision);
     }
     updateRole(seen, MemberValue.role(seen, agentState.role.current()));
     agentState.remember(seen);
@@ -193,7 +198,7 @@ public final class Agent {
     boolean tookKey = actor.act(seen, decision);
     Decision outcome = contested && !tookKey ? lost(decision) : decision;
     if (contested) {
-      say(outcome);
+      log(outcome);
     }
     finishCycle(seen);
     keeper.cycleEnded();
@@ -222,10 +227,10 @@ public final class Agent {
   }
 
   /**
-   * How long a node stands aside after a failed promotion: others wait for a time to live if they
-   * do not know the last leader's lease, and for their next cycle.
+   * How long a node stays out of the leader race after a failed promotion: others wait for a time
+   * to live if they do not know the last leader's lease, and for their next cycle.
    */
-  private static Duration standAside(Timing timing) {
+  private static Duration promotionBackoff(Timing timing) {
     return timing.timeToLive().plus(timing.loopWait().multipliedBy(2));
   }
 
@@ -266,7 +271,7 @@ public final class Agent {
     requests.demoted();
   }
 
-  /** Turns the guardian on while the server takes writes or soon may, and off otherwise. */
+  /** Turns the guardian on while the server accepts writes or soon may, and off otherwise. */
   private void guard(Observation seen) {
     boolean mayWrite =
         seen.server().mayTakeWrites()
@@ -292,12 +297,12 @@ public final class Agent {
     return new Decision(race.rule(), "tried and failed to obtain the leader lock", race.actions());
   }
 
-  private void say(Decision decision) {
-    String sentence = decision.reason();
-    if (!sentence.equals(lastReason) || !decision.isNothing()) {
-      parts.log().info(sentence + " [" + decision.rule() + "]");
+  private void log(Decision decision) {
+    String reason = decision.reason();
+    if (!reason.equals(lastReason) || !decision.isNothing()) {
+      parts.log().info(reason + " [" + decision.rule() + "]");
     }
-    lastReason = sentence;
+    lastReason = reason;
   }
 
   /** The end of every cycle: maintains the slots, then writes the member key. */
@@ -331,7 +336,11 @@ public final class Agent {
     boolean mayRestart =
         seen.server().isReplica() && !seen.settings().paused() && jobs.current().isEmpty();
     if (mayRestart && parts.postgres().replayWaitsForRestart()) {
-      parts.log().warning("replay stands still until a restart with the parameters of the primary");
+      parts
+          .log()
+          .warning(
+              "restarting the replica: WAL replay is paused because a parameter is lower than on"
+                  + " the primary");
       pending.restartOfReplica();
       wakes.put(new WakeReason.Requested());
     }

@@ -1,12 +1,12 @@
 package dev.ordeal.agent.cycle;
 
-/** The agent's log, with the messages of the contract (section 7.6). */
+/** The agent's log. Lines that operators alert on keep Patroni's wording. */
 public interface AgentMessages {
-  void info(String sentence);
+  void info(String message);
 
-  void warning(String sentence);
+  void warning(String message);
 
-  void error(String sentence);
+  void error(String message);
 
   /**
    * Logs a bug in the agent itself and continues: without the agent or one of its tasks the node
@@ -14,5 +14,5 @@ public interface AgentMessages {
    *
    * @param what the interrupted work
    */
-  void internalError(String what, RuntimeException mistake);
+  void internalError(String what, RuntimeException error);
 }

@@ -82,11 +82,11 @@ final class AgentRequests implements Requests {
   }
 
   /** The server is about to be stopped for another leader. */
-  synchronized void standingDown() {
+  synchronized void steppingDown() {
     published.put(with(published.last(), published.last().server(), published.last().role()));
   }
 
-  /** The server takes writes from now on; the lease decides whether it may. */
+  /** The server accepts writes from now on; the lease decides whether it may. */
   synchronized void primary() {
     becamePrimary = true;
     // The request was meant for a replica; this server has newer data now.
@@ -101,7 +101,7 @@ final class AgentRequests implements Requests {
     withoutServer(published.last().role());
   }
 
-  /** The server takes no more writes and the key is about to be released. */
+  /** The server accepts no more writes and the key is about to be released. */
   void demoted() {
     withoutServer(MemberRole.DEMOTED);
   }
@@ -158,7 +158,7 @@ final class AgentRequests implements Requests {
   public Optional<ServerStatus> serverStatus() {
     Moment now = world.monotonic();
     if (now.since(statusAt).compareTo(FRESH) > 0) {
-      status = statusQuery.freshLook(STATUS_LIMIT).flatMap(each -> each);
+      status = statusQuery.fresh(STATUS_LIMIT).flatMap(each -> each);
       statusAt = now;
     }
     return status;
@@ -205,7 +205,7 @@ final class AgentRequests implements Requests {
         .orElseGet(() -> new Outcome(false, "postgres is still starting"));
   }
 
-  /** By the contract, waiting for a server to start does not count as busy. */
+  /** As in Patroni, waiting for a server to start does not count as busy. */
   private Optional<Job> busy() {
     return jobs.current()
         .filter(
@@ -251,7 +251,7 @@ final class AgentRequests implements Requests {
   public Outcome failsafe(Map<String, Object> leader) {
     NodeSnapshot now = published.last();
     if (!now.settings().failsafeMode()) {
-      return new Outcome(false, "failsafe mode is off");
+      return new Outcome(false, "failsafe_mode is not enabled");
     }
     if (now.server().isPrimary()) {
       return new Outcome(false, "Running as a leader");

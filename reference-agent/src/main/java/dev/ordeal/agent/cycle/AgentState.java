@@ -57,8 +57,8 @@ final class AgentState {
     }
   }
 
-  void remember(Job failed, Job.Failure how, Moment standAgain) {
-    memory = MemoryUpdate.afterFailure(memory, failed, how, standAgain);
+  void remember(Job failed, Job.Failure how, Moment eligibleAgain) {
+    memory = MemoryUpdate.afterFailure(memory, failed, how, eligibleAgain);
   }
 
   /** A request for the free key timed out; the store may still apply it later. */

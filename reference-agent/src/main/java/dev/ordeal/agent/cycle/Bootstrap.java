@@ -18,7 +18,7 @@ final class Bootstrap {
   }
 
   /**
-   * Creates a new cluster (contract, section 7.1).
+   * Creates a new cluster.
    *
    * @param seen the newest timeline claim at the time of the decision
    * @param guarded starts guarding the server; returns the lease to lead by, empty if the node may
@@ -37,7 +37,7 @@ final class Bootstrap {
     }
   }
 
-  /** Creates the first node of a standby cluster (contract, section 6). */
+  /** Creates the first node of a standby cluster. */
   void fromRemote(
       StandbyCluster remote,
       boolean configured,
@@ -53,7 +53,11 @@ final class Bootstrap {
       if (!configured) {
         dcs.writeConfiguration(parts.bootstrapConfiguration());
       }
-      lead(me, seen, presentLease.get(), "there is no lease");
+      lead(
+          me,
+          seen,
+          presentLease.get(),
+          "could not acquire the leader key: this node has no DCS lease");
     } catch (PortFailure e) {
       dcs.deleteInitialize(me);
       throw e;
@@ -66,13 +70,17 @@ final class Bootstrap {
         .inspect()
         .data()
         .systemIdentifier()
-        .orElseThrow(() -> new PortFailure.Unavailable("the new server is silent"));
+        .orElseThrow(() ->
+            new PortFailure.Unavailable(
+                "could not read the system identifier of the new cluster; check the PostgreSQL"
+                    + " log"));
   }
 
   private void lead(String me, TimelineClaim seen, Optional<Long> lease, String withoutLease) {
     long held = lease.orElseThrow(() -> new PortFailure.Refused(withoutLease));
     if (!parts.dcs().takeLeaderKey(me, held, seen)) {
-      throw new PortFailure.Refused("another node leads already");
+      throw new PortFailure.Refused(
+          "could not acquire the leader key: another node is already the leader");
     }
   }
 

@@ -15,26 +15,26 @@ import org.jspecify.annotations.Nullable;
 final class BoundedQuery<T> {
   private final TaskGroup group;
   private final String name;
-  private final Supplier<T> look;
+  private final Supplier<T> query;
   private volatile Optional<T> last = Optional.empty();
   private @Nullable Task pending;
 
-  BoundedQuery(TaskGroup group, String name, Supplier<T> look) {
+  BoundedQuery(TaskGroup group, String name, Supplier<T> query) {
     this.group = group;
     this.name = name;
-    this.look = look;
+    this.query = query;
   }
 
   /**
    * A fresh result if it arrives in time, otherwise the previous one; empty only before the first
    * one.
    */
-  Optional<T> look(Duration limit) {
-    return freshLook(limit).or(() -> last);
+  Optional<T> latest(Duration limit) {
+    return fresh(limit).or(() -> last);
   }
 
   /** A fresh result if it arrives in time. */
-  Optional<T> freshLook(Duration limit) {
+  Optional<T> fresh(Duration limit) {
     Task task = begun();
     if (!task.join(limit)) {
       return Optional.empty();
@@ -46,7 +46,7 @@ final class BoundedQuery<T> {
   private synchronized Task begun() {
     Task task = pending;
     if (task == null || task.isDone()) {
-      task = group.spawn(name, () -> last = Optional.of(look.get()));
+      task = group.spawn(name, () -> last = Optional.of(query.get()));
       pending = task;
     }
     return task;

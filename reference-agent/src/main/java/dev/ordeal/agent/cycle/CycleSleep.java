@@ -19,11 +19,11 @@ final class CycleSleep {
   private final AgentState agentState;
   private final AgentRequests requests;
   private final Mailbox<WakeReason> wakes;
-  private final Supplier<Duration> standAgain;
+  private final Supplier<Duration> promotionBackoff;
   private final BooleanSupplier stopped;
 
   /**
-   * @param standAgain how long a node stands aside after a failed promotion
+   * @param promotionBackoff how long a node stays out of the leader race after a failed promotion
    * @param stopped whether the agent has stopped
    */
   CycleSleep(
@@ -31,13 +31,13 @@ final class CycleSleep {
       AgentState agentState,
       AgentRequests requests,
       Mailbox<WakeReason> wakes,
-      Supplier<Duration> standAgain,
+      Supplier<Duration> promotionBackoff,
       BooleanSupplier stopped) {
     this.parts = parts;
     this.agentState = agentState;
     this.requests = requests;
     this.wakes = wakes;
-    this.standAgain = standAgain;
+    this.promotionBackoff = promotionBackoff;
     this.stopped = stopped;
   }
 
@@ -69,7 +69,7 @@ final class CycleSleep {
         jobEnded(job, failure);
         yield true;
       }
-      case WakeReason.JobOvertaken(Job job) -> {
+      case WakeReason.JobReplaced(Job job) -> {
         requests.jobEnded(job, Optional.of("overtaken"));
         yield false;
       }
@@ -86,7 +86,7 @@ final class CycleSleep {
     requests.jobEnded(job, failure.map(Job.Failure::why));
     failure.ifPresent(how -> {
       parts.log().error(job.what() + " failed: " + how.why());
-      agentState.remember(job, how, parts.world().monotonic().plus(standAgain.get()));
+      agentState.remember(job, how, parts.world().monotonic().plus(promotionBackoff.get()));
     });
   }
 }

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The configuration store (DCS) with the keys of the contract (section 2). Every method ends within
- * the limit set by {@link #useTiming} and throws {@link PortFailure.Unavailable} if the answer does
- * not arrive in time; the request may have taken effect.
+ * The configuration store (DCS) with Patroni's keys. Every method ends within the limit set by
+ * {@link #useTiming} and throws {@link PortFailure.Unavailable} if the answer does not arrive in
+ * time; the request may have taken effect.
  */
 public interface Dcs {
   /**
@@ -102,7 +102,7 @@ public interface Dcs {
   /** Overwrites {@code config}. */
   void writeConfiguration(Map<String, Object> configuration);
 
-  /** Writes the key {@code failover}, fields as in the contract; an empty map clears it. */
+  /** Writes the key {@code failover}, with Patroni's fields; an empty map clears it. */
   void writeFailover(Map<String, Object> request);
 
   /** Clears {@code failover} where its revision is still {@code revision}. */

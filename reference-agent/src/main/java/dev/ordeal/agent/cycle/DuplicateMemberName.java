@@ -70,7 +70,7 @@ final class DuplicateMemberName {
    * Who holds the name.
    *
    * @param read the store; empty if it did not answer, which leaves the last result in force
-   * @param limit for the other agent's answer while this node's server may take writes
+   * @param limit for the other agent's answer while this node's server may accept writes
    */
   NameHolder holder(Optional<StoreView> read, Server server, Duration timeToLive, Duration limit) {
     serverAtStart = serverAtStart.or(() -> Optional.of(server));
@@ -132,7 +132,7 @@ final class DuplicateMemberName {
         || (data.directory() == Server.DataDirectory.VALID && !data.standbySignal());
   }
 
-  /** A key without a lease was written by hand and would never expire. */
+  /** A key without a lease was written manually and would never expire. */
   private boolean isForeign(long lease) {
     return lease != 0 && !isOwnLease.test(lease);
   }

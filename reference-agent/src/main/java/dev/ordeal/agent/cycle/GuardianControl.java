@@ -7,10 +7,10 @@ import dev.ordeal.world.Moment;
  * stopped it, because the agent hangs, is frozen or has crashed.
  */
 public interface GuardianControl {
-  /** The server may take writes until {@code deadline}; a later call replaces the deadline. */
+  /** The server may accept writes until {@code deadline}; a later call replaces the deadline. */
   void allowUntil(Moment deadline);
 
-  /** Ends guarding: the server takes no writes, or must not be stopped. */
+  /** Ends guarding: the server accepts no writes, or must not be stopped. */
   void release();
 
   /** Whether a guardian is running. */

@@ -26,9 +26,9 @@ import java.util.function.BooleanSupplier;
 
 /** The leader's job in a switchover or a manual failover. */
 final class Handover {
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(3);
-  private static final Duration ASK_AGAIN = Duration.ofMillis(10);
-  private static final Duration ASK = Duration.ofMillis(500);
+  private static final Duration CHECKPOINT_POLL = Duration.ofMillis(3);
+  private static final Duration PEER_POLL = Duration.ofMillis(10);
+  private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
 
   /** Time in which no candidate receives more WAL, before the key is free for an election. */
   private static final Duration BEFORE_ELECTION = Duration.ofSeconds(2);
@@ -65,7 +65,7 @@ final class Handover {
 
   /**
    * Gives up leadership without losing a write: the key is handed over as soon as a candidate has
-   * all WAL, even if the server's last processes are still ending. The server takes writes until
+   * all WAL, even if the server's last processes are still ending. The server accepts writes until
    * the first checkpoint is done, which may take long with large buffers.
    *
    * @param work this job
@@ -89,27 +89,31 @@ final class Handover {
     // Read while clients can still write: reading it after the stop would prolong the outage.
     StoreView store = parts.dcs().read();
     if (!work.isCurrent() || !store.isLeader(seen.me())) {
-      throw new PortFailure.Refused("not handed over: something else came between");
+      throw new PortFailure.Refused(
+          "switchover canceled: this node lost the leader key or began another operation");
     }
     work.changeKind(Job.Kind.DEMOTE);
-    listener.standingDown().run();
+    listener.steppingDown().run();
     Task stopping = group.spawn("stop", () -> postgres.stop(StopMode.FAST, stopLimit));
     Optional<Lsn> end = awaitShutdownCheckpoint(stopping);
     listener.demoted().run();
     Optional<ManualFailover> needsAllWal = needsAllWal(seen, end);
-    Duration patience = needsAllWal.isPresent() ? BEFORE_CANCELING : BEFORE_ELECTION;
+    Duration timeout = needsAllWal.isPresent() ? BEFORE_CANCELING : BEFORE_ELECTION;
     Optional<ClusterStatus> last = end.map(at -> steps.lastStatus(seen.me(), at));
-    Optional<Member> level =
-        end.flatMap(at -> awaitCandidate(seen, store, candidates, at, patience));
-    if (level.isEmpty() && needsAllWal.isPresent()) {
+    Optional<Member> caughtUp =
+        end.flatMap(at -> awaitCandidate(seen, store, candidates, at, timeout));
+    if (caughtUp.isEmpty() && needsAllWal.isPresent()) {
       cancel(needsAllWal.get(), stopping, work, mayLead);
       return;
     }
-    if (level.isEmpty()) {
-      parts.log().warning("no candidate has the shutdown checkpoint yet; handing over anyway");
+    if (caughtUp.isEmpty()) {
+      parts
+          .log()
+          .warning(
+              "no candidate has received the shutdown checkpoint; releasing the leader key anyway");
     }
     boolean handed =
-        last.flatMap(status -> level.filter(to -> handed(seen, store, to, status))).isPresent();
+        last.flatMap(status -> caughtUp.filter(to -> handed(seen, store, to, status))).isPresent();
     if (!handed) {
       last.ifPresent(status -> parts.dcs().writeStatus(status, seen.me()));
       steps.releaseKey(seen.me());
@@ -125,7 +129,7 @@ final class Handover {
   /** Empty if the server ended without one. */
   private Optional<Lsn> awaitShutdownCheckpoint(Task stopping) {
     Optional<Lsn> end = Optional.empty();
-    while (end.isEmpty() && !stopping.join(LOOK_AGAIN)) {
+    while (end.isEmpty() && !stopping.join(CHECKPOINT_POLL)) {
       end = parts.postgres().shutdownCheckpoint();
     }
     return end.or(parts.postgres()::shutdownCheckpoint);
@@ -147,7 +151,11 @@ final class Handover {
   /** Keeps the key and starts the server again, since only it is known to have every write. */
   private void cancel(
       ManualFailover request, Task stopping, JobRunner.RunningJob work, BooleanSupplier mayLead) {
-    parts.log().warning("switchover canceled: no candidate is known to have all WAL");
+    parts
+        .log()
+        .warning(
+            "switchover canceled: no candidate is known to have all WAL; restarting as the primary."
+                + " Check replication, then try again");
     if (!stopping.isDone()) {
       parts.postgres().interrupt();
     }
@@ -185,18 +193,19 @@ final class Handover {
   /**
    * Waits until one of the candidates has the last WAL record.
    *
-   * @param patience how long to wait while none of them receives more WAL
+   * @param timeout how long to wait while none of them receives more WAL
    */
   private Optional<Member> awaitCandidate(
-      Observation seen, StoreView store, List<String> candidates, Lsn end, Duration patience) {
+      Observation seen, StoreView store, List<String> candidates, Lsn end, Duration timeout) {
     Map<String, String> addresses = new LinkedHashMap<>();
     for (String name : candidates) {
       store.member(name).ifPresent(member -> addresses.put(name, member.apiUrl()));
     }
     Map<String, Lsn> reached = new HashMap<>();
-    Moment deadline = world.monotonic().plus(patience);
+    Moment deadline = world.monotonic().plus(timeout);
     while (world.monotonic().isBefore(deadline)) {
-      for (PeerAnswer peer : parts.peers().ask(addresses, ASK, Optional.empty()).values()) {
+      for (PeerAnswer peer :
+          parts.peers().ask(addresses, PEER_TIMEOUT, Optional.empty()).values()) {
         Optional<Integer> published =
             store.member(peer.name()).flatMap(member -> member.replication().timeline());
         if (peer.orTimeline(published).hasAll(end, seen.server().wal().timeline())) {
@@ -207,10 +216,10 @@ final class Handover {
             peer.position().filter(at -> at.compareTo(before) > 0 && at.compareTo(end) <= 0);
         if (further.isPresent()) {
           reached.put(peer.name(), further.get());
-          deadline = world.monotonic().plus(patience);
+          deadline = world.monotonic().plus(timeout);
         }
       }
-      world.sleep(ASK_AGAIN);
+      world.sleep(PEER_POLL);
     }
     return Optional.empty();
   }

@@ -121,7 +121,7 @@ final class JobRunner {
     if (closed) {
       return;
     }
-    current().ifPresent(overtaken -> wakes.put(new WakeReason.JobOvertaken(overtaken)));
+    current().ifPresent(replaced -> wakes.put(new WakeReason.JobReplaced(replaced)));
     tasks.removeIf(Task::isDone);
     var begins = new RunningJob(new Job(kind, what, world.monotonic()), tasks);
     current = Optional.of(begins);

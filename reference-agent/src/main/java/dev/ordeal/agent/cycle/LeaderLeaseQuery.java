@@ -21,7 +21,7 @@ final class LeaderLeaseQuery {
 
   LeaderLeaseQuery(AgentParts parts, TaskGroup group) {
     this.parts = parts;
-    this.query = new BoundedQuery<>(group, "ask for the leader's lease", this::ask);
+    this.query = new BoundedQuery<>(group, "query the leader's lease", this::ask);
   }
 
   /**
@@ -30,7 +30,7 @@ final class LeaderLeaseQuery {
    * @param store as just read
    * @param before lease of the former leader, which may still write although the key is free
    */
-  Optional<RemainingLease> look(StoreView store, Optional<Long> before) {
+  Optional<RemainingLease> poll(StoreView store, Optional<Long> before) {
     Optional<Long> present =
         store
             .leader()
@@ -43,7 +43,7 @@ final class LeaderLeaseQuery {
     }
     queriedLease = lease.get();
     return query
-        .look(LIMIT)
+        .latest(LIMIT)
         .flatMap(answer -> answer)
         .filter(answer -> answer.lease() == lease.get());
   }

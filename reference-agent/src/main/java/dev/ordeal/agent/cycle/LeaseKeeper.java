@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * agent would prevent a failover.
  *
  * <p>Deadlines count from the sending of a renewal, since the store may count from then. While the
- * server may take writes, the lease that holds the leader key decides, because no other lease
+ * server may accept writes, the lease that holds the leader key decides, because no other lease
  * prevents a failover; while the key is being moved between two leases, the earlier deadline
  * applies.
  *
@@ -56,7 +56,7 @@ final class LeaseKeeper {
   private volatile Duration grantedFor = Duration.ZERO;
   private Moment renewalSent;
   private Duration wallClockAhead;
-  private volatile Moment stoodStillUntil;
+  private volatile Moment suspendedUntil;
   private volatile Duration loopWait = Duration.ofSeconds(10);
   private volatile Moment cycleEnded;
   private volatile boolean guarding;
@@ -87,14 +87,14 @@ final class LeaseKeeper {
     this.cycleEnded = now;
     this.renewalSent = now;
     this.wallClockAhead = wallClockAhead();
-    this.stoodStillUntil = now;
+    this.suspendedUntil = now;
   }
 
   void start(TaskGroup group) {
     world.onClockJump(
         group,
         () -> {
-          allowForStandstill();
+          allowForSuspension();
           onChange.run();
         });
     group.spawn(
@@ -111,32 +111,32 @@ final class LeaseKeeper {
    * member takes over before, whether or not the store is back.
    */
   LeaseView view() {
-    allowForStandstill();
+    allowForSuspension();
     Moment agreed = agreedSent;
     return agreed == null ? view : view.noSoonerThan(counted(Optional.empty(), agreed, timing));
   }
 
   /** As {@link #view()}, without the agreement of failsafe mode. */
   LeaseView byStore() {
-    allowForStandstill();
+    allowForSuspension();
     return view;
   }
 
-  private synchronized void allowForStandstill() {
+  private synchronized void allowForSuspension() {
     Duration ahead = wallClockAhead();
-    Duration stood = ahead.minus(wallClockAhead);
-    if (stood.compareTo(STEP) < 0) {
+    Duration suspended = ahead.minus(wallClockAhead);
+    if (suspended.compareTo(STEP) < 0) {
       return;
     }
     wallClockAhead = ahead;
-    stoodStillUntil = world.monotonic();
+    suspendedUntil = world.monotonic();
     if (grantedFor.isZero()) {
       return;
     }
-    renewalSent = asIfSent(renewalSent, stood);
+    renewalSent = asIfSent(renewalSent, suspended);
     view = view.noLaterThan(counted(Optional.empty(), renewalSent, held()));
     Moment agreed = agreedSent;
-    agreedSent = agreed == null ? null : asIfSent(agreed, stood);
+    agreedSent = agreed == null ? null : asIfSent(agreed, suspended);
     if (guarding) {
       allow();
     }
@@ -144,12 +144,12 @@ final class LeaseKeeper {
   }
 
   /**
-   * Moves {@code sent} back by {@code stood}, but leaves the store enough time to answer before the
-   * lease expires.
+   * Moves {@code sent} back by {@code suspended}, but leaves the store enough time to answer before
+   * the lease expires.
    */
-  private Moment asIfSent(Moment sent, Duration stood) {
+  private Moment asIfSent(Moment sent, Duration suspended) {
     Moment latest = world.monotonic().plus(ANSWER).minus(held().demoteAfter());
-    return min(max(sent.minus(stood), latest), sent);
+    return min(max(sent.minus(suspended), latest), sent);
   }
 
   /**
@@ -203,7 +203,7 @@ final class LeaseKeeper {
   }
 
   /**
-   * The server may take writes from now on: the guardian kills it when the lease expires.
+   * The server may accept writes from now on: the guardian kills it when the lease expires.
    *
    * @param lease lease that holds the leader key, or will hold it
    * @return false, without any change, if that is no longer this agent's lease
@@ -229,7 +229,10 @@ final class LeaseKeeper {
     return watchdog.activate();
   }
 
-  /** Another node leads: renewals no longer feed the watchdog for a server that still runs here. */
+  /**
+   * Another node is the leader: renewals no longer feed the watchdog for a server that still runs
+   * here.
+   */
   void anotherLeads() {
     feeding = false;
   }
@@ -238,7 +241,7 @@ final class LeaseKeeper {
     guard.allowUntil(view().fenceBy());
   }
 
-  /** The server takes no writes, or is in maintenance mode. */
+  /** The server accepts no writes, or is in maintenance mode. */
   void releaseServer() {
     guarding = false;
     forget();
@@ -252,8 +255,8 @@ final class LeaseKeeper {
 
   /** All members of the failsafe list have accepted the request sent at {@code sent}. */
   void failsafeAgreed(Moment sent) {
-    allowForStandstill();
-    if (guarding && !sent.isBefore(stoodStillUntil)) {
+    allowForSuspension();
+    if (guarding && !sent.isBefore(suspendedUntil)) {
       agree(sent);
       watchdog.feed(sent);
     }
@@ -268,7 +271,7 @@ final class LeaseKeeper {
     try {
       return keep();
     } catch (RuntimeException e) {
-      log.internalError("a renewal of the lease", e);
+      log.internalError("the lease renewal", e);
       return false;
     }
   }
@@ -282,7 +285,9 @@ final class LeaseKeeper {
       if (!silenceLogged) {
         silenceLogged = true;
         log.error(
-            "the lease is not renewed: the last cycle ended " + silent.toMillis() + " ms ago");
+            "not renewing the DCS lease because the agent seems to hang: its last HA cycle ended "
+                + silent.toMillis()
+                + " ms ago");
       }
       return true;
     }
@@ -300,14 +305,14 @@ final class LeaseKeeper {
           onChange.run();
         }
       } else {
-        log.warning("the lease is lost; asking for a new one");
+        log.warning("the DCS lease has expired or was revoked; requesting a new one");
         view = new LeaseView(Optional.empty(), view.demoteBy(), view.fenceBy());
         onChange.run();
         grant(world.monotonic(), wallClockAhead());
       }
       return true;
     } catch (PortFailure e) {
-      log.warning("the lease was not renewed: " + e.getMessage());
+      log.warning(e.getMessage() + "; retrying");
       return false;
     }
   }

@@ -50,7 +50,7 @@ final class LogicalSlotTask {
     String problem = "";
     try {
       if (parts.postgres().keepLogicalSlots(store, leader)) {
-        parts.log().info("restarting to take over the leader's logical slots");
+        parts.log().info("restarting the replica to load the logical slots copied from the leader");
         restart.run();
       }
     } catch (PortFailure e) {

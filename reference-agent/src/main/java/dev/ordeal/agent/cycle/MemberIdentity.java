@@ -5,10 +5,10 @@ package dev.ordeal.agent.cycle;
  *
  * @param scope the cluster's name
  * @param name this member's name
- * @param version version of Patroni's contract that it follows, {@code x.y.z}
+ * @param version the Patroni version that it is compatible with, {@code x.y.z}
  */
 public record MemberIdentity(String scope, String name, String version) {
-  /** The version of the contract; peers adapt their behaviour to it. */
+  /** The Patroni version that this agent is compatible with; peers adapt their behaviour to it. */
   public static final String CONTRACT_VERSION = "4.1.5";
 
   /** Value of the field {@code agent} in the member key, which Patroni does not have. */

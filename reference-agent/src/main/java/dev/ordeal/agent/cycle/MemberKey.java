@@ -15,7 +15,7 @@ final class MemberKey {
   private final AgentState agentState;
   private final LeaseKeeper keeper;
   private final PendingRequests pending;
-  private Optional<NodeSnapshot.ScheduledRestart> told = Optional.empty();
+  private Optional<NodeSnapshot.ScheduledRestart> reported = Optional.empty();
 
   MemberKey(AgentParts parts, AgentState agentState, LeaseKeeper keeper, PendingRequests pending) {
     this.parts = parts;
@@ -24,15 +24,15 @@ final class MemberKey {
     this.pending = pending;
   }
 
-  /** The scheduled restart that the key was last to tell of, whether the store took it or not. */
+  /** The scheduled restart in the last write of the key, whether or not that write succeeded. */
   Optional<NodeSnapshot.ScheduledRestart> scheduledRestart() {
-    return told;
+    return reported;
   }
 
   void write(Observation seen) {
     Optional<NodeSnapshot.ScheduledRestart> scheduled = pending.scheduled();
     write(seen, scheduled);
-    told = scheduled;
+    reported = scheduled;
   }
 
   private void write(Observation seen, Optional<NodeSnapshot.ScheduledRestart> scheduled) {

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The value of this node's member key (contract, section 2.2). Pure. */
+/** The value of this node's member key. Pure. */
 final class MemberValue {
 
   private MemberValue() {}
@@ -75,7 +75,7 @@ final class MemberValue {
     return server.wal().received().map(lsn -> max(lsn, server.wal().replayed().orElse(lsn)));
   }
 
-  /** This node's role as named in the contract. */
+  /** This node's role to publish. */
   static MemberRole role(Observation seen, MemberRole before) {
     Server server = seen.server();
     if (server.data().directory() == Server.DataDirectory.EMPTY) {

@@ -42,16 +42,16 @@ public record NodeSnapshot(
   public record StoreRead(boolean succeeded, Instant wallClock, Moment at) {}
 
   /**
-   * Whether this node leads, and may.
+   * Whether this node is the leader, and whether it may be.
    *
-   * @param until until when it counts as leader; absent if it does not lead
+   * @param until until when it counts as leader; absent if it is not the leader
    * @param failsafeActive whether it leads without the store because all members agreed
    */
   public record Leadership(
       Optional<Moment> until, boolean failsafeActive, boolean watchdogFailed) {}
 
   /**
-   * Restarts to come.
+   * Pending and scheduled restarts.
    *
    * @param pending parameter that needs one → {@code old_value}, {@code new_value}
    */
@@ -74,7 +74,7 @@ public record NodeSnapshot(
    */
   public record ScheduledRestart(
       Instant schedule, String postmasterStartTime, Map<String, Object> filters) {
-    /** The value in the member key (contract, section 2.2). */
+    /** The value in the member key. */
     Map<String, Object> written() {
       Map<String, Object> written = new LinkedHashMap<>();
       written.put("schedule", Timestamps.iso(schedule));
@@ -101,7 +101,7 @@ public record NodeSnapshot(
   }
 
   /** Whether the server is being demoted. */
-  public boolean isStandingDown() {
+  public boolean isSteppingDown() {
     return job.filter(work -> work.kind() == Job.Kind.DEMOTE).isPresent();
   }
 }

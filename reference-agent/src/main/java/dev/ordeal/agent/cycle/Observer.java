@@ -54,7 +54,7 @@ final class Observer {
   /** Time that reachable members need to agree to failsafe mode. */
   private static final Duration AGREEMENT = Duration.ofMillis(300);
 
-  /** Twice the time measured on two slow, fully loaded processors. */
+  /** Twice the time measured on two slow, fully loaded CPUs. */
   private static final Duration BETWEEN_TWO_REQUESTS = Duration.ofMillis(300);
 
   private static final Duration READ_AGAIN = Duration.ofMillis(15);
@@ -88,7 +88,7 @@ final class Observer {
     this.jobs = jobs;
     this.pending = pending;
     this.serverAsked = parts.world().monotonic();
-    this.serverQuery = new BoundedQuery<>(group, "look at the server", this::inspect);
+    this.serverQuery = new BoundedQuery<>(group, "inspect the server", this::inspect);
     this.walComparison = new WalComparisonQuery(parts.postgres(), group, parts.world().monotonic());
     this.progress = new ProgressWatch(parts.identity().name(), parts.postgres()::progress);
     this.leaderLease = new LeaderLeaseQuery(parts, group);
@@ -126,7 +126,7 @@ final class Observer {
   private Inspection inspectServer() {
     Moment before = serverAsked;
     serverAsked = parts.world().monotonic();
-    Inspection inspection = serverQuery.look(SERVER_LIMIT).orElseGet(this::inspect);
+    Inspection inspection = serverQuery.latest(SERVER_LIMIT).orElseGet(this::inspect);
     Duration unanswered = parts.postgres().unansweredConnections();
     silentSince =
         new SilentSince(
@@ -155,7 +155,7 @@ final class Observer {
     awaitNewLeader(known);
     StoreView store = agentState.store;
     Optional<RemainingLease> lease =
-        agentState.storeReachable ? leaderLease.look(store, formerLeaderLease()) : Optional.empty();
+        agentState.storeReachable ? leaderLease.poll(store, formerLeaderLease()) : Optional.empty();
     DynamicSettings settings =
         parts.settings().read(configuration(store), hasForeignMembers(store));
     keeper.useTiming(settings.timing().timeToLive(), settings.timing().loopWait());
@@ -172,7 +172,7 @@ final class Observer {
     Optional<Job> busy = before.or(() -> endedSince(inspection));
     boolean mayWork = busy.isPresent() || agentState.storeReachable;
     stall =
-        progress.look(
+        progress.poll(
             parts.world().monotonic(), settings, mayWork ? store : StoreView.EMPTY, server, busy);
     Observation seen =
         observation(settings, server, lease, busy, new TreeMap<>(), false, WalComparison.UNKNOWN);
@@ -186,12 +186,12 @@ final class Observer {
     }
     silentPeers = List.of();
     boolean agreed = failsafe(seen);
-    WalComparison running = walComparison.fit(seen);
-    WalComparison fit =
+    WalComparison running = walComparison.compare(seen);
+    WalComparison comparison =
         server.isDown()
             ? agentState.lastComparison.map(last -> last.in(store)).orElse(WalComparison.UNKNOWN)
             : running;
-    return observation(settings, server, lease, busy, new TreeMap<>(), agreed, fit);
+    return observation(settings, server, lease, busy, new TreeMap<>(), agreed, comparison);
   }
 
   /** Logs the members that a decision has to do without, when they change. */
@@ -199,7 +199,7 @@ final class Observer {
     List<String> silent =
         answers.stream().filter(answer -> !answer.reachable()).map(PeerAnswer::name).toList();
     if (!silent.isEmpty() && !silent.equals(silentPeers)) {
-      parts.log().warning("no answer in time from the REST API of " + String.join(", ", silent));
+      parts.log().warning("no response from the REST API of " + String.join(", ", silent));
     }
     silentPeers = silent;
   }
@@ -298,7 +298,7 @@ final class Observer {
       Optional<Job> busy,
       SortedMap<String, PeerAnswer> answers,
       boolean failsafeAgreed,
-      WalComparison fit) {
+      WalComparison comparison) {
     return new Observation(
         parts.world().monotonic(),
         parts.world().wallClock(),
@@ -314,7 +314,7 @@ final class Observer {
             // While the store is unreachable, failsafe mode asks the members in every cycle.
             agentState.storeReachable ? keeper.view() : keeper.byStore(),
             leaderLease),
-        new ServerReport(server, silentSince, fit, stall),
+        new ServerReport(server, silentSince, comparison, stall),
         new PeerReport(
             answers, agentState.failsafeLeader(parts.world().monotonic()), failsafeAgreed),
         busy.or(jobs::current),
@@ -334,7 +334,7 @@ final class Observer {
     return clamp(untilFence.minus(STOP_TAKES), LEAST_PEER_LIMIT, PEER_LIMIT);
   }
 
-  /** Without the store the leader asks all members to keep following it (contract, section 4.6). */
+  /** Without the store the leader asks all members to keep following it. */
   private boolean failsafe(Observation seen) {
     boolean ask =
         !seen.storeReachable()

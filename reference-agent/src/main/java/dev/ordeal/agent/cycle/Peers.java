@@ -22,7 +22,8 @@ public interface Peers {
       Map<String, String> addresses, Duration limit, Optional<String> former);
 
   /**
-   * Announces to all of them that this node leads without the store; true if all have accepted it.
+   * Announces to all of them that this node is the leader without the store; true if all have
+   * accepted it.
    *
    * @param positions receives the WAL position of each
    */

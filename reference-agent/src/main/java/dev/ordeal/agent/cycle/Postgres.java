@@ -103,7 +103,7 @@ public interface Postgres {
   void startAsReplica(Optional<Upstream> upstream, Duration limit);
 
   /**
-   * How this node's WAL fits that of {@code leader}, except for missing WAL, see {@link
+   * How this node's WAL compares with that of {@code leader}, except for missing WAL, see {@link
    * #isLeftBehind}.
    *
    * @return empty when it could not be found out now
@@ -138,7 +138,7 @@ public interface Postgres {
   void beforePromotion();
 
   /**
-   * Promotes to a new timeline; long: it ends when the server takes writes. Unavailable if the
+   * Promotes to a new timeline; long: it ends when the server accepts writes. Unavailable if the
    * server has restarted its processes meanwhile, since it may have lost the request.
    *
    * @param timeline its number; the server takes the next one if its own history files have that
@@ -204,7 +204,7 @@ public interface Postgres {
    * Keeps the permanent logical slots: a leader creates them, a replica advances its own with the
    * leader's. Long: creating one waits for running transactions.
    *
-   * @param leader of a replica; empty where this node leads
+   * @param leader of a replica; empty where this node is the leader
    * @return whether a replica needs a restart to take over slots of the leader
    */
   boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader);
@@ -217,7 +217,7 @@ public interface Postgres {
   /** Process id of the server, for its guardian; empty while it is down. */
   Optional<Long> process();
 
-  /** Runs a callback of the contract: {@code on_role_change} and so on; returns at once. */
+  /** Runs a configured callback: {@code on_role_change} and so on; returns at once. */
   void callback(String action, MemberRole role);
 
   /** Runs a stop and a start that the callbacks report as one restart. */

@@ -31,7 +31,7 @@ final class ProgressWatch {
   }
 
   /** Empty without the leader key, without work, or if the progress is unknown. */
-  Optional<Stall> look(
+  Optional<Stall> poll(
       Moment now, DynamicSettings settings, StoreView store, Server server, Optional<Job> job) {
     // A leader whose server is a replica is between two attempts at its promotion.
     boolean toBePromoted = server.isReplica() && settings.standbyCluster().isEmpty();

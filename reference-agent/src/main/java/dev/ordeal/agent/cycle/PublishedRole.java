@@ -5,7 +5,7 @@ import dev.ordeal.agent.policy.model.MemberRole;
 /**
  * This node's role as in its member key. The cycle's task derives it from its observations, but a
  * job that stops a primary changes it at once: peers that saw a primary beside the released key
- * would not stand for election. A cycle that observed the server before that must not revert it.
+ * would not join the leader race. A cycle that observed the server before that must not revert it.
  */
 final class PublishedRole {
   private MemberRole current = MemberRole.UNINITIALIZED;
@@ -20,7 +20,7 @@ final class PublishedRole {
     return demotions;
   }
 
-  /** The server takes no more writes. */
+  /** The server accepts no more writes. */
   synchronized void demoted() {
     current = MemberRole.DEMOTED;
     demotions++;

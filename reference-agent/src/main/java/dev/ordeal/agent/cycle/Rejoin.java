@@ -19,9 +19,11 @@ import java.util.Optional;
  */
 final class Rejoin {
   /** The result of a comparison while {@code leader} held the key. */
-  record Comparison(Optional<String> leader, WalComparison fit) {
+  record Comparison(Optional<String> leader, WalComparison comparison) {
     WalComparison in(StoreView store) {
-      return store.leader().map(LeaderKey::name).equals(leader) ? fit : WalComparison.UNKNOWN;
+      return store.leader().map(LeaderKey::name).equals(leader)
+          ? comparison
+          : WalComparison.UNKNOWN;
     }
   }
 
@@ -41,16 +43,16 @@ final class Rejoin {
   void run(Observation seen, Optional<Upstream> upstream) {
     Postgres postgres = parts.postgres();
     Optional<Upstream> authority = ReplicationSources.authority(seen, upstream);
-    WalComparison fit = compare(seen, authority);
+    WalComparison comparison = compare(seen, authority);
     stopReplica.run();
     if (authority.isPresent()
-        && fit == WalComparison.UNKNOWN
+        && comparison == WalComparison.UNKNOWN
         && ReplicationSources.mayHaveDiverged(seen)
         && isWithinWait(seen)) {
       throw new PortFailure.Refused(
           "could not read the timeline history of " + authority.get().name());
     }
-    if (fit == WalComparison.DIVERGED && seen.settings().rewind().used()) {
+    if (comparison == WalComparison.DIVERGED && seen.settings().rewind().used()) {
       Upstream source = authority.orElseThrow();
       parts.log().info("running pg_rewind from " + source.name());
       try {
@@ -70,11 +72,11 @@ final class Rejoin {
   /** Records the result: after a failure it decides whether the data directory may be removed. */
   private WalComparison compare(Observation seen, Optional<Upstream> authority) {
     agentState.lastComparison = Optional.empty();
-    WalComparison fit =
+    WalComparison comparison =
         authority.flatMap(parts.postgres()::compareWal).orElse(WalComparison.UNKNOWN);
     agentState.lastComparison =
-        Optional.of(new Comparison(seen.store().leader().map(LeaderKey::name), fit));
-    return fit;
+        Optional.of(new Comparison(seen.store().leader().map(LeaderKey::name), comparison));
+    return comparison;
   }
 
   private boolean isWithinWait(Observation seen) {

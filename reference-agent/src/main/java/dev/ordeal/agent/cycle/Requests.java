@@ -52,7 +52,7 @@ public interface Requests {
   /** Requests a new copy of this node's data directory. */
   Outcome reinitialize(boolean force, boolean fromLeader);
 
-  /** Handles a leader's announcement that it still leads without the store. */
+  /** Handles a leader's announcement that it is still the leader without the store. */
   Outcome failsafe(Map<String, Object> leader);
 
   /** Asks agents for their state in parallel; the agent itself may be among them. */
@@ -62,7 +62,7 @@ public interface Requests {
    * The result of a request.
    *
    * @param done whether it was carried out or has begun
-   * @param text message as in the contract
+   * @param text the response, in Patroni's wording
    */
   record Outcome(boolean done, String text) {}
 }

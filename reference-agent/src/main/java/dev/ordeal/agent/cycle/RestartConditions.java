@@ -4,7 +4,7 @@ import dev.ordeal.agent.policy.model.MemberRole;
 import java.time.Instant;
 import java.util.Map;
 
-/** Whether a requested restart is to be carried out (contract, section 4.9). Pure. */
+/** Whether a requested restart is to be carried out. Pure. */
 final class RestartConditions {
   private RestartConditions() {}
 
@@ -12,9 +12,9 @@ final class RestartConditions {
   enum Due {
     WAITS,
     /** The server has been restarted since the request. */
-    OVERTAKEN,
+    ALREADY_RESTARTED,
     /** It is due, but its conditions do not hold. */
-    NOT_MEANT,
+    CONDITIONS_NOT_MET,
     NOW
   }
 
@@ -41,12 +41,12 @@ final class RestartConditions {
       boolean pending,
       Instant now) {
     if (!server.postmasterStartTime().equals(restart.postmasterStartTime())) {
-      return Due.OVERTAKEN;
+      return Due.ALREADY_RESTARTED;
     }
     if (now.isBefore(restart.schedule())) {
       return Due.WAITS;
     }
-    return hold(restart.filters(), server, role, pending) ? Due.NOW : Due.NOT_MEANT;
+    return hold(restart.filters(), server, role, pending) ? Due.NOW : Due.CONDITIONS_NOT_MET;
   }
 
   /** {@code 17.2} as in {@code server_version_num}, 170002; {@code 9.6.3} as 90603. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Restarts that were requested for a later time (contract, section 4.9). */
+/** Restarts that were requested for a later time. */
 final class ScheduledRestarts {
   private static final Duration KEY_LIMIT = Duration.ofSeconds(3);
 
@@ -59,11 +59,11 @@ final class ScheduledRestarts {
   private void awaitKey(Optional<NodeSnapshot.ScheduledRestart> scheduled) {
     wakes.put(new WakeReason.Requested());
     Moment end = world.monotonic().plus(KEY_LIMIT);
-    NodeSnapshot told = published.last();
-    while (!told.restarts().scheduled().equals(scheduled)
+    NodeSnapshot reported = published.last();
+    while (!reported.restarts().scheduled().equals(scheduled)
         && pending.scheduled().equals(scheduled)
         && world.monotonic().isBefore(end)) {
-      told = published.after(told, end.since(world.monotonic()));
+      reported = published.after(reported, end.since(world.monotonic()));
     }
   }
 
@@ -86,8 +86,8 @@ final class ScheduledRestarts {
                     seen.wallClock()));
     switch (due.orElse(RestartConditions.Due.WAITS)) {
       case WAITS -> {}
-      case OVERTAKEN -> drop("the server was started anew since it was asked for");
-      case NOT_MEANT -> drop("its conditions are not satisfied");
+      case ALREADY_RESTARTED -> drop("postgres has been restarted since it was scheduled");
+      case CONDITIONS_NOT_MET -> drop("its conditions are not satisfied");
       case NOW -> {
         pending.cancel();
         pending.restart(true);
@@ -98,6 +98,6 @@ final class ScheduledRestarts {
 
   private void drop(String why) {
     pending.cancel();
-    parts.log().info("the scheduled restart is dropped: " + why);
+    parts.log().info("canceled the scheduled restart: " + why);
   }
 }

@@ -32,13 +32,13 @@ final class ServerJobs {
   /**
    * Called at once when the server's role changes, without waiting for the next cycle.
    *
-   * @param standingDown the server is about to be stopped for another leader; health checks of
+   * @param steppingDown the server is about to be stopped for another leader; health checks of
    *     proxies can fail from now on
-   * @param demoted the server takes no more writes; called before the key is released, so that no
+   * @param demoted the server accepts no more writes; called before the key is released, so that no
    *     peer sees a primary together with a free key
    * @param primary the server runs as a primary
    */
-  record RoleListener(Runnable standingDown, Runnable demoted, Runnable primary) {
+  record RoleListener(Runnable steppingDown, Runnable demoted, Runnable primary) {
     static final RoleListener NONE = new RoleListener(() -> {}, () -> {}, () -> {});
   }
 
@@ -84,7 +84,12 @@ final class ServerJobs {
 
   private void removeFragments() {
     for (String segment : parts.postgres().removeFragments()) {
-      parts.log().warning("removed segment " + segment + ", which had not come as far as its fork");
+      parts
+          .log()
+          .warning(
+              "removed the incomplete WAL segment "
+                  + segment
+                  + ": it ends before its timeline begins");
     }
   }
 
@@ -98,10 +103,10 @@ final class ServerJobs {
 
   /**
    * Promotes, unless the watchdog or the user's script forbids it; then the policy releases the
-   * key, so that another node may try (contract, section 4.2).
+   * key, so that another node may try.
    *
    * @param guarded whether the watchdog's state allows this node to lead
-   * @param stillLeads whether this node still leads
+   * @param stillLeads whether this node is still the leader
    */
   void promote(String me, int timeline, boolean guarded, BooleanSupplier stillLeads) {
     Postgres postgres = parts.postgres();
@@ -114,7 +119,7 @@ final class ServerJobs {
     requireLeadership(stillLeads);
     postgres.promote(timeline);
     listener.primary().run();
-    parts.log().info("promoted; the server takes writes");
+    parts.log().info("promoted; the server accepts writes");
     group.spawn(
         "after promotion",
         () -> {
@@ -123,14 +128,18 @@ final class ServerJobs {
             postgres.keepSlots(
                 agentState.store, true, agentState.retained(agentState.store, me, true));
           } catch (PortFailure e) {
-            parts.log().warning("after the promotion: " + e.getMessage());
+            parts
+                .log()
+                .warning(
+                    "could not update the replication slots after the promotion: "
+                        + e.getMessage());
           }
         });
   }
 
   private static void requireLeadership(BooleanSupplier stillLeads) {
     if (!stillLeads.getAsBoolean()) {
-      throw new PortFailure.Refused("not promoted: leadership was lost before");
+      throw new PortFailure.Refused("promotion canceled: this node is no longer the leader");
     }
   }
 
@@ -149,13 +158,13 @@ final class ServerJobs {
       work.skipPause();
       throw new PortFailure.Unavailable("the server was stopped before its promotion finished");
     }
-    parts.log().warning("keeping the leader key: the promotion may have finished");
+    parts.log().warning("keeping the leader key: the aborted promotion may have finished");
   }
 
   /**
    * Writes the checkpoint after a promotion, however that ended: diverged members delay their
-   * rewind until then (contract, section 4.2). Call this after the slots have been created, since a
-   * checkpoint removes WAL that no slot retains.
+   * rewind until then. Call this after the slots have been created, since a checkpoint removes WAL
+   * that no slot retains.
    */
   void checkpointAfterPromotion(Observation seen) {
     boolean owed =
@@ -171,7 +180,9 @@ final class ServerJobs {
                 parts.postgres().checkpoint();
                 agentState.checkpointAfterPromote = true;
               } catch (PortFailure e) {
-                parts.log().warning("after the promotion: " + e.getMessage());
+                parts
+                    .log()
+                    .warning("could not run a checkpoint after the promotion: " + e.getMessage());
               }
             });
   }
@@ -184,7 +195,7 @@ final class ServerJobs {
     return agentState.store.status().endingAt(end, SlotNames.of(me));
   }
 
-  /** Stops a server that may no longer take writes; the deciding rule sets {@code release}. */
+  /** Stops a server that may no longer accept writes; the deciding rule sets {@code release}. */
   void demote(String me, StopMode mode, Duration limit, boolean release) {
     parts.postgres().stop(mode, limit);
     listener.demoted().run();
@@ -196,7 +207,7 @@ final class ServerJobs {
 
   /**
    * Stops the primary of a cluster that becomes a standby cluster. The standbys have all its WAL
-   * when a fast stop ends, so any of them may lead next (contract, section 4.4).
+   * when a fast stop ends, so any of them may lead next.
    */
   void demoteCluster(String me, boolean archive, Duration stopLimit) {
     Postgres postgres = parts.postgres();

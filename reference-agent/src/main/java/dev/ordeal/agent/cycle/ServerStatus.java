@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A running server's status for the status body (contract, section 3.2).
+ * A running server's status for the status body.
  *
  * @param postmasterStartTime as PostgreSQL prints it: {@code 2026-11-24 16:31:12.763918+00:00}
  * @param serverVersion {@code server_version_num}

@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Shuts the agent down (contract, section 7.4). The lease is left to expire, as users expect. */
+/** Shuts the agent down. The lease is left to expire, as users expect. */
 final class Shutdown {
   private static final Duration STOP = Duration.ofMinutes(1);
 
@@ -29,9 +29,9 @@ final class Shutdown {
     this.settings = settings;
   }
 
-  void say() {
+  void run() {
     if (settings.paused()) {
-      parts.log().info("PAUSE: the agent ends, the server stays");
+      parts.log().info("PAUSE: the agent is exiting and leaves postgres running");
       return;
     }
     String me = parts.identity().name();
@@ -52,7 +52,11 @@ final class Shutdown {
         parts.log().info("Leader key released");
       }
     } catch (PortFailure e) {
-      parts.log().error("the end was not a clean one: " + e.getMessage());
+      parts
+          .log()
+          .error(
+              "could not shut down cleanly; check whether postgres is still running: "
+                  + e.getMessage());
     }
   }
 

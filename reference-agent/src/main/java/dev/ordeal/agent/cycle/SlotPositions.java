@@ -10,8 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Confirmed positions of a leader's slots, by which replicas advance their own copies. Published in
- * the key {@code status} and, without the store, by {@code POST /failsafe} (contract, sections 2
- * and 4.6). Pure.
+ * the key {@code status} and, without the store, by {@code POST /failsafe}. Pure.
  */
 final class SlotPositions {
   private SlotPositions() {}
@@ -21,10 +20,10 @@ final class SlotPositions {
    */
   static SortedMap<String, Lsn> of(Observation seen, SortedMap<String, Lsn> slots) {
     SortedMap<String, Lsn> positions = new TreeMap<>();
-    boolean tells =
+    boolean publishes =
         !seen.settings().slots().memberTtl().isZero()
             || !seen.settings().slots().permanent().isEmpty();
-    if (tells) {
+    if (publishes) {
       positions.putAll(slots);
       seen.server().wal().position().ifPresent(lsn -> positions.put(SlotNames.of(seen.me()), lsn));
       seen.server()

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Computes the key {@code history} (contract, section 2.3). Pure. */
+/** Computes the key {@code history}. Pure. */
 final class TimelineHistory {
-  private static final String GIVEN_UP = "given up: another node was promoted to it";
+  private static final String SKIPPED = "skipped: this timeline was claimed for another promotion";
 
   private TimelineHistory() {}
 
@@ -54,7 +54,7 @@ final class TimelineHistory {
     List<HistoryLine> lines = new ArrayList<>(local);
     HistoryLine last = local.getLast();
     for (int lost = last.timeline() + 1; lost < timeline; lost++) {
-      lines.add(new HistoryLine(lost, last.at(), GIVEN_UP, Optional.empty(), Optional.empty()));
+      lines.add(new HistoryLine(lost, last.at(), SKIPPED, Optional.empty(), Optional.empty()));
     }
     return lines;
   }

@@ -25,5 +25,5 @@ sealed interface WakeReason {
   record JobEnded(Job job, Optional<Job.Failure> failure) implements WakeReason {}
 
   /** Another job has replaced it; its end is ignored. */
-  record JobOvertaken(Job job) implements WakeReason {}
+  record JobReplaced(Job job) implements WakeReason {}
 }

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Asks the leader for its timeline history and WAL, at most once a second: while replication stands
- * still, and once for each new leader, since a different timeline with the same number streams
- * without progress. The cycle must not wait for a dead leader, whose key may become free: a late
- * answer serves the next cycle. Each answer is reported once.
+ * Asks the leader for its timeline history and WAL, at most once a second: while replication makes
+ * no progress, and once for each new leader, since a different timeline with the same number
+ * streams without progress. The cycle must not wait for a dead leader, whose key may become free: a
+ * late answer serves the next cycle. Each answer is reported once.
  */
 final class WalComparisonQuery {
   private static final Duration EVERY = Duration.ofSeconds(1);
@@ -29,20 +29,21 @@ final class WalComparisonQuery {
   private Optional<Upstream> lastAuthority = Optional.empty();
   private boolean isNew;
   private Moment lastQuery;
-  private final AtomicLong questions = new AtomicLong();
+  private final AtomicLong queries = new AtomicLong();
 
   /**
-   * The fit of this server's WAL with that of {@code leader} when asked; empty without an answer.
+   * The comparison of this server's WAL with that of {@code leader} when asked; empty without an
+   * answer.
    */
-  private record Answer(long question, Upstream leader, Optional<WalComparison> fit) {}
+  private record Answer(long number, Upstream leader, Optional<WalComparison> comparison) {}
 
   WalComparisonQuery(Postgres postgres, TaskGroup group, Moment begin) {
     this.postgres = postgres;
-    this.query = new BoundedQuery<>(group, "ask the leader for its history", this::ask);
+    this.query = new BoundedQuery<>(group, "query the leader's timeline history", this::ask);
     this.lastQuery = begin;
   }
 
-  WalComparison fit(Observation seen) {
+  WalComparison compare(Observation seen) {
     // A server that was not a replica may have been promoted in between, so the leader is asked
     // again.
     Optional<Upstream> authority =
@@ -72,27 +73,29 @@ final class WalComparisonQuery {
     lastQuery = seen.now();
     target = authority;
     source = seen.server().replication().upstream().filter(_ -> !seen.isStandbyCluster());
-    Optional<Answer> answer = query.look(LIMIT);
+    Optional<Answer> answer = query.latest(LIMIT);
     boolean isNewAnswer = !answer.equals(lastAnswer);
     lastAnswer = answer;
-    Optional<WalComparison> fit =
+    Optional<WalComparison> comparison =
         answer
             .filter(found -> isNewAnswer && authority.filter(found.leader()::equals).isPresent())
-            .flatMap(Answer::fit);
-    isNew &= !fit.equals(Optional.of(WalComparison.CONTINUES));
-    return fit.orElse(WalComparison.UNKNOWN);
+            .flatMap(Answer::comparison);
+    isNew &= !comparison.equals(Optional.of(WalComparison.CONTINUES));
+    return comparison.orElse(WalComparison.UNKNOWN);
   }
 
   private Answer ask() {
     Upstream leader = target.orElseThrow();
-    return new Answer(questions.incrementAndGet(), leader, fit(leader));
+    return new Answer(queries.incrementAndGet(), leader, compare(leader));
   }
 
-  private Optional<WalComparison> fit(Upstream leader) {
+  private Optional<WalComparison> compare(Upstream leader) {
     return postgres
         .compareWal(leader)
-        .map(fit ->
-            fit == WalComparison.CONTINUES && isLeftBehind() ? WalComparison.WAL_MISSING : fit);
+        .map(comparison ->
+            comparison == WalComparison.CONTINUES && isLeftBehind()
+                ? WalComparison.WAL_MISSING
+                : comparison);
   }
 
   private boolean isLeftBehind() {

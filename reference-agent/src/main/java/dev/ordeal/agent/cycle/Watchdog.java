@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * A device that resets the machine if it is not fed in time: the last means to stop a server that
- * takes writes when both agent and guardian have failed (contract, section 4.10).
+ * accepts writes when both agent and guardian have failed.
  */
 public interface Watchdog {
   /** Sets new times; an active device is reconfigured. */
@@ -21,7 +21,7 @@ public interface Watchdog {
   /** A renewal sent at {@code sent} has succeeded; no effect while inactive. */
   void feed(Moment sent);
 
-  /** Deactivates the device: the server takes no writes, or is in maintenance mode. */
+  /** Deactivates the device: the server accepts no writes, or is in maintenance mode. */
   void disable();
 
   /** Whether this node may not lead because it needs a device and has none. */

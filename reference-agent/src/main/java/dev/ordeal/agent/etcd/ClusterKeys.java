@@ -8,9 +8,7 @@ package dev.ordeal.agent.etcd;
 record ClusterKeys(String prefix) {
   static final String MEMBERS = "members/";
 
-  /**
-   * Uses the prefix {@code /<namespace>/<scope>/} without repeated slashes (contract, section 2).
-   */
+  /** Uses the prefix {@code /<namespace>/<scope>/} without repeated slashes. */
   static ClusterKeys of(String namespace, String scope) {
     return new ClusterKeys(("/" + namespace + "/" + scope + "/").replaceAll("/+", "/"));
   }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Connects to the configured etcd members and those found by {@link MemberSearch}. A configuration
- * reload can change endpoints, user and certificates at runtime (contract, section 1.6).
+ * reload can change endpoints, user and certificates at runtime.
  */
 public final class EtcdAccess {
   /** Time that the start waits for members found by DNS. */
@@ -100,7 +100,7 @@ public final class EtcdAccess {
     if (!usedSettings.onlyEndpoints() || usedSettings.domain().isPresent()) {
       var search = new MemberSearch(usedSettings, records, world);
       tasks.spawn(
-          "members of the store",
+          "discover etcd members",
           () -> search.run(this::members, found -> useFound(number, found)));
     }
   }

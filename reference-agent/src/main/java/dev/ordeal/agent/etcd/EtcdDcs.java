@@ -79,7 +79,8 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   @Override
   public StoreView read() {
     EtcdMemberApi.Range answer =
-        requests.inParallel("read", (member, time) -> member.range(keys.prefix(), time), limit);
+        requests.inParallel(
+            "read the cluster state", (member, time) -> member.range(keys.prefix(), time), limit);
     return StoreDecoding.view(answer.entries(), decoded);
   }
 
@@ -87,7 +88,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   public long grantLease(Duration timeToLive) {
     long seconds = Math.max(1, timeToLive.plusMillis(999).toSeconds());
     return requests.inTurn(
-        "grant a lease", (member, time) -> member.grant(seconds, time), renewalLimit);
+        "obtain a lease", (member, time) -> member.grant(seconds, time), renewalLimit);
   }
 
   @Override
@@ -112,14 +113,16 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   public Optional<Duration> leaseLeft(long lease) {
     long left =
         requests.inParallel(
-            "ask for a lease", (member, time) -> member.timeToLive(lease, time), renewalLimit);
+            "query the leader's lease",
+            (member, time) -> member.timeToLive(lease, time),
+            renewalLimit);
     return left < 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(left));
   }
 
   @Override
   public boolean takeLeaderKey(String name, long lease, TimelineClaim seen) {
     return commitSigned(
-        "take the leader key",
+        "acquire the leader key",
         List.of(absent("leader"), unchanged("timeline", seen.revision())),
         List.of(put("leader", name, lease)));
   }
@@ -127,7 +130,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   @Override
   public boolean takeLeaderKeyToBePromoted(String name, long lease, TimelineClaim claim) {
     return commitSigned(
-        "take the leader key",
+        "acquire the leader key",
         List.of(absent("leader"), unchanged("timeline", claim.revision())),
         List.of(put("leader", name, lease), claimed(claim)));
   }
@@ -194,7 +197,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   @Override
   public boolean createInitialize(String name, String value) {
     return commitSigned(
-        "create initialize",
+        "create /initialize",
         List.of(absent("initialize")),
         List.of(put("initialize", value), put("initializer", name)));
   }
@@ -207,16 +210,17 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
     boolean written =
         store.systemIdentifier().isPresent()
             ? store.systemIdentifier().get().equals(value)
-            : commitSigned("write initialize", List.of(asRead), List.of(put("initialize", value)));
+            : commitSigned("write /initialize", List.of(asRead), List.of(put("initialize", value)));
     if (!written) {
-      throw new PortFailure.Refused("cannot write initialize: another node has written it");
+      throw new PortFailure.Refused(
+          "could not write /initialize: another node has already initialized the cluster");
     }
   }
 
   @Override
   public void deleteInitialize(String name) {
     commit(
-        "delete initialize",
+        "delete /initialize",
         List.of(holds("initializer", name)),
         List.of(
             new Write.Delete(keys.key("initialize")), new Write.Delete(keys.key("initializer"))));
@@ -225,7 +229,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   @Override
   public boolean replaceConfiguration(Map<String, Object> configuration, long revision) {
     return commit(
-        "write config",
+        "write /config",
         List.of(unchanged("config", revision)),
         List.of(put("config", Json.text(configuration))));
   }
@@ -236,20 +240,22 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   }
 
   @Override
-  public void writeFailover(Map<String, Object> wish) {
-    write("failover", Json.text(wish));
+  public void writeFailover(Map<String, Object> request) {
+    write("failover", Json.text(request));
   }
 
   @Override
   public boolean clearFailover(long revision) {
     return commit(
-        "clear failover", List.of(unchanged("failover", revision)), List.of(put("failover", "{}")));
+        "clear /failover",
+        List.of(unchanged("failover", revision)),
+        List.of(put("failover", "{}")));
   }
 
   @Override
   public boolean writeStatus(ClusterStatus status, String leader) {
     return commit(
-        "write status",
+        "write /status",
         List.of(holds("leader", leader)),
         List.of(put("status", StoreEncoding.status(status))));
   }
@@ -260,13 +266,13 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
         addresses.isEmpty()
             ? new Write.Delete(keys.key("failsafe"))
             : put("failsafe", Json.text(addresses));
-    return commit("write failsafe", List.of(holds("leader", leader)), List.of(write));
+    return commit("write /failsafe", List.of(holds("leader", leader)), List.of(write));
   }
 
   @Override
   public boolean writeHistory(List<HistoryLine> lines, String leader) {
     return commit(
-        "write history",
+        "write /history",
         List.of(holds("leader", leader)),
         List.of(put("history", StoreEncoding.history(lines))));
   }
@@ -283,7 +289,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   public OptionalLong writeSync(SyncState state, String leader) {
     Transacted answer =
         transaction(
-            "write sync",
+            "write /sync",
             List.of(unchanged("sync", state.revision()), holds("leader", leader)),
             List.of(put("sync", StoreEncoding.sync(state))));
     return answer.succeeded() ? OptionalLong.of(answer.revision()) : OptionalLong.empty();
@@ -292,7 +298,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   @Override
   public boolean deleteSync(long revision, String leader) {
     return commit(
-        "delete sync",
+        "delete /sync",
         List.of(unchanged("sync", revision), holds("leader", leader)),
         List.of(new Write.Delete(keys.key("sync"))));
   }
@@ -309,7 +315,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   private void write(String key, String value) {
     Write.Put write = put(key, value);
-    requests.inTurn("write " + key, (member, time) -> put(member, write, time), limit);
+    requests.inTurn("write /" + key, (member, time) -> put(member, write, time), limit);
   }
 
   private static boolean put(EtcdMemberApi member, Write.Put write, Duration time)

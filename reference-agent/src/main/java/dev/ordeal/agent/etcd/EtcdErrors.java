@@ -56,9 +56,9 @@ final class EtcdErrors {
     return hasMessage(error, "authentication is not enabled");
   }
 
-  private static boolean hasMessage(Throwable error, String words) {
+  private static boolean hasMessage(Throwable error, String text) {
     for (Throwable each = error; each != null; each = each.getCause()) {
-      if (each.getMessage() != null && each.getMessage().contains(words)) {
+      if (each.getMessage() != null && each.getMessage().contains(text)) {
         return true;
       }
     }

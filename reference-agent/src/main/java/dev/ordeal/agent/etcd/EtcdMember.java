@@ -219,7 +219,8 @@ final class EtcdMember implements EtcdMemberApi {
   /** The current client; the caller must give it back. */
   synchronized SharedClient borrow() throws MemberFailure {
     if (closed) {
-      throw new MemberFailure(MemberFailure.Kind.UNREACHABLE, endpoint + " is not asked any more");
+      throw new MemberFailure(
+          MemberFailure.Kind.UNREACHABLE, endpoint + " is no longer in the list of etcd members");
     }
     SharedClient kept = client;
     if (kept == null) {
@@ -277,7 +278,8 @@ final class EtcdMember implements EtcdMemberApi {
         keyManager.ifPresent(context::keyManager);
       });
     } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalArgumentException("the store's certificates cannot be used: " + e, e);
+      throw new IllegalArgumentException(
+          "could not load the etcd certificates; check cacert, cert and key: " + e, e);
     }
   }
 

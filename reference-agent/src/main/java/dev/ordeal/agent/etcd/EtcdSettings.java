@@ -30,7 +30,8 @@ public record EtcdSettings(
   public EtcdSettings {
     endpoints = List.copyOf(endpoints);
     if (endpoints.isEmpty() && domain.isEmpty()) {
-      throw new IllegalArgumentException("no endpoint of the store is named");
+      throw new IllegalArgumentException(
+          "no etcd endpoint is configured; set etcd3.hosts or etcd3.srv");
     }
   }
 

@@ -79,8 +79,8 @@ final class ServiceRecords {
         Attribute records = directory.getAttributes(name, new String[] {"SRV"}).get("SRV");
         for (Object each : records == null ? List.of() : Collections.list(records.getAll())) {
           // Priority, weight, port and host.
-          String[] words = String.valueOf(each).split(" ", -1);
-          addresses.add(words[3].replaceAll("\\.$", "") + ":" + words[2]);
+          String[] fields = String.valueOf(each).split(" ", -1);
+          addresses.add(fields[3].replaceAll("\\.$", "") + ":" + fields[2]);
         }
       } finally {
         directory.close();

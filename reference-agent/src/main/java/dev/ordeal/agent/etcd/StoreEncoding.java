@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Encodes the values in etcd as compact JSON (contract, section 2). Pure. */
+/** Encodes the values in etcd as compact JSON. Pure. */
 final class StoreEncoding {
   private StoreEncoding() {}
 

@@ -1,4 +1,4 @@
-/** Stores the cluster state in etcd, with the keys and values of Patroni's contract. */
+/** Stores the cluster state in etcd, with Patroni's keys and values. */
 @NullMarked
 package dev.ordeal.agent.etcd;
 

@@ -32,7 +32,7 @@ public final class Guardian {
    */
   public static void main(String[] arguments) throws InterruptedException {
     if (arguments.length != 3) {
-      System.err.println("guardian: meant FILE DATA_DIRECTORY AGENT_PROCESS");
+      System.err.println("usage: guardian LEASE_FILE DATA_DIRECTORY AGENT_PID");
       System.exit(2);
     }
     Path data = Path.of(arguments[1]);
@@ -60,7 +60,8 @@ public final class Guardian {
       if (left <= 0) {
         if (server.killAll()) {
           System.out.println(
-              "guardian: the lease has run out and the server was still there; killed it");
+              "guardian: killed postgres because the lease was about to expire and the agent had"
+                  + " not stopped it");
         }
         if (!isAlive(agent)) {
           return;

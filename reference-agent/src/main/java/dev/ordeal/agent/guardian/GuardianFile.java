@@ -30,9 +30,10 @@ public final class GuardianFile {
   }
 
   private static boolean isGuarded(Path file, Path dataDirectory) {
-    String words =
+    String arguments =
         String.join("\0", Guardian.class.getName(), file.toString(), dataDirectory.toString(), "");
-    return ProcessHandle.allProcesses().anyMatch(process -> commandLine(process).contains(words));
+    return ProcessHandle.allProcesses()
+        .anyMatch(process -> commandLine(process).contains(arguments));
   }
 
   /** {@link ProcessHandle#info} omits the arguments of a long command line. */

@@ -94,7 +94,8 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
     } catch (IOException e) {
       if (!failing) {
         LOG.error(
-            "cannot start the guardian; nothing stops the server if this agent hangs: {}",
+            "could not start the guardian process, so postgres will not be stopped if this agent"
+                + " hangs: {}",
             e.getMessage());
       }
       failing = true;

@@ -44,7 +44,7 @@ final class LeaseFile implements AutoCloseable {
               path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
       return new LeaseFile(channel, channel.map(FileChannel.MapMode.READ_WRITE, 0, SIZE));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot open " + path, e);
+      throw new UncheckedIOException("could not open the guardian's lease file " + path, e);
     }
   }
 

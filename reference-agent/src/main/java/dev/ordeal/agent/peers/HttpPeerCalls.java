@@ -120,7 +120,8 @@ public final class HttpPeerCalls implements PeerCalls {
 
   private HttpURLConnection open(URI address, Duration limit) throws IOException {
     if (!(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection call)) {
-      throw new IOException("neither http nor https: " + address);
+      throw new IOException(
+          "invalid api_url " + address + ": it must begin with http:// or https://");
     }
     if (call instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(access.sockets());

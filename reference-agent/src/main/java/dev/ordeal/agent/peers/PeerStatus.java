@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Parses an agent's answer to {@code GET /patroni} (contract, section 3.2). Pure. */
+/** Parses an agent's answer to {@code GET /patroni}. Pure. */
 final class PeerStatus {
   private PeerStatus() {}
 

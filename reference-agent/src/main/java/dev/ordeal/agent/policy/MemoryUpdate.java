@@ -96,10 +96,10 @@ public final class MemoryUpdate {
   /**
    * The memory after a failed job.
    *
-   * @param standAgain when this node may stand for election again after a failed promotion
+   * @param eligibleAgain when this node may join the leader race again after a failed promotion
    */
   public static AgentMemory afterFailure(
-      AgentMemory before, Job job, Job.Failure failure, Moment standAgain) {
+      AgentMemory before, Job job, Job.Failure failure, Moment eligibleAgain) {
     boolean starting =
         switch (job.kind()) {
           case START, RESTART, BOOTSTRAP -> true;
@@ -112,7 +112,7 @@ public final class MemoryUpdate {
             known.start() || starting,
             rejoining ? Optional.of(failure.why()) : known.rejoin(),
             job.kind() == Job.Kind.PROMOTE
-                ? Optional.of(new FailedPromotion(standAgain, failure.refused()))
+                ? Optional.of(new FailedPromotion(eligibleAgain, failure.refused()))
                 : known.promotion()));
   }
 

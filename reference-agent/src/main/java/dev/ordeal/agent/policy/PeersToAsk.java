@@ -10,7 +10,7 @@ import dev.ordeal.agent.policy.rules.ServerSilent;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Which agents have to be asked before a decision (contract, section 4.2). Pure. */
+/** Which agents have to be asked before a decision. Pure. */
 public final class PeersToAsk {
   private PeersToAsk() {}
 
@@ -20,7 +20,7 @@ public final class PeersToAsk {
    * @param seen still without answers
    */
   public static SortedMap<String, String> addresses(Observation seen) {
-    boolean busy = seen.job().filter(job -> !JobInProgress.isOvertaken(seen, job)).isPresent();
+    boolean busy = seen.job().filter(job -> !JobInProgress.isSuperseded(seen, job)).isPresent();
     boolean needed = JobStalled.needsPeers(seen) || (!busy && needed(seen));
     if (!needed || !seen.storeReachable()) {
       return new TreeMap<>();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The body of {@code GET /cluster}: the cluster as stored (contract, section 3.3). */
+/** The body of {@code GET /cluster}: the cluster as stored. */
 final class ClusterBody {
   private static final List<String> AS_WRITTEN =
       List.of("timeline", "pending_restart", "pending_restart_reason", "scheduled_restart", "tags");

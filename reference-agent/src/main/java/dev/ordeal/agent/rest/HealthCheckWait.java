@@ -6,14 +6,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a health check is held open. While the proxy has the server marked as down, a negative
- * answer is no news: the check waits until the node is fit, so that the proxy learns of a new
- * primary at once and polls rarely. All other checks are answered at once.
+ * How long a health check is held open. While the proxy has the server marked as down, a failed
+ * check changes nothing: the check waits until the node passes it, so that the proxy learns of a
+ * new primary at once and polls rarely. All other checks are answered at once.
  *
  * <p>HAProxy sends its own view of the server with {@code http-check send-state}.
  */
 final class HealthCheckWait {
-  /** The header in which a proxy says how long it waits: {@code 250ms}. */
+  /** The header in which a proxy states how long it waits: {@code 250ms}. */
   static final String HEADER = "Ordeal-Patience";
 
   /** HAProxy's header: {@code DOWN; name=primary/node1; …}. */

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Answers the health checks of proxies and orchestrators with 200 or 503 (contract, section 3.1),
- * from the last published state; only readiness and a lag limit query the server. A server that
- * does not answer this query takes no reads; writes follow the published state, so that one slow
- * query does not take the primary out.
+ * Answers the health checks of proxies and orchestrators with 200 or 503, from the last published
+ * state; only readiness and a lag limit query the server. A server that does not answer this query
+ * takes no reads; writes follow the published state, so that one slow query does not take the
+ * primary out.
  *
  * <p>Stricter than Patroni in three points: no path sends reads to a diverged replica; none sends
  * writes to a server that is not running or not yet in production, even if the node holds the
@@ -46,16 +46,16 @@ final class HealthChecks {
    */
   static int code(String path, Map<String, String> query, NodeStatus node) {
     var checks = new HealthChecks(node, query);
-    boolean fit =
+    boolean passes =
         switch (path) {
           case "/liveness" -> checks.isAlive();
           case "/readiness" -> checks.isReady();
-          default -> checks.isFit(path.equals("/") ? "/primary" : path);
+          default -> checks.passes(path.equals("/") ? "/primary" : path);
         };
-    return fit ? 200 : 503;
+    return passes ? 200 : 503;
   }
 
-  private boolean isFit(String path) {
+  private boolean passes(String path) {
     if (path.contains("standby_leader") || path.contains("standby-leader")) {
       return leadsStandbyCluster();
     }
@@ -65,10 +65,10 @@ final class HealthChecks {
     if (path.contains("master") || path.contains("primary") || path.contains("read-write")) {
       return isPrimary();
     }
-    return hasTags() && isFitAsReplica(path);
+    return hasTags() && passesAsReplica(path);
   }
 
-  private boolean isFitAsReplica(String path) {
+  private boolean passesAsReplica(String path) {
     if (path.contains("replica")) {
       return standbyUp();
     }
@@ -100,7 +100,7 @@ final class HealthChecks {
   private boolean isPrimary() {
     return snapshot.settings().standbyCluster().isEmpty()
         && snapshot.server().isPrimary()
-        && !snapshot.isStandingDown()
+        && !snapshot.isSteppingDown()
         && holdsKey();
   }
 

@@ -117,12 +117,12 @@ final class HttpConnection implements RestRequest.Body {
   private int receive(byte[] into, int from, int limit, Moment end) throws IOException {
     long remaining = end.since(world.monotonic()).toMillis();
     if (remaining <= 0) {
-      throw new SocketTimeoutException("the request takes too long");
+      throw new SocketTimeoutException("timed out while reading the request");
     }
     socket.setSoTimeout((int) remaining);
     int read = socket.getInputStream().read(into, from, limit);
     if (read < 0) {
-      throw new EOFException("the request ends too early");
+      throw new EOFException("the client closed the connection before the end of the request");
     }
     return read;
   }

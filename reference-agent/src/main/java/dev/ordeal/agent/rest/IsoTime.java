@@ -5,7 +5,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Times in the contract's format: {@code 2026-11-25T10:00:00+00:00}. */
+/** Times in Patroni's format: {@code 2026-11-25T10:00:00+00:00}. */
 final class IsoTime {
   private static final DateTimeFormatter WHOLE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssxxx", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -16,10 +16,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The body of {@code GET /metrics}: this node in the Prometheus text format (contract, section
- * 3.3).
- */
+/** The body of {@code GET /metrics}: this node in the Prometheus text format. */
 final class MetricsBody {
   private static final DateTimeFormatter POSTGRES_TIME =
       new DateTimeFormatterBuilder()
@@ -46,11 +43,14 @@ final class MetricsBody {
     NodeSnapshot snapshot = node.snapshot();
     Optional<ServerStatus> server = node.answer();
     Optional<ServerStatus> replica = server.filter(answer -> answer.role() == Role.REPLICA);
-    body.gauge("version", "Version of the contract, two digits a part.", version(identity));
+    body.gauge(
+        "version",
+        "Patroni version that this agent is compatible with, two digits per part.",
+        version(identity));
     body.gauge("postgres_running", "1 while PostgreSQL runs.", node.state().equals("running"));
     body.gauge(
         "postmaster_start_time",
-        "When PostgreSQL was started, seconds of the epoch; 0 while it does not run.",
+        "Start time of PostgreSQL in epoch seconds; 0 if it is not running.",
         server.map(ServerStatus::postmasterStartTime).map(MetricsBody::epoch).orElse("0"));
     body.gauge("primary", "1 on a primary.", node.role() == MemberRole.PRIMARY);
     body.counter(
@@ -81,7 +81,7 @@ final class MetricsBody {
         bytes(replica.flatMap(serverStatus -> serverStatus.wal().replayed())));
     body.gauge(
         "xlog_replayed_timestamp",
-        "When the last replayed transaction was committed, seconds of the epoch; 0 if unknown.",
+        "Commit time of the last replayed transaction in epoch seconds; 0 if unknown.",
         replica
             .flatMap(serverStatus -> serverStatus.wal().replayedTimestamp())
             .map(MetricsBody::epoch)
@@ -97,20 +97,20 @@ final class MetricsBody {
         replicates(server, "in archive recovery"));
     body.gauge(
         "postgres_server_version",
-        "Version of PostgreSQL; 0 while it does not run.",
+        "Version of PostgreSQL; 0 if it is not running.",
         server.map(answer -> Integer.toString(answer.serverVersion())).orElse("0"));
     body.gauge("cluster_unlocked", "1 while no member holds the leader key.", node.isUnlocked());
     body.gauge(
         "failsafe_mode_is_active",
-        "1 while the cluster goes on without its store.",
+        "1 while failsafe mode keeps the primary running without the DCS.",
         snapshot.leadership().failsafeActive());
     body.gauge(
         "postgres_timeline",
-        "Timeline of PostgreSQL; 0 while it does not run.",
+        "Timeline of PostgreSQL; 0 if it is not running.",
         server.map(answer -> Integer.toString(answer.timeline())).orElse("0"));
     body.gauge(
         "dcs_last_seen",
-        "When the store last answered, seconds of the epoch.",
+        "Time of the last successful DCS read in epoch seconds.",
         Long.toString(snapshot.storeRead().wallClock().getEpochSecond()));
     body.gauge(
         "pending_restart",
@@ -118,7 +118,7 @@ final class MetricsBody {
         !snapshot.restarts().pending().isEmpty());
     body.gauge("is_paused", "1 while failover is paused.", snapshot.settings().paused());
     body.gauge(
-        "postgres_state", "Number of the state of PostgreSQL; -1 if unknown.", stateNumber(node));
+        "postgres_state", "State of PostgreSQL as a number; -1 if unknown.", stateNumber(node));
     return body.text.toString();
   }
 

@@ -10,7 +10,7 @@ import dev.ordeal.world.Moment;
 import java.util.Optional;
 
 /**
- * The state of this node in the contract's terms.
+ * The state of this node in the terms of Patroni's REST API.
  *
  * @param name of this member
  * @param queried whether the server was queried for this request

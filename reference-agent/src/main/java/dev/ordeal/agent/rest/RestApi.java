@@ -23,12 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The REST API of Patroni's contract (section 3), from request to response, independent of the
- * connection: {@link RestServer} serves it on a port, the simulation calls it directly.
+ * Patroni's <a href="https://patroni.readthedocs.io/en/latest/rest_api.html">REST API</a>, from
+ * request to response, independent of the connection: {@link RestServer} serves it on a port, the
+ * simulation calls it directly.
  */
 public final class RestApi {
   private static final Logger LOG = LoggerFactory.getLogger(RestApi.class);
-  private static final int FIT = 200;
+  private static final int HEALTHY = 200;
 
   private final AccessRules access;
   private final MemberIdentity identity;
@@ -58,7 +59,7 @@ public final class RestApi {
     try {
       return answer(request);
     } catch (PortFailure failure) {
-      LOG.warn("{} {}: {}", request.method(), request.path(), failure.getMessage());
+      LOG.warn("{} {} failed: {}", request.method(), request.path(), failure.getMessage());
       return RestResponse.error(503);
     }
   }
@@ -120,14 +121,14 @@ public final class RestApi {
     };
   }
 
-  /** Waits for the node to become fit, at most as long as the request allows. */
+  /** Waits for the node to pass the check, at most as long as the request allows. */
   private int health(RestRequest request) {
     Moment end = world.monotonic().plus(request.patience());
     while (true) {
       NodeSnapshot seen = requests.snapshot();
       int code = healthNow(request);
       Duration remaining = end.since(world.monotonic());
-      if (code == FIT || !remaining.isPositive()) {
+      if (code == HEALTHY || !remaining.isPositive()) {
         return code;
       }
       requests.snapshotAfter(seen, remaining);
@@ -220,7 +221,7 @@ public final class RestApi {
               dcs.writeConfiguration(configuration);
             }
           } catch (PortFailure failure) {
-            LOG.warn("PUT /config: {}", failure.getMessage());
+            LOG.warn("PUT /config failed: {}", failure.getMessage());
             return RestResponse.error(502);
           }
           requests.wake();

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param method {@code GET} and so on
  * @param path as sent, still percent-encoded, but with exactly one leading slash: vip-manager
  *     requests {@code //leader}
- * @param query the first value of each parameter, decoded; parameters without value are left out
+ * @param query the first value of each parameter, decoded; parameters without value are omitted
  * @param body read on demand
  * @param authorization the header of that name
  * @param caller the client's address
  * @param clientCertificate whether the client presented a trusted certificate
- * @param patience how long a health check may wait for the node to become fit; zero for not at all
+ * @param patience how long a health check may wait for the node to pass it; zero for not at all
  */
 public record RestRequest(
     String method,

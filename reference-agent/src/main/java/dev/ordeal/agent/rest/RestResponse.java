@@ -41,7 +41,7 @@ public record RestResponse(
     return new RestResponse(code, "application/json", Map.of(), Optional.of(new Value(value)));
   }
 
-  /** One of the contract's texts, without a line end. */
+  /** One of Patroni's response texts, without a line end. */
   static RestResponse text(int code, String text) {
     return new RestResponse(code, "text/html", Map.of(), Optional.of(new Text(text)));
   }
@@ -108,14 +108,16 @@ public record RestResponse(
 
   private static String explanation(int code) {
     return switch (code) {
-      case 400 -> "The body is not a JSON object, or it is empty";
-      case 409 -> "Another request changed the same key at the same time";
-      case 411 -> "The body's length is missing";
-      case 413 -> "The body is too long";
+      case 400 -> "The request body must be a non-empty JSON object";
+      case 409 -> "Another request changed the same DCS key at the same time; try again";
+      case 411 -> "The request must have a Content-Length header";
+      case 413 ->
+          "The request body is too large; the limit is 512 kB for /config and 64 kB otherwise";
       case 501 -> "Server does not support this operation";
-      case 502 -> "The configuration store does not hold what this needs";
-      case 503 -> "The configuration store cannot be used";
-      default -> "The agent's log tells more";
+      case 502 ->
+          "The DCS is not accessible or lacks the requested key, or failsafe_mode is not enabled";
+      case 503 -> "The DCS is not accessible or has no valid /config; see the log of the agent";
+      default -> "The request failed; see the log of the agent";
     };
   }
 }

@@ -91,10 +91,11 @@ public final class RestServer {
       open.socket().close();
       // The JDK leaves the port open until the thread that accepts connections has noticed.
       if (!open.accepting().join(LONGEST_CLOSE)) {
-        LOG.warn("the REST API still listens {} s after its end", LONGEST_CLOSE.toSeconds());
+        LOG.warn(
+            "the REST API port is still open {} s after it was closed", LONGEST_CLOSE.toSeconds());
       }
     } catch (IOException e) {
-      LOG.debug("the listener did not close: {}", e.getMessage());
+      LOG.debug("could not close the REST API port: {}", e.getMessage());
     } finally {
       open.tasks().kill();
     }
@@ -137,7 +138,7 @@ public final class RestServer {
   /** The address it listens on. */
   public synchronized InetSocketAddress address() {
     if (listener == null) {
-      throw new IllegalStateException("the REST API does not listen");
+      throw new IllegalStateException("the REST API has not been started");
     }
     return (InetSocketAddress) listener.socket().getLocalSocketAddress();
   }
@@ -149,7 +150,7 @@ public final class RestServer {
     }
     var address = new InetSocketAddress(host, settings.listenPort());
     if (address.isUnresolved()) {
-      throw new IOException("restapi.listen: the host '" + host + "' is not known");
+      throw new IOException("could not resolve host '" + host + "'; check restapi.listen");
     }
     return address;
   }
@@ -165,7 +166,7 @@ public final class RestServer {
         }
       } catch (IOException e) {
         if (!socket.isClosed()) {
-          LOG.warn("the REST API cannot take a caller: {}", e.getMessage());
+          LOG.warn("could not accept a REST API connection: {}", e.getMessage());
           world.sleep(PAUSE_AFTER_FAILURE);
         }
       }
@@ -190,7 +191,7 @@ public final class RestServer {
             head.filter(each -> each.method().equals("HEAD")).isPresent());
       }
     } catch (IOException e) {
-      LOG.debug("a client went away: {}", e.getMessage());
+      LOG.debug("a REST API client disconnected: {}", e.getMessage());
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Section {@code restapi} of the file (contract, section 1.2).
+ * Section {@code restapi} of the file.
  *
  * @param listenHost an address or host name; empty or {@code *} for all addresses
  * @param listenPort 0 for any free port
@@ -82,7 +82,8 @@ public record RestSettings(
 
   public RestSettings {
     if (listenPort < 0 || listenPort > 65_535) {
-      throw new IllegalArgumentException("a port is 0 to 65535, not " + listenPort);
+      throw new IllegalArgumentException(
+          "invalid port " + listenPort + " in restapi.listen: must be between 0 and 65535");
     }
     allowlist = List.copyOf(allowlist);
     extraHeaders = Collections.unmodifiableMap(new LinkedHashMap<>(extraHeaders));

@@ -31,12 +31,12 @@ record ServerTls(
       return new ServerTls(
           context,
           tls.verifyClient(),
-          tls.ciphers().map(words -> CipherList.choose(words, supported)));
+          tls.ciphers().map(list -> CipherList.choose(list, supported)));
     } catch (IllegalArgumentException e) {
       throw new IOException("restapi.ciphers: " + e.getMessage(), e);
     } catch (GeneralSecurityException e) {
       throw new IOException(
-          "restapi: " + tls.certificateFile() + " cannot be used: " + e.getMessage(), e);
+          "could not load restapi.certfile " + tls.certificateFile() + ": " + e.getMessage(), e);
     }
   }
 

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The body of {@code /patroni} and of the health checks (contract, section 3.2). Flags that are
- * false are left out.
- */
+/** The body of {@code /patroni} and of the health checks. Flags that are false are omitted. */
 final class StatusBody {
   private StatusBody() {}
 

@@ -57,7 +57,7 @@ final class Switchover {
         return RestResponse.text(412, refusal.get());
       }
     }
-    LOG.info("{} asked for: {}", request.action().title(), request.value());
+    LOG.info("{} requested: {}", request.action().title(), request.value());
     try {
       dcs.writeFailover(request.value());
     } catch (PortFailure failure) {
@@ -104,7 +104,10 @@ final class Switchover {
           .filter(request -> request.scheduledAt().isEmpty())
           .ifPresent(request -> dcs.clearFailover(request.revision()));
     } catch (PortFailure failure) {
-      LOG.warn("the wish for another leader stays in the store: {}", failure.getMessage());
+      LOG.warn(
+          "could not remove the timed-out request from /failover in the DCS, so it may still be"
+              + " carried out: {}",
+          failure.getMessage());
     }
   }
 
@@ -112,7 +115,7 @@ final class Switchover {
     try {
       return SwitchoverRules.result(request, before, dcs.read());
     } catch (PortFailure failure) {
-      LOG.debug("the result cannot be seen now: {}", failure.getMessage());
+      LOG.debug("could not read the result of the request from the DCS: {}", failure.getMessage());
       return Optional.empty();
     }
   }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates switchovers and failovers and determines their result, with the responses of the
- * contract (section 3.4) in their order.
+ * Validates switchovers and failovers and determines their result, with Patroni's responses and
+ * order of checks.
  */
 final class SwitchoverRules {
   private SwitchoverRules() {}
@@ -24,13 +24,13 @@ final class SwitchoverRules {
     SWITCHOVER("switchover", "Switchover", "Successfully switched", "Switched"),
     FAILOVER("failover", "Failover", "Successfully failed", "Failed");
 
-    private final String word;
+    private final String noun;
     private final String title;
     private final String success;
     private final String successElsewhere;
 
-    Action(String word, String title, String success, String successElsewhere) {
-      this.word = word;
+    Action(String noun, String title, String success, String successElsewhere) {
+      this.noun = noun;
       this.title = title;
       this.success = success;
       this.successElsewhere = successElsewhere;
@@ -105,7 +105,7 @@ final class SwitchoverRules {
 
   /** The candidates, or the reason why there are none. */
   sealed interface Candidates {
-    /** At least one of them must be fit. */
+    /** At least one of them must be eligible. */
     record Named(List<String> names) implements Candidates {}
 
     /** No candidate; the text of a 412. */
@@ -143,7 +143,7 @@ final class SwitchoverRules {
     }
     String reason =
         synchronous ? "can not find sync_standby" : "cluster does not have members except leader";
-    return new Candidates.None(request.action().word + " is not possible: " + reason);
+    return new Candidates.None(request.action().noun + " is not possible: " + reason);
   }
 
   /** Why none of the queried members can take over; empty when one can. */
@@ -151,7 +151,7 @@ final class SwitchoverRules {
     return answers.stream().anyMatch(PeerAnswer::isAble)
         ? Optional.empty()
         : Optional.of(
-            request.action().word + " is not possible: no good candidates have been found");
+            request.action().noun + " is not possible: no good candidates have been found");
   }
 
   /**

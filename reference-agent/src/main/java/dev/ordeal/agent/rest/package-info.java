@@ -1,4 +1,4 @@
-/** The REST API of Patroni's contract. */
+/** Patroni's REST API. */
 @NullMarked
 package dev.ordeal.agent.rest;
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Controls the watchdog device of section {@code watchdog}, which is active from before a promotion
- * until the server no longer accepts writes (contract, section 4.10).
+ * until the server no longer accepts writes.
  */
 public final class DeviceWatchdog implements Watchdog {
   private static final Duration MIN_MARGIN = Duration.ofSeconds(1);
@@ -28,7 +28,7 @@ public final class DeviceWatchdog implements Watchdog {
   private Duration loopWait = Duration.ofSeconds(10);
   private @Nullable Device device;
   private boolean failed;
-  private String lastComplaint = "";
+  private String lastProblem = "";
 
   public DeviceWatchdog(World world, WatchdogSection section, AgentMessages log) {
     this(world, section, log, LinuxDevice::open);
@@ -47,7 +47,7 @@ public final class DeviceWatchdog implements Watchdog {
       boolean active = device != null;
       disable();
       section = fresh;
-      lastComplaint = "";
+      lastProblem = "";
       if (active) {
         activate();
       }
@@ -77,11 +77,11 @@ public final class DeviceWatchdog implements Watchdog {
       }
       device = openDevice();
       failed = false;
-      lastComplaint = "";
+      lastProblem = "";
       return true;
     } catch (IOException e) {
       failed = true;
-      report("watchdog " + section.device() + ": " + e.getMessage());
+      report("could not activate watchdog " + section.device() + ": " + e.getMessage());
       return section.mode() != Mode.REQUIRED;
     }
   }
@@ -93,14 +93,22 @@ public final class DeviceWatchdog implements Watchdog {
       Duration timeout = opened.setTimeout(section.timeout(timeToLive));
       if (timeout.compareTo(timeToLive) > 0) {
         String late =
-            "it fires after " + timeout.toSeconds() + " s, and ttl is " + timeToLive.toSeconds();
+            "its timeout of "
+                + timeout.toSeconds()
+                + " s exceeds the ttl of "
+                + timeToLive.toSeconds()
+                + " s; increase ttl";
         if (section.mode() == Mode.REQUIRED) {
           throw new IOException(late);
         }
         log.warning("watchdog " + section.device() + ": " + late);
       }
       log.info(
-          "watchdog " + section.device() + " activated, it fires after " + timeout.toSeconds());
+          "watchdog "
+              + section.device()
+              + " activated with a timeout of "
+              + timeout.toSeconds()
+              + " s");
       return opened;
     } catch (IOException e) {
       opened.disarm();
@@ -108,11 +116,15 @@ public final class DeviceWatchdog implements Watchdog {
     }
   }
 
-  private void report(String sentence) {
+  private void report(String problem) {
     boolean required = section.mode() == Mode.REQUIRED;
-    String message = sentence + (required ? "; this node may not lead" : "; going on without it");
-    if (!message.equals(lastComplaint)) {
-      lastComplaint = message;
+    String message =
+        problem
+            + (required
+                ? "; this node cannot become the leader because watchdog.mode is required"
+                : "; continuing without it");
+    if (!message.equals(lastProblem)) {
+      lastProblem = message;
       if (required) {
         log.error(message);
       } else {
@@ -134,13 +146,17 @@ public final class DeviceWatchdog implements Watchdog {
     Duration margin = timeToLive.minus(section.timeout(timeToLive));
 
     if (world.monotonic().since(sent).compareTo(max(margin, MIN_MARGIN)) > 0) {
-      log.warning("watchdog " + section.device() + " is not fed: the renewal took too long");
+      log.warning(
+          "skipped a keepalive of watchdog "
+              + section.device()
+              + ": the lease renewal took too long");
       return;
     }
     try {
       active.feed();
     } catch (IOException e) {
-      log.error("watchdog " + section.device() + " cannot be fed: " + e.getMessage());
+      log.error(
+          "could not send a keepalive to watchdog " + section.device() + ": " + e.getMessage());
       disable();
       failed = true;
     }
@@ -157,9 +173,9 @@ public final class DeviceWatchdog implements Watchdog {
         log.info("watchdog " + section.device() + " disabled");
       } catch (IOException e) {
         log.error(
-            "watchdog "
+            "could not disable watchdog "
                 + section.device()
-                + " cannot be disabled, the machine may be reset: "
+                + ", so it may reset the machine: "
                 + e.getMessage());
       }
     }

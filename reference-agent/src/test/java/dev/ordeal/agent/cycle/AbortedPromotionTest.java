@@ -41,7 +41,7 @@ class AbortedPromotionTest {
           var work = new ServerJobs(parts, group, state, ServerJobs.RoleListener.NONE);
           jobs.begin(Job.Kind.PROMOTE, "promote", () -> world.sleep(earlierJobTakes));
           jobs.begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
-          assertThat(wakes.take(Duration.ZERO)).containsInstanceOf(WakeReason.JobOvertaken.class);
+          assertThat(wakes.take(Duration.ZERO)).containsInstanceOf(WakeReason.JobReplaced.class);
           var ended = (WakeReason.JobEnded) wakes.take(Duration.ofMinutes(1)).orElseThrow();
           group.kill();
           return ended.failure().isPresent();

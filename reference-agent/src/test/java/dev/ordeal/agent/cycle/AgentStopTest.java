@@ -36,7 +36,7 @@ class AgentStopTest {
 
   @Test
   void its_wait_is_limited() {
-    Duration patience = SynchronousStandbyExit.patience(SETTINGS.timing());
+    Duration patience = SynchronousStandbyExit.timeout(SETTINGS.timing());
     assertThat(stopsAfter(NEVER)).isBetween(patience, patience.plusMillis(200));
   }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Contract, section 7.1: any failure of a bootstrap lets another node try. */
+/** 1: any failure of a bootstrap lets another node try. */
 class BootstrapFailsTest {
   @Test
   void the_data_directory_is_moved_initialize_is_deleted_and_the_agent_ends() {
@@ -32,7 +32,7 @@ class BootstrapFailsTest {
             "abandonBootstrap",
             "deleteInitialize",
             "exit 1",
-            "another node leads already");
+            "could not acquire the leader key: another node is already the leader");
   }
 
   /**

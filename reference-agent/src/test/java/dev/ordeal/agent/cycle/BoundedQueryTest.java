@@ -32,13 +32,13 @@ class BoundedQueryTest {
   @Test
   void a_late_query_returns_the_previous_result_or_none() {
     slower(query -> {
-      assertThat(query.look(LIMIT)).contains(1);
-      assertThat(query.look(LIMIT)).as("what was seen before").contains(1);
+      assertThat(query.latest(LIMIT)).contains(1);
+      assertThat(query.latest(LIMIT)).as("what was seen before").contains(1);
     });
     slower(query -> {
-      assertThat(query.freshLook(LIMIT)).contains(1);
-      assertThat(query.freshLook(LIMIT)).as("nothing that is true now").isEmpty();
-      assertThat(query.freshLook(LIMIT)).as("the look that went on meanwhile").contains(2);
+      assertThat(query.fresh(LIMIT)).contains(1);
+      assertThat(query.fresh(LIMIT)).as("nothing that is true now").isEmpty();
+      assertThat(query.fresh(LIMIT)).as("the look that went on meanwhile").contains(2);
     });
   }
 }

@@ -31,7 +31,7 @@ class CycleSleepTest {
                 StoreView.EMPTY,
                 new WakeReason.StoreChanged("status"),
                 new WakeReason.StoreChanged("members/node2"),
-                new WakeReason.JobOvertaken(new Job(Job.Kind.START, "start", longAgo))))
+                new WakeReason.JobReplaced(new Job(Job.Kind.START, "start", longAgo))))
         .isEqualTo(MINUTE);
   }
 

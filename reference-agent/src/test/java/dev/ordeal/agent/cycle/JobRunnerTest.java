@@ -31,8 +31,8 @@ class JobRunnerTest {
     assertThat(wakes.take(LONG_ENOUGH))
         .get()
         .isInstanceOfSatisfying(
-            WakeReason.JobOvertaken.class,
-            overtaken -> assertThat(overtaken.job().kind()).isEqualTo(Job.Kind.RESTART));
+            WakeReason.JobReplaced.class,
+            replaced -> assertThat(replaced.job().kind()).isEqualTo(Job.Kind.RESTART));
   }
 
   @Test

@@ -43,9 +43,9 @@ final class LeaderLeaseQueryTest {
 
   @Test
   void the_remaining_time_counts_from_the_query() {
-    run((world, look) -> {
+    run((world, poll) -> {
       Moment before = world.monotonic();
-      assertThat(look.look(Views.ledBy("node2", 8), Optional.empty()))
+      assertThat(poll.poll(Views.ledBy("node2", 8), Optional.empty()))
           .contains(RemainingLease.ofAnswer(8, LEFT, before, before));
       assertThat(queriedLeases).containsExactly(8L);
     });
@@ -53,50 +53,50 @@ final class LeaderLeaseQueryTest {
 
   @Test
   void while_the_key_is_free_the_former_leaders_lease_is_queried() {
-    run((_, look) -> {
-      assertThat(look.look(StoreView.EMPTY, Optional.of(8L))).isPresent();
-      assertThat(look.look(Views.ledBy("node1", 9), Optional.of(8L))).isEmpty();
+    run((_, poll) -> {
+      assertThat(poll.poll(StoreView.EMPTY, Optional.of(8L))).isPresent();
+      assertThat(poll.poll(Views.ledBy("node1", 9), Optional.of(8L))).isEmpty();
       assertThat(queriedLeases).containsExactly(8L);
     });
   }
 
   @Test
   void without_another_leader_or_a_lease_there_is_no_query() {
-    run((_, look) -> {
-      assertThat(look.look(Views.ledBy("node1", 8), Optional.empty())).isEmpty();
-      assertThat(look.look(StoreView.EMPTY, Optional.empty())).isEmpty();
-      assertThat(look.look(Views.ledBy("node2", 0), Optional.empty())).isEmpty();
+    run((_, poll) -> {
+      assertThat(poll.poll(Views.ledBy("node1", 8), Optional.empty())).isEmpty();
+      assertThat(poll.poll(StoreView.EMPTY, Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node2", 0), Optional.empty())).isEmpty();
       assertThat(queriedLeases).isEmpty();
     });
   }
 
   @Test
   void an_unknown_lease_or_a_missing_answer_gives_no_result() {
-    run((_, look) -> {
+    run((_, poll) -> {
       store = Optional::empty;
-      assertThat(look.look(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
       store =
           () -> {
             throw new PortFailure.Unavailable("no answer");
           };
-      assertThat(look.look(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
     });
   }
 
   @Test
   void a_late_answer_serves_the_next_cycle_for_the_same_lease_only() {
-    run((world, look) -> {
+    run((world, poll) -> {
       Moment before = world.monotonic();
       store =
           () -> {
             world.sleep(LATE);
             return Optional.of(LEFT);
           };
-      assertThat(look.look(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
       world.sleep(LATE);
-      assertThat(look.look(Views.ledBy("node3", 9), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node3", 9), Optional.empty())).isEmpty();
       world.sleep(LATE);
-      assertThat(look.look(Views.ledBy("node3", 9), Optional.empty()).orElseThrow().asked())
+      assertThat(poll.poll(Views.ledBy("node3", 9), Optional.empty()).orElseThrow().asked())
           .isGreaterThan(before);
     });
   }

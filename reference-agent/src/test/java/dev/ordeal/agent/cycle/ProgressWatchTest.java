@@ -37,7 +37,7 @@ class ProgressWatchTest {
             blank.wal(),
             blank.replication());
     return watch
-        .look(second(now), DynamicSettings.DEFAULTS, Views.ledBy(leader), replica, job)
+        .poll(second(now), DynamicSettings.DEFAULTS, Views.ledBy(leader), replica, job)
         .map(Stall::since);
   }
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Contract, section 4.2: the steps between taking the key and the promotion. */
+/** 2: the steps between taking the key and the promotion. */
 class PromotionForbiddenTest {
   @Test
   void a_forbidden_promotion_does_not_take_place() {
@@ -18,7 +18,8 @@ class PromotionForbiddenTest {
   @Test
   void a_node_that_has_lost_its_lease_is_not_promoted() {
     assertThat(promoting(false, false))
-        .containsExactly("beforePromotion", "not promoted: leadership was lost before");
+        .containsExactly(
+            "beforePromotion", "promotion canceled: this node is no longer the leader");
   }
 
   @Test

@@ -91,7 +91,7 @@ final class RestartConditionsTest {
     assertThat(RestartConditions.due(any, primary, MemberRole.PRIMARY, false, NOON))
         .isEqualTo(RestartConditions.Due.NOW);
     assertThat(RestartConditions.due(replicas, primary, MemberRole.PRIMARY, false, NOON))
-        .isEqualTo(RestartConditions.Due.NOT_MEANT);
+        .isEqualTo(RestartConditions.Due.CONDITIONS_NOT_MET);
     assertThat(
             RestartConditions.due(
                 any,
@@ -99,6 +99,6 @@ final class RestartConditionsTest {
                 MemberRole.PRIMARY,
                 false,
                 NOON.minusMillis(1)))
-        .isEqualTo(RestartConditions.Due.OVERTAKEN);
+        .isEqualTo(RestartConditions.Due.ALREADY_RESTARTED);
   }
 }

@@ -134,7 +134,7 @@ class CommandsTest {
     rest.requests.broken = true;
     Wire answer = rest.get("/patroni");
     assertThat(answer.code()).isEqualTo(500);
-    assertThat(answer.body()).contains("The agent's log tells more");
+    assertThat(answer.body()).contains("The request failed; see the log of the agent");
   }
 
   @Test
@@ -144,6 +144,6 @@ class CommandsTest {
         Nodes.leader().with(node -> node.tags = new Tags(Map.of("odd", unwritable))).snapshot();
     Wire answer = rest.get("/patroni");
     assertThat(answer.code()).isEqualTo(500);
-    assertThat(answer.body()).contains("The agent's log tells more");
+    assertThat(answer.body()).contains("The request failed; see the log of the agent");
   }
 }

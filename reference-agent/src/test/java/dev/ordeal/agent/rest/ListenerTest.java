@@ -205,7 +205,7 @@ class ListenerTest {
     assertThatThrownBy(
             () -> new RestFixture(RestSettings.open("no.such.host.invalid", 0, "10.0.0.1:8008")))
         .isInstanceOf(IOException.class)
-        .hasMessage("restapi.listen: the host 'no.such.host.invalid' is not known");
+        .hasMessage("could not resolve host 'no.such.host.invalid'; check restapi.listen");
   }
 
   @Test
@@ -214,6 +214,6 @@ class ListenerTest {
     assertThat(open.apiUrl()).isEqualTo("http://10.0.0.1:8008/patroni");
     assertThat(open.credentials()).isEqualTo(Optional.empty());
     assertThatThrownBy(() -> RestSettings.open("", 65_536, "10.0.0.1:8008"))
-        .hasMessage("a port is 0 to 65535, not 65536");
+        .hasMessage("invalid port 65536 in restapi.listen: must be between 0 and 65535");
   }
 }

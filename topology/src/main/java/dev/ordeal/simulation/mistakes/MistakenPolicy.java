@@ -31,7 +31,7 @@ final class MistakenPolicy {
     CHANGED_DECISIONS.put(
         Misbehaviour.TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER,
         (seen, original) ->
-            TakeoverDelay.against(seen).filter(original.reason()::equals).isPresent()
+            TakeoverDelay.objection(seen).filter(original.reason()::equals).isPresent()
                 ? raceAnyway(seen, original)
                 : original);
     CHANGED_DECISIONS.put(Misbehaviour.PROMOTES_BEFORE_THE_SYNC_KEY, MistakenPolicy::promoteAtOnce);

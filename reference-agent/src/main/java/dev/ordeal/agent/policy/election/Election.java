@@ -11,52 +11,57 @@ import dev.ordeal.agent.policy.model.TakeoverDelay;
 import java.util.Optional;
 
 /**
- * Whether this node stands for election while the leader key is free (contract, section 4.2). Pure.
+ * Whether this node joins the leader race while the leader key is free. Pure.
  *
  * <p>The store ensures a single winner: the key is created, never overwritten. This class ensures
- * that the winner is fit and that no reachable member is a better candidate.
+ * that the winner is eligible and that no reachable member is a better candidate.
  */
 public final class Election {
   private Election() {}
 
-  /** Why this node does not stand; empty when it does. */
-  public static Optional<String> against(Observation seen) {
-    return standing(seen)
+  /** Why this node is not a candidate; empty if it is one. */
+  public static Optional<String> objection(Observation seen) {
+    return preconditions(seen)
         .or(() -> synchronous(seen))
         .or(() -> request(seen))
         .or(() -> position(seen))
         .or(() -> others(seen))
-        .or(() -> TakeoverDelay.against(seen))
+        .or(() -> TakeoverDelay.objection(seen))
         .or(() -> votes(seen));
   }
 
-  private static Optional<String> standing(Observation seen) {
+  private static Optional<String> preconditions(Observation seen) {
     if (seen.settings().paused() && !isCandidate(seen)) {
       return Optional.of(
           "PAUSE: waiting for a primary; no replica is promoted in maintenance mode");
     }
     if (seen.lease().id().isEmpty()) {
-      return Optional.of("waiting for a lease of my own");
+      return Optional.of("not joining the leader race: this node has no DCS lease yet");
     }
     if (!seen.lease().holds(seen.now())) {
-      return Optional.of("waiting: my lease was not renewed in time, a leader under it must stop");
+      return Optional.of(
+          "not joining the leader race: the DCS lease of this node was not renewed in time");
     }
     if (seen.memory().isOutAfterFailedPromotion(seen.now())) {
-      return Optional.of("waiting: I failed to be promoted a moment ago");
+      return Optional.of(
+          "not joining the leader race: the last promotion of this node failed, so other nodes go"
+              + " first");
     }
     if (seen.tags().noFailover()) {
       return notAllowed();
     }
     if (seen.node().watchdogFailed()) {
-      return Optional.of("not allowed to be promoted: the watchdog device cannot be used");
+      return Optional.of(
+          "not allowed to promote: the watchdog is required but not usable; check the watchdog"
+              + " device");
     }
     if (Eligibility.isOutOfFailsafe(seen, seen.me())) {
-      return Optional.of("not allowed to be promoted: I am not in the failsafe list");
+      return Optional.of("not allowed to promote: this node is not listed in /failsafe in the DCS");
     }
     return Optional.empty();
   }
 
-  /** In synchronous mode only nodes with every acknowledged write may stand. */
+  /** In synchronous mode only nodes with every acknowledged write may be candidates. */
   private static Optional<String> synchronous(Observation seen) {
     return isSynchronousEnough(seen, seen.me()) ? Optional.empty() : notAllowed();
   }
@@ -76,9 +81,9 @@ public final class Election {
   }
 
   /**
-   * A fit requested candidate goes first, the former leader last. A node does not wait for one that
-   * lacks votes, may not be promoted, or itself waits for a node that is ahead: the two would wait
-   * for each other.
+   * An eligible requested candidate goes first, the former leader last. A node does not wait for
+   * one that lacks votes, may not be promoted, or itself waits for a node that is ahead: the two
+   * would wait for each other.
    */
   private static Optional<String> request(Observation seen) {
     Optional<ManualFailover> request = seen.store().failover();
@@ -86,7 +91,7 @@ public final class Election {
       return Optional.empty();
     }
     Optional<String> candidate = request.get().candidate();
-    boolean candidateIsFit =
+    boolean candidateIsEligible =
         candidate
             .flatMap(seen::answer)
             .filter(answer -> Eligibility.couldLead(seen, answer))
@@ -94,22 +99,24 @@ public final class Election {
             .filter(answer -> isSynchronousEnough(seen, answer.name()))
             .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
             .isPresent();
-    if (candidateIsFit) {
+    if (candidateIsEligible) {
       return Optional.of(
-          "manual failover: waiting for " + candidate.orElse("") + " to take the key");
+          "manual failover: waiting for " + candidate.orElse("") + " to acquire the leader key");
     }
     boolean wasLeader = request.get().leader().filter(seen.me()::equals).isPresent();
-    boolean anotherIsFit =
+    boolean anotherIsEligible =
         seen.answers().stream()
-            .filter(answer -> Eligibility.fit(seen, answer))
+            .filter(answer -> Eligibility.isEligible(seen, answer))
             .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
-            .anyMatch(answer -> seen.store().sync().exists() || isLevel(seen, answer));
-    return wasLeader && anotherIsFit
-        ? Optional.of("manual failover: I was the leader and another node is fit")
+            .anyMatch(answer -> seen.store().sync().exists() || isCaughtUp(seen, answer));
+    return wasLeader && anotherIsEligible
+        ? Optional.of(
+            "manual failover: not joining the leader race, because this node was the leader and"
+                + " another node is eligible")
         : Optional.empty();
   }
 
-  private static boolean isLevel(Observation seen, PeerAnswer answer) {
+  private static boolean isCaughtUp(Observation seen, PeerAnswer answer) {
     return compareToMine(seen, answer).filter(ahead -> ahead >= 0).isPresent();
   }
 
@@ -144,8 +151,8 @@ public final class Election {
     }
     boolean formerLeader = lastLeader(seen).filter(answer.name()::equals).isPresent();
     Optional<Integer> compared = compareToMine(seen, answer);
-    // A node without a position does not stand, so waiting for it could take forever.
-    if (isCandidate(seen) || !mayStand(seen, answer) || compared.isEmpty()) {
+    // A node without a position is no candidate, so waiting for it could take forever.
+    if (isCandidate(seen) || !mayCompete(seen, answer) || compared.isEmpty()) {
       return Optional.empty();
     }
     Voter me = Voter.me(seen);
@@ -155,8 +162,11 @@ public final class Election {
     }
     if (isAbandoned(seen, me)
         && isOnNewerTimeline(seen, peer, me)
-        && standsDespiteMe(seen, answer)) {
-      return Optional.of("My WAL has diverged from the cluster's, which " + answer.name() + " has");
+        && competesDespiteMe(seen, answer)) {
+      return Optional.of(
+          "not allowed to promote: my WAL has diverged from the cluster's timeline, which "
+              + answer.name()
+              + " is on");
     }
     int ahead = compared.get();
     if (ahead > 0 && !(formerLeader && seen.store().sync().exists())) {
@@ -189,7 +199,7 @@ public final class Election {
   }
 
   /** Patroni compares positions only, and would wait for this node in turn. */
-  private static boolean standsDespiteMe(Observation seen, PeerAnswer answer) {
+  private static boolean competesDespiteMe(Observation seen, PeerAnswer answer) {
     return Eligibility.couldLead(seen, answer)
         && Votes.suffice(seen, Voter.of(answer))
         && seen.store().member(answer.name()).filter(Member::isReferenceAgent).isPresent();
@@ -201,10 +211,10 @@ public final class Election {
   }
 
   /**
-   * Ignores nodes that will not stand themselves: waiting for them would leave the cluster without
-   * a leader.
+   * Ignores nodes that will not be candidates themselves: waiting for them would leave the cluster
+   * without a leader.
    */
-  private static boolean mayStand(Observation seen, PeerAnswer answer) {
+  private static boolean mayCompete(Observation seen, PeerAnswer answer) {
     return Eligibility.mayLead(seen, answer.name(), answer.tags())
         && !(seen.settings().isQuorum() && ManualPromotion.isOn(seen, answer.timeline()))
         && !Eligibility.isBehindInTimeline(seen, answer.timeline());
@@ -215,7 +225,7 @@ public final class Election {
     return Votes.suffice(seen, me)
         ? Optional.empty()
         : Optional.of(
-            "not enough votes: "
+            "not allowed to promote: not enough votes for the quorum: "
                 + Votes.count(seen, seen.store().sync(), me)
                 + " of "
                 + seen.store().sync().quorum());

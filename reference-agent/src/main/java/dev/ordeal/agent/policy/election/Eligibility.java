@@ -8,21 +8,21 @@ import dev.ordeal.names.Lsn;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Whether another node could lead (contract, section 4.3). Pure. */
+/** Whether another node could lead. Pure. */
 public final class Eligibility {
   private Eligibility() {}
 
   public static boolean anotherCouldLead(Observation seen) {
-    return seen.answers().stream().anyMatch(answer -> fit(seen, answer));
+    return seen.answers().stream().anyMatch(answer -> isEligible(seen, answer));
   }
 
   /** Reachable, allowed, not too far behind; in synchronous mode a synchronous standby. */
-  public static boolean fit(Observation seen, PeerAnswer answer) {
+  public static boolean isEligible(Observation seen, PeerAnswer answer) {
     return couldLead(seen, answer)
         && (!seen.settings().isSynchronous() || seen.store().sync().isStandby(answer.name()));
   }
 
-  /** As {@link #fit}, synchronous or not. */
+  /** As {@link #isEligible}, synchronous or not. */
   public static boolean couldLead(Observation seen, PeerAnswer answer) {
     return answer.isAble()
         && !answer.primary()
@@ -46,7 +46,7 @@ public final class Eligibility {
 
   /**
    * Whether {@code check_timeline} keeps a node on {@code timeline} from leading: the cluster is on
-   * a later one. Both the store's history and any node fit to lead can show that: a leader cut off
+   * a later one. Both the store's history and any eligible node can show that: a leader cut off
    * from the store during its promotion wrote no history, but its replicas have the writes that it
    * acknowledged. A standby cluster starts no timelines itself.
    */

@@ -9,12 +9,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** How a leader checks the key {@code failover} (contract, section 4.3). Pure. */
+/** How a leader checks the key {@code failover}. Pure. */
 public final class Switchovers {
   private Switchovers() {}
 
   /** Why the request is rejected and cleared; empty if it is valid. */
-  public static Optional<String> against(Observation seen, ManualFailover request) {
+  public static Optional<String> objection(Observation seen, ManualFailover request) {
     if (request.leader().filter(name -> !name.equals(seen.me())).isPresent()) {
       return Optional.of(
           "manual failover: leader name does not match: "
@@ -26,14 +26,17 @@ public final class Switchovers {
       return Optional.of("manual failover: I am already the leader, no need to failover");
     }
     if (seen.settings().paused() && request.candidate().isEmpty()) {
-      return Optional.of("manual failover: only to a specific candidate in maintenance mode");
+      return Optional.of(
+          "manual failover: request rejected; specify a candidate in maintenance mode");
     }
     if (request.leader().isEmpty() && request.candidate().isEmpty()) {
-      return Optional.of("manual failover: no candidate is named");
+      return Optional.of("manual failover: request rejected; specify a leader or a candidate");
     }
     Duration stale = seen.settings().timing().loopWait().multipliedBy(3).dividedBy(2);
     return request.scheduledAt().filter(at -> at.plus(stale).isBefore(seen.wallClock())).isPresent()
-        ? Optional.of("manual failover: the scheduled time has passed, it is stale")
+        ? Optional.of(
+            "manual failover: request discarded because its scheduled time has passed; schedule it"
+                + " again")
         : Optional.empty();
   }
 
@@ -44,12 +47,12 @@ public final class Switchovers {
   }
 
   /** Members that could take over; only the named candidate, if there is one. */
-  public static List<String> fit(Observation seen, ManualFailover request) {
+  public static List<String> eligible(Observation seen, ManualFailover request) {
     return seen.answers().stream()
         .filter(answer -> request.candidate().map(answer.name()::equals).orElse(true))
         .filter(answer ->
             request.isSwitchover() || request.candidate().isEmpty()
-                ? Eligibility.fit(seen, answer)
+                ? Eligibility.isEligible(seen, answer)
                 : Eligibility.couldLead(seen, answer))
         .map(PeerAnswer::name)
         .toList();

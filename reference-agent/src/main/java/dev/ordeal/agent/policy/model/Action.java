@@ -32,7 +32,7 @@ public sealed interface Action {
   /** Writes the last valid {@code config} again where the key is absent or invalid. */
   record RestoreConfiguration() implements Action {}
 
-  /** Writes {@code failover}: a switchover to any fit member. */
+  /** Writes {@code failover}: a switchover to any eligible member. */
   record AskForSwitchover() implements Action {}
 
   record ClearFailover(long revision) implements Action {}

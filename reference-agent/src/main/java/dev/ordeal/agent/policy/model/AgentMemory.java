@@ -43,10 +43,10 @@ public record AgentMemory(
   /**
    * A promotion that failed.
    *
-   * @param standAgain when this node may stand for election again
+   * @param eligibleAgain when this node may join the leader race again
    * @param refused whether the promotion certainly never reached the server
    */
-  public record FailedPromotion(Moment standAgain, boolean refused) {}
+  public record FailedPromotion(Moment eligibleAgain, boolean refused) {}
 
   /**
    * The last known leader, present or former.
@@ -142,7 +142,7 @@ public record AgentMemory(
 
   /** Whether a recent promotion failed, so that other members go first. */
   public boolean isOutAfterFailedPromotion(Moment now) {
-    return failures.promotion.filter(failed -> now.isBefore(failed.standAgain())).isPresent();
+    return failures.promotion.filter(failed -> now.isBefore(failed.eligibleAgain())).isPresent();
   }
 
   /** As {@link #isOutAfterFailedPromotion}, where the server cannot become a primary any more. */

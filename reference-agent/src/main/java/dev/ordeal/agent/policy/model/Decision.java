@@ -6,7 +6,7 @@ import java.util.List;
  * The actions of one cycle and their reason.
  *
  * @param rule name of the deciding rule
- * @param reason text for log, REST API and evidence; as in the contract where that defines one
+ * @param reason text for log, REST API and evidence; Patroni's wording where it has one
  */
 public record Decision(String rule, String reason, List<Action> actions) {
   public Decision {

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The cluster-wide configuration in effect on this node: key {@code config} (contract, section 1.4)
- * after defaults, minimum values and the timing rule.
+ * The cluster-wide configuration in effect on this node: key {@code config} after defaults, minimum
+ * values and the timing rule.
  *
  * @param maximumTimelinesHistory maximum lines in {@code history}; 0 for all
  * @param standbyCluster set if this is a standby cluster

@@ -5,7 +5,7 @@ import dev.ordeal.world.Moment;
 /**
  * Long work in progress: a clone, a start, a stop.
  *
- * @param what as the contract's answers name it, {@code restart} for instance
+ * @param what as in Patroni's REST responses, {@code restart} for instance
  */
 public record Job(Kind kind, String what, Moment since) {
   /**
@@ -32,7 +32,7 @@ public record Job(Kind kind, String what, Moment since) {
     CLONE,
     START,
     REJOIN,
-    /** The part of a switchover in which the server still takes writes; a demotion follows. */
+    /** The part of a switchover in which the server still accepts writes; a demotion follows. */
     HAND_OVER,
     DEMOTE,
     PROMOTE,

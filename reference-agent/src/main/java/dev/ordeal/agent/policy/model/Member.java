@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param connectUrl {@code conn_url}: {@code postgres://host:port/postgres}, without credentials
  * @param apiUrl {@code api_url}: address of its REST API
- * @param state as in the contract, {@code running} for instance
+ * @param state as Patroni names it, {@code running} for instance
  * @param role {@code written} keeps the text of an unknown one
  * @param written the whole value as stored, for fields that no rule reads
  * @param lease id of the lease that holds the member key; 0 for none
@@ -28,7 +28,7 @@ public record Member(
     long lease) {
 
   /**
-   * How far it has come.
+   * Its replication progress.
    *
    * @param position last known WAL position: flushed on a primary; the greater of received and
    *     replayed on a replica

@@ -36,7 +36,7 @@ public record Observation(
   public record ThisNode(String name, Tags tags, boolean watchdogFailed, NameHolder nameHolder) {}
 
   /**
-   * What the store said.
+   * The state of the store.
    *
    * @param reachable whether it was read in this cycle
    * @param view as read in this cycle, or as last read while it is unreachable
@@ -48,17 +48,17 @@ public record Observation(
       boolean reachable, StoreView view, LeaseView lease, Optional<RemainingLease> leaderLease) {}
 
   /**
-   * What this node's server said.
+   * The state of this node's server.
    *
-   * @param walComparison how its WAL fits its leader's; for a stopped server, at the last failed
-   *     start
+   * @param walComparison how its WAL compares with its leader's; for a stopped server, at the last
+   *     failed start
    * @param stall of this node's work as the leader; empty if it has none
    */
   public record ServerReport(
       Server server, SilentSince silentSince, WalComparison walComparison, Optional<Stall> stall) {}
 
   /**
-   * What the other members said.
+   * The responses of the other members.
    *
    * @param answers in this cycle, by name; empty if none had to be asked
    * @param failsafeLeader the leader by a recent {@code POST /failsafe}
@@ -95,7 +95,7 @@ public record Observation(
       this(restart, reinitialize, bootstrap, false, stop);
     }
 
-    /** A copy that says whether a replica can be created without a leader. */
+    /** A copy that records whether a replica can be created without a leader. */
     public Wanted restoring(boolean can) {
       return new Wanted(restart, reinitialize, bootstrap, can, stop);
     }
@@ -157,7 +157,7 @@ public record Observation(
     return settings.standbyCluster().isPresent();
   }
 
-  /** Whether the store names this node as leader and its lease has not run out. */
+  /** Whether the store names this node as leader and its lease has not expired. */
   public boolean leads() {
     return isNamedLeader() && lease().holds(now);
   }

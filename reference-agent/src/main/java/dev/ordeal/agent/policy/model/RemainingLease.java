@@ -20,7 +20,7 @@ public record RemainingLease(long lease, Moment asked, Moment until, Moment atMo
   /** The store answers in whole seconds, rounded down. */
   private static final Duration PRECISION = Duration.ofSeconds(1);
 
-  /** Allowance for cycles delayed by busy processors. */
+  /** Allowance for cycles delayed by busy CPUs. */
   private static final Duration SOONER = Duration.ofMillis(200);
 
   /**

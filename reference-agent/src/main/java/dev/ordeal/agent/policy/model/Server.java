@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The last known state of this agent's server.
  *
- * @param state as named in the contract
+ * @param state as Patroni names it
  * @param role as the server reports it; absent while it does not answer
  */
 public record Server(
@@ -30,7 +30,7 @@ public record Server(
       boolean diskFull) {}
 
   /**
-   * How far its WAL reaches.
+   * Its timeline and WAL positions.
    *
    * @param timeline of the server, or, while it is down, of its control file
    * @param position flushed on a primary; on a replica the greater of received and replayed, empty
@@ -115,7 +115,7 @@ public record Server(
   }
 
   /**
-   * Whether the server takes writes, or will without another decision of the agent: one that was
+   * Whether the server accepts writes, or will without another decision of the agent: one that was
    * started as a primary and has not answered yet.
    */
   public boolean mayTakeWrites() {

@@ -1,6 +1,8 @@
 package dev.ordeal.agent.policy.model;
 
-/** Server states as named in the contract (section 2.2), in the order of its metric. */
+/**
+ * Server states as Patroni names them, in the order of the metric {@code patroni_postgres_state}.
+ */
 public enum ServerState {
   INITIALIZING("initializing new cluster"),
   INITDB_FAILED("initdb failed"),

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The tags of a member (contract, section 1.5).
+ * The tags of a member.
  *
  * @param written in the order and with the types of the file: strings, numbers, booleans
  */

@@ -9,11 +9,11 @@ import java.util.Optional;
 
 /**
  * How long a free leader key must not be taken. A lease is no fence: a store may end it early (a
- * member that was stuck revokes valid leases, etcd issue 15247), and a leader that does not learn
- * of that writes until its own deadline. So a node takes over at once only if it knows that no
- * former leader can still write: the lease expired on time, or the key was released. Otherwise it
- * waits for a time to live, by when every leader has stopped, even if that leader reports its
- * server as down or a replica: it may be about to promote or restart it.
+ * member that was stuck may revoke valid leases), and a leader that does not learn of that writes
+ * until its own deadline. So a node takes over at once only if it knows that no former leader can
+ * still write: the lease expired on time, or the key was released. Otherwise it waits for a time to
+ * live, by when every leader has stopped, even if that leader reports its server as down or a
+ * replica: it may be about to promote or restart it.
  *
  * <p>If the lease ended without a release, the leader's member key, which has the same lease, is
  * gone too or already under another lease.
@@ -83,14 +83,15 @@ public record TakeoverDelay(Moment until) {
   }
 
   /** Why no node may take over yet; empty if one may. */
-  public static Optional<String> against(Observation seen) {
+  public static Optional<String> objection(Observation seen) {
     return after(seen)
         .map(TakeoverDelay::until)
         .filter(seen.now()::isBefore)
         .map(end ->
             String.format(
                 Locale.ROOT,
-                "waiting: %s may go on to lead for %.1f s without the key",
+                "delaying the leader race: %s lost the leader key but may accept writes for another"
+                    + " %.1f s",
                 seen.memory().lastLeader().name().orElse("the former leader"),
                 end.since(seen.now()).toMillis() / 1e3));
   }

@@ -24,7 +24,7 @@ public record Upstream(String name, String host, int port, Optional<String> slot
     return host.equals(other.host) && port == other.port;
   }
 
-  /** The hosts; of several, one is the primary (contract, section 6). */
+  /** The hosts; of several, one is the primary. */
   public List<String> hosts() {
     return List.of(host.split("\\s*,\\s*", -1));
   }

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.policy.model;
 
-/** How the WAL of a replica that does not stream fits its leader's. */
+/** How the WAL of a replica that does not stream compares with its leader's. */
 public enum WalComparison {
   /**
    * The leader was not asked in this cycle, did not answer, or is a standby on an older timeline.

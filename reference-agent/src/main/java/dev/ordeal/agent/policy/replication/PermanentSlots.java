@@ -7,10 +7,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Which permanent replication slots a replica keeps in case it becomes the leader (contract,
- * section 6). Pure.
- */
+/** Which permanent replication slots a replica keeps in case it becomes the leader. Pure. */
 public final class PermanentSlots {
   private PermanentSlots() {}
 

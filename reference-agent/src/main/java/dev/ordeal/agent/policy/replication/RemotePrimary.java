@@ -5,7 +5,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.Upstream;
 import java.util.Optional;
 
-/** The upstream of a standby cluster (contract, section 6). Pure. */
+/** The upstream of a standby cluster. Pure. */
 public final class RemotePrimary {
   /** Its name in log messages; never a member's name, since those have no blanks. */
   static final String NAME = "remote primary";

@@ -8,10 +8,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Where a node copies its data directory from and streams from (contract, sections 4.7 and 7.2).
- * Pure.
- */
+/** Where a node copies its data directory from and streams from. Pure. */
 public final class ReplicationSources {
   private ReplicationSources() {}
 
@@ -35,7 +32,7 @@ public final class ReplicationSources {
     return preferred.or(seen::otherLeader).filter(Member::hasAddress).map(of -> upstream(seen, of));
   }
 
-  /** The leader's server, unless this node leads. */
+  /** The leader's server, unless this node is the leader. */
   public static Optional<Upstream> leader(Observation seen) {
     return seen.otherLeader().filter(Member::hasAddress).map(of -> upstream(seen, of));
   }
@@ -47,8 +44,7 @@ public final class ReplicationSources {
 
   /**
    * The server whose timeline history decides whether a replica's WAL has diverged: always a
-   * primary, which the leader of a standby cluster is not (contract, section 6). Empty if there is
-   * none to ask.
+   * primary, which the leader of a standby cluster is not. Empty if there is none to ask.
    */
   public static Optional<Upstream> authority(Observation seen, Optional<Upstream> upstream) {
     if (seen.isStandbyCluster()) {

@@ -2,7 +2,7 @@ package dev.ordeal.agent.policy.replication;
 
 import java.util.Locale;
 
-/** The name of the replication slot that is kept for a member (contract, section 6). Pure. */
+/** The name of the replication slot that is kept for a member. Pure. */
 public final class SlotNames {
   private static final int LONGEST = 63;
 

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /**
  * Until when the slot of each member is kept in its absence: {@code member_slots_ttl} after it was
- * last present (contract, section 6). Pure.
+ * last present. Pure.
  *
  * @param until by slot name
  */
@@ -25,8 +25,8 @@ public record SlotRetention(SortedMap<String, Moment> until) {
   }
 
   /**
-   * The retention after {@code seen}. A node that does not lead, or whose agent has just started,
-   * adopts the leader's {@code retain_slots}; a running leader wrote them itself.
+   * The retention after {@code seen}. A node that is not the leader, or whose agent has just
+   * started, adopts the leader's {@code retain_slots}; a running leader wrote them itself.
    */
   public SlotRetention after(Observation seen) {
     Duration keep = seen.settings().slots().memberTtl();

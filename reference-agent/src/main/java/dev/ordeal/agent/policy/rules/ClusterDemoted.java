@@ -6,14 +6,15 @@ import dev.ordeal.agent.policy.model.Observation;
 import java.util.Optional;
 
 /**
- * Contract, sections 4.4 and 6. In maintenance mode no server is demoted. The key is kept until the
- * last WAL segment is archived: the remote primary may need it from there.
+ * In maintenance mode no server is demoted. The key is kept until the last WAL segment is archived:
+ * the remote primary may need it from there.
  */
 final class ClusterDemoted extends Rule {
   ClusterDemoted() {
     super(
         "cluster-demoted",
-        "A primary whose cluster is to follow another one stops, in order to be its standby.");
+        "If the cluster is converted to a standby cluster, stop the primary so that it restarts as"
+            + " a standby.");
   }
 
   @Override
@@ -21,7 +22,7 @@ final class ClusterDemoted extends Rule {
     boolean leads = seen.isNamedLeader() && seen.server().isPrimary();
     return leads && seen.isStandbyCluster() && !seen.settings().paused()
         ? decide(
-            "demoting self: this cluster is to follow another one",
+            "demoting self because the cluster is being converted to a standby cluster",
             new Action.DemoteCluster(seen.settings().isArchiving()))
         : Optional.empty();
   }

@@ -7,19 +7,20 @@ import dev.ordeal.agent.policy.model.PeerAnswer;
 import java.util.Optional;
 
 /**
- * Contract, section 4.1 (7). A replica initializes the cluster only if it has seen a leader here,
- * which means that the keys were deleted; otherwise its primary may belong to another cluster.
- * Without this exception the cluster would stay without a leader if no primary runs at that moment.
- * With synchronous replication the deleted keys no longer tell which members have every
- * acknowledged write. The last leader has them if all others answer and none is ahead of it: no
- * member has led since. Otherwise a primary has to return.
+ * A replica initializes the cluster only if it has seen a leader here, which means that the keys
+ * were deleted; otherwise its primary may belong to another cluster. Without this exception the
+ * cluster would stay without a leader if no primary runs at that moment. With synchronous
+ * replication the deleted keys no longer tell which members have every acknowledged write. The last
+ * leader has them if all others answer and none is ahead of it: no member has led since. Otherwise
+ * a primary has to return.
  */
 final class ClusterUninitialized extends Rule {
   ClusterUninitialized() {
     super(
         "cluster-uninitialized",
-        "Where no cluster is known, this data directory becomes it; that of a replica only where"
-            + " it has seen the cluster led and, with synchronous replication, led it last.");
+        "If the DCS has no system identifier, publish that of this data directory. A replica does"
+            + " so only if it has seen a leader in this cluster and, with synchronous replication,"
+            + " was the last leader itself.");
   }
 
   @Override
@@ -36,10 +37,13 @@ final class ClusterUninitialized extends Rule {
         && !seen.memory().server().wasPrimary()
         && !hasLostItsKeys(seen)
         && seen.store().leader().isEmpty()) {
-      return decide("waiting: the cluster has no system identifier and this node is a replica");
+      return decide(
+          "waiting for a primary to initialize the cluster: the DCS has no system identifier and"
+              + " this node is a replica");
     }
     return decide(
-        "the cluster takes my system identifier", new Action.CreateInitialize(mine.get()));
+        "initializing the cluster in the DCS with the system identifier of this node",
+        new Action.CreateInitialize(mine.get()));
   }
 
   private static boolean hasLostItsKeys(Observation seen) {

@@ -8,14 +8,13 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
-/** Contract, sections 4.1 (6), 7.1 and 7.2. */
 final class DataDirectoryEmpty extends Rule {
   DataDirectoryEmpty() {
     super(
         "data-directory-empty",
-        "A node without data, or with what a copy or a rewind has left that was broken off,"
-            + " releases the key and makes a cluster or copies one, in the first node of a standby"
-            + " cluster from the remote primary.");
+        "If the data directory is empty or left over from an interrupted clone or rewind, release"
+            + " the leader key, then bootstrap a new cluster or clone a member. The first node of a"
+            + " standby cluster clones the remote primary.");
   }
 
   @Override
@@ -31,7 +30,8 @@ final class DataDirectoryEmpty extends Rule {
     if (seen.settings().paused()) {
       return decide(
           isUnfinished(seen)
-              ? "PAUSE: data directory is what a copy that was broken off has left"
+              ? "PAUSE: data directory is incomplete after an interrupted clone or rewind; resume"
+                  + " the cluster to reinitialize it"
               : "PAUSE: data directory is empty");
     }
     Optional<Member> leader = seen.otherLeader();
@@ -48,7 +48,7 @@ final class DataDirectoryEmpty extends Rule {
   private Optional<Decision> copy(Observation seen, Member leader) {
     Member source = ReplicationSources.cloneFrom(seen).orElse(leader);
     if (!source.hasAddress()) {
-      return decide("trying to bootstrap from leader; its address is not known yet");
+      return decide("waiting to bootstrap from leader: it has not published its address yet");
     }
     return decide(
         source.name().equals(leader.name())
@@ -60,10 +60,10 @@ final class DataDirectoryEmpty extends Rule {
   private Optional<Decision> waiting(Observation seen) {
     return seen.store().initialize().filter(String::isEmpty).isPresent()
         ? decide("waiting for leader to bootstrap")
-        : restore(seen).or(() -> decide("waiting for a leader to copy from"));
+        : restore(seen).or(() -> decide("waiting for a leader to clone from"));
   }
 
-  /** Uses a replica creation method that needs no leader, if configured (contract, section 7.2). */
+  /** Uses a replica creation method that needs no leader, if configured. */
   private Optional<Decision> restore(Observation seen) {
     return seen.wanted().restore() && !seen.isStandbyCluster()
         ? decide(
@@ -77,15 +77,19 @@ final class DataDirectoryEmpty extends Rule {
       return restore(seen).or(() -> decide("waiting for leader to bootstrap"));
     }
     if (seen.node().watchdogFailed()) {
-      return decide("waiting: a new cluster needs the watchdog device, which cannot be used");
+      return decide(
+          "cannot bootstrap a new cluster: the watchdog is required but not usable; check the"
+              + " watchdog device");
     }
     if (seen.lease().id().isEmpty()) {
       // Claiming the bootstrap excludes all other members, so this one must be able to take the
       // key.
-      return decide("waiting for a lease before a new cluster is made");
+      return decide("waiting for a DCS lease before bootstrapping a new cluster");
     }
     if (isUnfinished(seen) && seen.settings().standbyCluster().isEmpty()) {
-      return decide("waiting for a leader to copy from; what is here was broken off");
+      return decide(
+          "waiting for a leader to clone from: the data directory is incomplete after an"
+              + " interrupted clone or rewind");
     }
     return seen.settings()
         .standbyCluster()

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Beyond the contract: a server with a full disk still answers and passes every proxy check, but
- * cannot commit anything that needs a new page. A switchover keeps the committed writes; after a
- * PANIC for lack of WAL space there is no running server to hand over from.
+ * Patroni has no such rule. A server with a full disk still answers and passes every proxy check,
+ * but cannot commit anything that needs a new page. A switchover keeps the committed writes; after
+ * a PANIC for lack of WAL space there is no running server to hand over from.
  */
 public final class DiskFull extends Rule {
   DiskFull() {
     super(
         "disk-full",
-        "A primary whose disk is full asks for a switchover where another node is fit.");
+        "If the primary's disk is full and another node is eligible, request a switchover.");
   }
 
   @Override
@@ -26,13 +26,15 @@ public final class DiskFull extends Rule {
     if (!concerns(seen) || isAlreadyRequested(seen)) {
       return Optional.empty();
     }
-    List<String> fit =
+    List<String> eligible =
         seen.answers().stream()
-            .filter(answer -> Eligibility.fit(seen, answer))
+            .filter(answer -> Eligibility.isEligible(seen, answer))
             .map(PeerAnswer::name)
             .toList();
-    return Switchovers.anyStreams(seen, fit)
-        ? decide("my disk is full: another node is to lead", new Action.AskForSwitchover())
+    return Switchovers.anyStreams(seen, eligible)
+        ? decide(
+            "requesting a switchover because the disk of the primary is full",
+            new Action.AskForSwitchover())
         : Optional.empty();
   }
 

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /**
  * The members that may lead while the store is unreachable; all others on the list have to accept a
- * leader (contract, section 4.6). Pure.
+ * leader. Pure.
  */
 public final class FailsafeList {
   private FailsafeList() {}

@@ -8,10 +8,9 @@ import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
-/** Contract, section 4.7. */
 final class FollowLeader extends Rule {
   FollowLeader() {
-    super("following", "A node that does not lead streams from the leader.");
+    super("following", "A node that is not the leader streams from the leader.");
   }
 
   @Override
@@ -36,10 +35,10 @@ final class FollowLeader extends Rule {
     return wanted.equals(seen.server().replication().upstream())
         ? decide(reason)
         : decide(
-            "following "
-                + wanted.map(Upstream::name).orElse("no member")
-                + ", not "
-                + seen.server().replication().upstream().map(Upstream::name).orElse("no member"),
+            "changing the replication source to "
+                + wanted.map(Upstream::name).orElse("none")
+                + ", was "
+                + seen.server().replication().upstream().map(Upstream::name).orElse("none"),
             new Action.Follow(wanted));
   }
 }

@@ -5,10 +5,11 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import java.util.Optional;
 
-/** Contract, section 4.1 (7). */
 final class ForeignCluster extends Rule {
   ForeignCluster() {
-    super("foreign-cluster", "A data directory of another cluster never joins this one.");
+    super(
+        "foreign-cluster",
+        "Never join the cluster with a data directory that has a different system identifier.");
   }
 
   @Override

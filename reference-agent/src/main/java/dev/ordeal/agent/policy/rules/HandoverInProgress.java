@@ -8,10 +8,12 @@ import dev.ordeal.agent.policy.model.Observation;
 import java.util.List;
 import java.util.Optional;
 
-/** Contract, section 4.3. */
 public final class HandoverInProgress extends Rule {
   HandoverInProgress() {
-    super("handing-over", "On request the leader hands over to another node, if one is fit.");
+    super(
+        "handing-over",
+        "On a switchover or failover request, transfer leadership to an eligible node, if there is"
+            + " one.");
   }
 
   @Override
@@ -28,24 +30,26 @@ public final class HandoverInProgress extends Rule {
   }
 
   private Optional<Decision> answer(Observation seen, ManualFailover request) {
-    Optional<String> stale = Switchovers.against(seen, request);
+    Optional<String> stale = Switchovers.objection(seen, request);
     if (stale.isPresent()) {
       return decide(stale.get(), new Action.ClearFailover(request.revision()));
     }
     if (!Switchovers.isDue(seen, request)) {
       return Optional.empty();
     }
-    List<String> fit = Switchovers.fit(seen, request);
-    if (fit.isEmpty()) {
+    List<String> eligible = Switchovers.eligible(seen, request);
+    if (eligible.isEmpty()) {
       return decide(
           "manual failover: no healthy members found, failover is not possible",
           new Action.ClearFailover(request.revision()));
     }
-    if (request.isSwitchover() && seen.server().isPrimary() && !Switchovers.anyStreams(seen, fit)) {
+    if (request.isSwitchover()
+        && seen.server().isPrimary()
+        && !Switchovers.anyStreams(seen, eligible)) {
       return Optional.empty();
     }
     return decide(
         "manual failover: demoting myself",
-        seen.server().isPrimary() ? new Action.HandOver(fit) : new Action.ReleaseLeaderKey());
+        seen.server().isPrimary() ? new Action.HandOver(eligible) : new Action.ReleaseLeaderKey());
   }
 }

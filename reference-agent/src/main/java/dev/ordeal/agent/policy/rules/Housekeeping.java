@@ -6,7 +6,7 @@ import dev.ordeal.agent.policy.model.SyncState;
 import java.util.List;
 import java.util.Map;
 
-/** The keys that a leader keeps up to date in every cycle (contract, section 2.5). Pure. */
+/** The keys that a leader keeps up to date in every cycle. Pure. */
 final class Housekeeping {
   private Housekeeping() {}
 

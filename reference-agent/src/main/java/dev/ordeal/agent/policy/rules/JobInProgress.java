@@ -10,16 +10,16 @@ public final class JobInProgress extends Rule {
   JobInProgress() {
     super(
         "job-under-way",
-        "While something long is under way, nothing else is done; but a primary that is about to"
-            + " hand over stops before its lease runs out or where it answers nothing, as any"
-            + " other.");
+        "While a job (start, stop, clone, promotion) is running, do nothing else. During a"
+            + " switchover the primary is still stopped if its lease is about to expire or it does"
+            + " not respond.");
   }
 
   @Override
   Optional<Decision> evaluate(Observation seen) {
     return seen.job()
         .filter(job -> job.kind() != Job.Kind.HAND_OVER || mayGoOn(seen))
-        .filter(job -> !isOvertaken(seen, job))
+        .filter(job -> !isSuperseded(seen, job))
         .flatMap(job -> decide(job.what() + " in progress"));
   }
 
@@ -27,7 +27,7 @@ public final class JobInProgress extends Rule {
    * Operator requests and a start that exceeds its limit replace a job that only waits for the
    * server.
    */
-  public static boolean isOvertaken(Observation seen, Job job) {
+  public static boolean isSuperseded(Observation seen, Job job) {
     boolean requested =
         Reinitialization.isRequested(seen)
             || seen.wanted().restart() && job.kind() != Job.Kind.RESTART;

@@ -23,17 +23,16 @@ import java.util.Optional;
  * see {@link ServerStarting}.
  */
 public final class JobStalled extends Rule {
-  /** On busy disks and processors a healthy server may stand still for seconds. */
-  private static final Duration LEAST_PATIENCE = Duration.ofSeconds(5);
+  /** With busy disks and CPUs a healthy server may make no progress for seconds. */
+  private static final Duration MINIMUM_TIMEOUT = Duration.ofSeconds(5);
 
   private static final int MOST_DOUBLINGS = 10;
 
   JobStalled() {
     super(
         "job-stalled",
-        "A leader's job that makes no progress for a time to live, 5 s at least, is ended: a"
-            + " promotion if another node can lead, a switchover's checkpoint and a stop in any"
-            + " case.");
+        "Abort a leader's job that makes no progress for ttl (at least 5 s): a switchover's"
+            + " checkpoint or a shutdown always, a promotion only if another node is eligible.");
   }
 
   @Override
@@ -49,7 +48,7 @@ public final class JobStalled extends Rule {
   }
 
   private Optional<Decision> endJob(Observation seen, Stall stall) {
-    String stalled = " has made no progress for " + patience(seen, stall).toSeconds() + " s";
+    String stalled = " has made no progress for " + timeout(seen, stall).toSeconds() + " s";
     return switch (stall.kind()) {
       case PROMOTE -> promotion(seen, (stall.script() ? "pre_promote" : "the promotion") + stalled);
       case HAND_OVER -> checkpoint(seen, "switchover canceled: the checkpoint" + stalled);
@@ -62,7 +61,9 @@ public final class JobStalled extends Rule {
       // The job starts a replica, so it can go on without the key.
       case REJOIN ->
           seen.server().isDown() && Eligibility.anotherCouldLead(seen)
-              ? decide("removed leader key: the start" + stalled, new Action.ReleaseLeaderKey())
+              ? decide(
+                  "removed leader key: the start of postgres" + stalled,
+                  new Action.ReleaseLeaderKey())
               : Optional.empty();
       case START, CLONE, BOOTSTRAP -> Optional.empty();
     };
@@ -76,7 +77,8 @@ public final class JobStalled extends Rule {
       return decide(reason + "; aborting the promotion", new Action.AbortPromotion());
     }
     // Without a job, a later rule tries again.
-    return seen.job().flatMap(_ -> decide(reason + "; waiting, since no other node can lead"));
+    return seen.job()
+        .flatMap(_ -> decide(reason + "; still waiting because no other node is eligible"));
   }
 
   /** The request is cleared first, or the next cycle would begin the switchover again. */
@@ -116,7 +118,7 @@ public final class JobStalled extends Rule {
     return seen.fromServer()
         .stall()
         .filter(_ -> seen.isNamedLeader() && !seen.settings().paused())
-        .filter(stall -> !seen.now().isBefore(stall.since().plus(patience(seen, stall))));
+        .filter(stall -> !seen.now().isBefore(stall.since().plus(timeout(seen, stall))));
   }
 
   /**
@@ -124,14 +126,14 @@ public final class JobStalled extends Rule {
    * The time doubles with each failed promotion: if the archive is slow for every node, one of them
    * must be allowed to finish.
    */
-  private static Duration patience(Observation seen, Stall stall) {
-    Duration patience = max(seen.settings().timing().timeToLive(), LEAST_PATIENCE);
+  private static Duration timeout(Observation seen, Stall stall) {
+    Duration timeout = max(seen.settings().timing().timeToLive(), MINIMUM_TIMEOUT);
     boolean promotes = stall.kind() == Job.Kind.PROMOTE;
     if ((promotes && stall.script()) || stall.kind() == Job.Kind.REJOIN) {
-      patience = max(patience, seen.settings().failover().primaryStartTimeout());
+      timeout = max(timeout, seen.settings().failover().primaryStartTimeout());
     }
     return promotes
-        ? patience.multipliedBy(1L << Math.min(stall.failedPromotions(), MOST_DOUBLINGS))
-        : patience;
+        ? timeout.multipliedBy(1L << Math.min(stall.failedPromotions(), MOST_DOUBLINGS))
+        : timeout;
   }
 }

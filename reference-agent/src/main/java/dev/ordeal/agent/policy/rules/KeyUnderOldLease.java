@@ -6,13 +6,13 @@ import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.Observation;
 import java.util.Optional;
 
-/** Contract, section 2.1: after a restart or the loss of its lease an agent keeps its key. */
+/** After a restart or the loss of its lease an agent keeps its key. */
 final class KeyUnderOldLease extends Rule {
   KeyUnderOldLease() {
     super(
         "lease-elsewhere",
-        "The leader whose key lives under another lease moves it under its own, and until it has"
-            + " one, waits as long as the key is good for.");
+        "If this node's leader key is attached to an old lease, move it to the current lease."
+            + " Without one, wait while the old lease is valid.");
   }
 
   @Override
@@ -23,13 +23,17 @@ final class KeyUnderOldLease extends Rule {
     if (seen.lease().id().isEmpty()) {
       // The guardian's deadline still follows the lease that holds the key.
       return seen.now().isBefore(seen.lease().demoteBy())
-          ? decide("Lock owner: " + seen.me() + "; waiting for a lease of my own")
+          ? decide(
+              "Lock owner: "
+                  + seen.me()
+                  + "; waiting for a new DCS lease to attach the leader key to")
           : Optional.empty();
     }
     boolean mine = seen.store().leader().map(LeaderKey::lease).equals(seen.lease().id());
     return mine
         ? Optional.empty()
         : decide(
-            "Lock owner: " + seen.me() + "; moving it to my session", new Action.MoveLeaderKey());
+            "Lock owner: " + seen.me() + "; moving the leader key to the current DCS lease",
+            new Action.MoveLeaderKey());
   }
 }

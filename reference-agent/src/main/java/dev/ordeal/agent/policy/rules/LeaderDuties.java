@@ -8,12 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Contract, section 2.5: what the leader writes, in this order. */
+/** The leader's writes to the store, in the order of Patroni's. */
 final class LeaderDuties extends Rule {
   LeaderDuties() {
     super(
         "leading",
-        "The leader keeps the synchronous state, the history and the failsafe list right.");
+        "The leader keeps the synchronous state, the timeline history and the failsafe list up to"
+            + " date.");
   }
 
   @Override

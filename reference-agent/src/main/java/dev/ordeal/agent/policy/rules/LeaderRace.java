@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Contract, section 4.2. What makes a node the healthiest is in {@link Election}. */
+/** What makes a node the healthiest is in {@link Election}. */
 final class LeaderRace extends Rule {
   LeaderRace() {
     super(
         "leader-race",
-        "Where the leader key is free, the healthiest replica takes it and is promoted; in a"
-            + " standby cluster it follows the remote primary.");
+        "If the leader key is free, the healthiest replica acquires it and is promoted. In a"
+            + " standby cluster it follows the remote primary instead.");
   }
 
   @Override
@@ -31,11 +31,11 @@ final class LeaderRace extends Rule {
               + seen.me()
               + "), a secondary, and "
               + failsafe.get()
-              + " leads by failsafe mode");
+              + " is the leader in failsafe mode");
     }
-    Optional<String> against = Election.against(seen);
-    if (against.isPresent()) {
-      return decide(against.get());
+    Optional<String> objection = Election.objection(seen);
+    if (objection.isPresent()) {
+      return decide(objection.get());
     }
     if (seen.isStandbyCluster()) {
       return decide(
@@ -47,7 +47,10 @@ final class LeaderRace extends Rule {
     return decide("promoted self to leader by acquiring session lock", actions);
   }
 
-  /** As after a switchover soon after the store came back: what it told before counts no more. */
+  /**
+   * As after a switchover soon after the store came back: its earlier failsafe request no longer
+   * counts.
+   */
   private static boolean hasStopped(Observation seen, String failsafeLeader) {
     return seen.answer(failsafeLeader).filter(PeerAnswer::isReplica).isPresent();
   }

@@ -16,20 +16,22 @@ import java.util.Optional;
  * connect at once, so that the first commit finds its standbys.
  */
 public final class LeaderToBePromoted extends Rule {
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   LeaderToBePromoted() {
     super(
         "leader-to-be-promoted",
-        "A leader that is yet to be promoted is left alone for a second, unless its commits will"
-            + " wait for standbys.");
+        "Wait up to 1 s for a new leader's promotion before following it, except with synchronous"
+            + " replication.");
   }
 
   @Override
   Optional<Decision> evaluate(Observation seen) {
     return waitsUntil(seen).isPresent()
         ? decide(
-            "waiting until " + seen.otherLeader().map(Member::name).orElse("") + " is promoted")
+            "waiting until the new leader "
+                + seen.otherLeader().map(Member::name).orElse("")
+                + " is promoted")
         : Optional.empty();
   }
 
@@ -38,7 +40,7 @@ public final class LeaderToBePromoted extends Rule {
     boolean wait =
         !seen.settings().paused() && !seen.settings().isSynchronous() && !seen.isStandbyCluster();
     return since(seen)
-        .map(since -> since.plus(PATIENCE))
+        .map(since -> since.plus(TIMEOUT))
         .filter(until -> wait && seen.now().isBefore(until));
   }
 

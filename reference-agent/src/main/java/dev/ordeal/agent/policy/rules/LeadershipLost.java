@@ -6,13 +6,10 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
-/**
- * Contract, section 4.1: the key was lost to another node. In maintenance mode the server keeps
- * running.
- */
+/** The key was lost to another node. In maintenance mode the server keeps running. */
 final class LeadershipLost extends Rule {
   LeadershipLost() {
-    super("leadership-lost", "A primary that another node leads stops at once.");
+    super("leadership-lost", "If another node holds the leader key, stop the primary immediately.");
   }
 
   @Override
@@ -29,7 +26,7 @@ final class LeadershipLost extends Rule {
                 new Action.Demote(StopMode.IMMEDIATE, false)));
   }
 
-  /** A server that starts or is promoted may take writes before the next cycle. */
+  /** A server that starts or is promoted may accept writes before the next cycle. */
   static boolean mayTakeWrites(Observation seen) {
     return seen.job()
         .map(job ->

@@ -6,10 +6,12 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
-/** The deadline counts from the sending of the last successful renewal: design, "The agent". */
+/** The deadline counts from the sending of the last successful renewal. */
 final class LeaseExpired extends Rule {
   LeaseExpired() {
-    super("lease-ran-out", "A primary whose lease is about to run out stops before it does.");
+    super(
+        "lease-ran-out",
+        "If the lease could not be renewed, stop the primary before the lease expires.");
   }
 
   @Override

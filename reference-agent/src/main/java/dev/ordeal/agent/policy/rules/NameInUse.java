@@ -20,8 +20,8 @@ public final class NameInUse extends Rule {
   NameInUse() {
     super(
         "name-in-use",
-        "While another running node may have this node's name, its keys are left alone and no"
-            + " writes are taken here; once that is certain, the agent exits.");
+        "While another running node may have this node's name, do not touch its keys and do not"
+            + " accept writes. Exit once the duplicate is confirmed.");
   }
 
   @Override

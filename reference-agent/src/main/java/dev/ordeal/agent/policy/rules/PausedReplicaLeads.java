@@ -5,13 +5,12 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import java.util.Optional;
 
-/** Contract, section 4.8. */
 final class PausedReplicaLeads extends Rule {
   PausedReplicaLeads() {
     super(
         "paused-replica-leads",
-        "In maintenance mode a leader whose server is no primary releases the key, but for that"
-            + " of a standby cluster.");
+        "In maintenance mode, release the leader key if PostgreSQL runs as a replica, except in a"
+            + " standby cluster.");
   }
 
   @Override

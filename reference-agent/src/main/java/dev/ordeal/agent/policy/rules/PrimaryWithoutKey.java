@@ -8,13 +8,13 @@ import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
-/** Contract, section 4.2. */
 final class PrimaryWithoutKey extends Rule {
   PrimaryWithoutKey() {
     super(
         "primary-without-key",
-        "A running primary takes a free key at once, unless the cluster is on a later timeline,"
-            + " or it was promoted by hand and may lack acknowledged writes.");
+        "If the leader key is free, a running primary acquires it immediately. It is demoted"
+            + " instead if the cluster is on a later timeline, another node is a primary, or it was"
+            + " promoted manually and may lack acknowledged writes.");
   }
 
   @Override
@@ -38,7 +38,7 @@ final class PrimaryWithoutKey extends Rule {
     }
     if (!seen.settings().paused() && ManualPromotion.mayLackWrites(seen)) {
       return decide(
-          "demoting self because I was promoted by hand and may lack acknowledged writes",
+          "demoting self because I was promoted manually and may lack acknowledged writes",
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
     return decide("acquired session lock as a leader", new Action.TakeLeaderKey());

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Contract, sections 4.2 and 5: the key {@code sync} first, then {@code synchronous_standby_names},
- * then the promotion; the failover request is cleared afterwards, to save time. A key gained by a
- * request that had timed out is released: the members' fitness may have changed since.
+ * The order is: the key {@code sync} first, then {@code synchronous_standby_names}, then the
+ * promotion; the failover request is cleared afterwards, to save time. A key gained by a request
+ * that had timed out is released: another member may have become the better candidate since.
  */
 final class Promotion extends Rule {
   Promotion() {
     super(
         "promotion",
-        "The leader whose server is a replica promotes it, after the synchronous state names"
-            + " it; in a standby cluster once it follows no other cluster any more. A node that is"
-            + " forbidden to be promoted gives the key back.");
+        "If this node holds the leader key and runs as a replica, update the synchronous state,"
+            + " then promote (not in a standby cluster). Release the key if the promotion is"
+            + " refused.");
   }
 
   @Override
@@ -29,12 +29,12 @@ final class Promotion extends Rule {
     }
     if (seen.memory().isOutAfterRefusedPromotion(seen.now())) {
       return decide(
-          "removed leader key: the promotion was refused",
+          "removed leader key: the promotion was refused; see the previous error",
           SynchronousSteps.afterFailedPromotion(seen));
     }
     if (seen.memory().takeUnanswered()) {
       return decide(
-          "released the key, which may have come by a request that was given up: looking anew",
+          "released the leader key: it may have been acquired by a timed-out request",
           new Action.ReleaseLeaderKey());
     }
     return decide("promoting self, having acquired the session lock", actions(seen));

@@ -8,11 +8,12 @@ import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
-/** Contract, section 3.4: POST /reinitialize. */
+/** Carries out {@code POST /reinitialize}. */
 final class Reinitialization extends Rule {
   Reinitialization() {
     super(
-        "reinitialization", "On request a node that does not lead copies its data directory anew.");
+        "reinitialization",
+        "On request, reinitialize the data directory of a node that is not the leader.");
   }
 
   @Override

@@ -11,11 +11,13 @@ import java.util.Optional;
 /**
  * A standby accepts no connections before it reaches a consistent state, and it may need WAL from
  * the present leader for that. Waiting for the start to finish before changing the upstream could
- * therefore take forever. Contract, section 4.7.
+ * therefore take forever.
  */
 final class ReplicaStarting extends Rule {
   ReplicaStarting() {
-    super("replica-starting", "A replica that is starting is told who leads now.");
+    super(
+        "replica-starting",
+        "If the leader changes while a replica is starting, point the replica at the new leader.");
   }
 
   @Override

@@ -9,13 +9,15 @@ import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import java.util.Optional;
 
-/** Contract, section 4.9; how a synchronous standby leaves is in {@link SynchronousStandbyExit}. */
+/**
+ * Carries out {@code POST /restart}; for a synchronous standby see {@link SynchronousStandbyExit}.
+ */
 final class RestartRequested extends Rule {
   RestartRequested() {
     super(
         "restart-wanted",
-        "On request the server is restarted, or in maintenance mode started; the lease is kept"
-            + " meanwhile. A synchronous standby first waits until no commit waits for it.");
+        "On request, restart PostgreSQL (or start it in maintenance mode) and keep the lease. A"
+            + " synchronous standby first waits until commits no longer depend on it.");
   }
 
   @Override
@@ -24,7 +26,7 @@ final class RestartRequested extends Rule {
       return Optional.empty();
     }
     return SynchronousStandbyExit.waits(seen)
-        ? decide("restart: waiting until I am no synchronous standby any more")
+        ? decide("restart: waiting until this node is no longer a synchronous standby")
         : decide("restart in progress", restart(seen));
   }
 

@@ -15,15 +15,15 @@ import java.util.Optional;
 
 /**
  * A store that was restored from a snapshot may name a former leader, while the present one still
- * takes writes. The member that it names has won no election and must not be promoted.
+ * accepts writes. The member that it names has won no election and must not be promoted.
  */
 public final class RestoredLeaderKey extends Rule {
 
   RestoredLeaderKey() {
     super(
         "store-restored",
-        "A leader key that a restored store has brought back promotes no node. The running"
-            + " primary takes it back; otherwise its holder releases it once no former leader"
+        "Do not promote because of a leader key that was restored from a DCS snapshot. The running"
+            + " primary takes the key back; otherwise its holder releases it once no former leader"
             + " can write.");
   }
 
@@ -31,8 +31,12 @@ public final class RestoredLeaderKey extends Rule {
   Optional<Decision> evaluate(Observation seen) {
     if (mayTakeBack(seen)) {
       return seen.lease().id().isPresent()
-          ? decide("the store was restored; taking the leader key back", new Action.TakeLeaderKey())
-          : decide("the store was restored; waiting for a lease to take the leader key back");
+          ? decide(
+              "the DCS was restored from a snapshot; taking the leader key back",
+              new Action.TakeLeaderKey())
+          : decide(
+              "the DCS was restored from a snapshot; waiting for a lease to take the leader key"
+                  + " back");
     }
     return heldSince(seen).flatMap(restored -> holding(seen, restored));
   }
@@ -45,9 +49,9 @@ public final class RestoredLeaderKey extends Rule {
     if (!allReport
         && seen.now().isBefore(restored.noticed().plus(seen.settings().timing().timeToLive()))) {
       return decide(
-          "the store was restored with my former leader key; waiting, because "
+          "the DCS was restored from a snapshot with my former leader key; not promoting, because "
               + restored.lastLeader()
-              + " may still take writes");
+              + " may still accept writes");
     }
     List<Action> actions = new ArrayList<>();
     SyncState sync = seen.store().sync();
@@ -56,7 +60,8 @@ public final class RestoredLeaderKey extends Rule {
       actions.add(new Action.DeleteSync(sync.revision()));
     }
     actions.add(new Action.ReleaseLeaderKey());
-    return decide("the store was restored with my former leader key; releasing it", actions);
+    return decide(
+        "the DCS was restored from a snapshot with my former leader key; releasing it", actions);
   }
 
   /**

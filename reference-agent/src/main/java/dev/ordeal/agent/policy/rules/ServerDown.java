@@ -11,14 +11,13 @@ import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
 import java.util.Optional;
 
-/** Contract, section 4.4. */
 final class ServerDown extends Rule {
   ServerDown() {
     super(
         "server-down",
-        "A server that is down is started: in place where it was the primary a moment ago, as a"
-            + " replica otherwise. A node that failed to be promoted gives the key back, and lets"
-            + " others lead again where it took no write.");
+        "If PostgreSQL is down, start it: as the primary if it was the primary until then,"
+            + " otherwise as a replica. After a failed promotion, release the leader key and, if no"
+            + " write was accepted, restore the synchronous state.");
   }
 
   @Override
@@ -59,7 +58,7 @@ final class ServerDown extends Rule {
     if (!seen.memory().server().wasPrimary()
         && seen.memory().isOutAfterFailedPromotion(seen.now())) {
       return decide(
-          "removed leader key after failing to be promoted",
+          "removed leader key after a failed promotion",
           SynchronousSteps.afterFailedPromotion(seen));
     }
     if (seen.node().watchdogFailed()) {
@@ -70,7 +69,8 @@ final class ServerDown extends Rule {
     boolean another = Eligibility.anotherCouldLead(seen);
     if (seen.settings().failover().primaryStartTimeout().isZero() && another) {
       return decide(
-          "primary is down and another node is fit; failing over at once",
+          "primary is down and another node is eligible; failing over immediately because"
+              + " primary_start_timeout is 0",
           new Action.ReleaseLeaderKey());
     }
     if (seen.isStandbyCluster()) {
@@ -111,8 +111,9 @@ final class ServerDown extends Rule {
 
   private Optional<Decision> again(Observation seen, Member leader) {
     String why = seen.memory().failures().rejoin().orElse("");
-    WalComparison fit = seen.fromServer().walComparison();
-    boolean diverged = fit == WalComparison.DIVERGED || fit == WalComparison.DUPLICATE_TIMELINE;
+    WalComparison comparison = seen.fromServer().walComparison();
+    boolean diverged =
+        comparison == WalComparison.DIVERGED || comparison == WalComparison.DUPLICATE_TIMELINE;
     if (diverged && seen.settings().rewind().mayRemoveData()) {
       return decide(
           why + "; reinitializing from " + leader.name(),

@@ -12,13 +12,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Patroni does not renew the key while its server answers no query (contract, section 4.1). So here
- * too such a leader is replaced after a time to live, like a dead one; a server that answers again
- * earlier keeps its role. Unlike Patroni, the same goes for a server that answers in open sessions
- * but takes no new connection, since only its postmaster hangs.
+ * Patroni does not renew the key while its server answers no query. So here too such a leader is
+ * replaced after a time to live, like a dead one; a server that answers again earlier keeps its
+ * role. Unlike Patroni, the same goes for a server that answers in open sessions but takes no new
+ * connection, since only its postmaster hangs.
  */
 public final class ServerSilent extends Rule {
-  /** On busy disks and processors a healthy server may take seconds to answer. */
+  /** With busy disks and CPUs a healthy server may take seconds to answer. */
   private static final Duration QUERIES = Duration.ofSeconds(5);
 
   /** For a new connection a busy server has to start a process first, and clients try again. */
@@ -27,19 +27,19 @@ public final class ServerSilent extends Rule {
   ServerSilent() {
     super(
         "server-silent",
-        "A leader whose server has answered no query for a time to live, 5 s at least, or no new"
-            + " connection, 10 s at least, ends it and gives the key back where another node is"
-            + " fit.");
+        "If the leader's PostgreSQL answers no query for ttl (at least 5 s) or accepts no new"
+            + " connection for ttl (at least 10 s), and another node is eligible, stop it and"
+            + " release the leader key.");
   }
 
   @Override
   Optional<Decision> evaluate(Observation seen) {
-    // During a handover the candidates have been found fit already and are not asked again.
+    // During a handover the candidates have been found eligible already and are not asked again.
     return concerns(seen) && (seen.job().isPresent() || Eligibility.anotherCouldLead(seen))
         ? decide(
             isSilent(seen, seen.fromServer().silentSince().queries(), QUERIES)
-                ? "demoting self because postgres does not answer"
-                : "demoting self because postgres takes no new connections",
+                ? "demoting self because postgres does not respond to queries"
+                : "demoting self because postgres does not accept new connections",
             new Action.Demote(StopMode.IMMEDIATE, true))
         : Optional.empty();
   }
@@ -54,7 +54,7 @@ public final class ServerSilent extends Rule {
   }
 
   private static boolean isSilent(Observation seen, Optional<Moment> since, Duration least) {
-    Duration patience = max(seen.settings().timing().timeToLive(), least);
-    return since.filter(begun -> !seen.now().isBefore(begun.plus(patience))).isPresent();
+    Duration timeout = max(seen.settings().timing().timeToLive(), least);
+    return since.filter(begun -> !seen.now().isBefore(begun.plus(timeout))).isPresent();
   }
 }

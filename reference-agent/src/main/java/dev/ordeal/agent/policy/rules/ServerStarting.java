@@ -7,13 +7,12 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
-/** Contract, section 4.4. */
 final class ServerStarting extends Rule {
   ServerStarting() {
     super(
         "server-starting",
-        "A server that is starting is waited for; a primary not longer than"
-            + " primary_start_timeout.");
+        "Wait while PostgreSQL is starting. A primary fails over after primary_start_timeout if"
+            + " another node is eligible.");
   }
 
   @Override
@@ -23,14 +22,15 @@ final class ServerStarting extends Rule {
     }
     if (takesTooLong(seen) && Eligibility.anotherCouldLead(seen)) {
       return decide(
-          "demoting self because it takes too long to start",
+          "demoting self because postgres did not start within primary_start_timeout",
           new Action.Demote(StopMode.IMMEDIATE, true));
     }
     return decide("postgres is " + seen.server().state().text());
   }
 
   /**
-   * Whether the leader exceeds {@code primary_start_timeout}, so that another fit node should lead.
+   * Whether the leader exceeds {@code primary_start_timeout}, so that another eligible node should
+   * lead.
    */
   static boolean takesTooLong(Observation seen) {
     return seen.isNamedLeader()

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Contract, section 6: the leader of a standby cluster is a replica, and the others follow it. */
+/** The leader of a standby cluster is a replica, and the others follow it. */
 final class StandbyLeader extends Rule {
   StandbyLeader() {
     super(
         "standby-leader",
-        "The leader of a standby cluster streams from the remote primary and publishes how far"
-            + " it is.");
+        "The leader of a standby cluster streams from the remote primary and publishes its WAL"
+            + " position.");
   }
 
   @Override

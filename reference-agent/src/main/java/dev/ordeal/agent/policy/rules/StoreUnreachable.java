@@ -8,15 +8,13 @@ import dev.ordeal.agent.policy.model.StopMode;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Contract, sections 4.5 and 4.6. A replica keeps replicating; in maintenance mode no server stops.
- */
+/** A replica keeps replicating; in maintenance mode no server stops. */
 final class StoreUnreachable extends Rule {
   StoreUnreachable() {
     super(
         "store-unreachable",
-        "Without the store a primary stops before its lease runs out, unless failsafe mode lets"
-            + " it go on.");
+        "If the DCS is not accessible, stop the primary before its lease expires, unless failsafe"
+            + " mode keeps it running.");
   }
 
   @Override
@@ -39,7 +37,8 @@ final class StoreUnreachable extends Rule {
               + " accessible");
     }
     if (seen.lease().holds(seen.now()) && seen.isNamedLeader() && !hasFailsafeFailed(seen)) {
-      return decide("DCS is not accessible; the lease has not run out yet");
+      return decide(
+          "DCS is not accessible; continuing as the primary until the lease is about to expire");
     }
     return decide(
         "demoted self because DCS is not accessible and I was a leader",

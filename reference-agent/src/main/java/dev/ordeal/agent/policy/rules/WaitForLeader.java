@@ -7,7 +7,7 @@ import java.util.Optional;
 /** The last rule: it always returns a decision. */
 final class WaitForLeader extends Rule {
   WaitForLeader() {
-    super("waiting", "Nothing is known that could be done.");
+    super("waiting", "No other rule applies: wait for a leader.");
   }
 
   @Override

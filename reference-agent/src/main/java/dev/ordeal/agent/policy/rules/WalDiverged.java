@@ -10,16 +10,13 @@ import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
-/**
- * A running replica cannot switch to another branch of the WAL: it is stopped and rewound.
- * Contract, section 6.
- */
+/** A running replica cannot switch to another branch of the WAL: it is stopped and rewound. */
 final class WalDiverged extends Rule {
   WalDiverged() {
     super(
         "log-diverged",
-        "A replica whose log has left the leader's, in a standby cluster the remote primary's,"
-            + " is rewound to it.");
+        "Rewind a replica whose WAL has diverged from the leader's (in a standby cluster, from the"
+            + " remote primary's).");
   }
 
   @Override

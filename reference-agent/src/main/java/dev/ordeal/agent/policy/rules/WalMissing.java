@@ -18,25 +18,28 @@ final class WalMissing extends Rule {
   WalMissing() {
     super(
         "log-left-behind",
-        "A replica whose leader does not have the WAL that it needs next is copied anew, unless"
-            + " there is an archive that may have it; always where both have written to a timeline"
-            + " of the same number.");
+        "Reinitialize a replica if the leader no longer has the WAL that it needs and no archive is"
+            + " configured, or if both have written different timelines with the same number.");
   }
 
   @Override
   Optional<Decision> evaluate(Observation seen) {
-    WalComparison fit = seen.fromServer().walComparison();
-    boolean namesake = fit == WalComparison.DUPLICATE_TIMELINE;
-    boolean lost = namesake || (fit == WalComparison.WAL_MISSING && !seen.settings().hasArchive());
+    WalComparison comparison = seen.fromServer().walComparison();
+    boolean duplicateTimeline = comparison == WalComparison.DUPLICATE_TIMELINE;
+    boolean lost =
+        duplicateTimeline
+            || (comparison == WalComparison.WAL_MISSING && !seen.settings().hasArchive());
     Optional<Member> leader = seen.otherLeader().filter(Member::hasAddress);
     if (!lost || !seen.server().isReplica() || seen.settings().paused() || leader.isEmpty()) {
       return Optional.empty();
     }
     String name = leader.get().name();
     return decide(
-        namesake
-            ? "my timeline and that of " + name + " are two of one number; copying its data anew"
-            : name + " does not have the WAL that I need; copying its data anew",
+        duplicateTimeline
+            ? "reinitializing from "
+                + name
+                + ": its timeline and mine have the same number but different WAL"
+            : "reinitializing from " + name + ": it does not have the WAL that this replica needs",
         new Action.Clone(leader.get(), ReplicationSources.upstream(seen)));
   }
 }

@@ -6,12 +6,12 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
-/** Contract, section 4.10: {@code required} means no leadership without the device. */
+/** The watchdog mode {@code required} means no leadership without the device. */
 final class WatchdogMissing extends Rule {
   WatchdogMissing() {
     super(
         "watchdog-missing",
-        "A primary that must have a watchdog device and has none leads no more.");
+        "Demote the primary if the watchdog is required and cannot be activated.");
   }
 
   @Override

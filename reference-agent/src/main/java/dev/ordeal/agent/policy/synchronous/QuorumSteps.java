@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The next safe step of quorum commit (contract, section 5). Pure.
+ * The next safe step of quorum commit. Pure.
  *
  * <p>With voters V and quorum q in the key, and {@code ANY n (S)} in the server: a commit was
  * acknowledged by n of S, and a candidate has compared itself with q others of V. The winner has
  * every acknowledged commit if the two groups must overlap: <b>|V ∪ S| ≤ q + n</b>. While V is
- * empty only the leader itself may stand, so every state is safe. With {@code *} in S any standby
- * may acknowledge, also one that is not a member, so V must be empty.
+ * empty only the leader itself may be promoted, so every state is safe. With {@code *} in S any
+ * standby may acknowledge, also one that is not a member, so V must be empty.
  *
  * <p>That covers commits made while these names were in effect. For earlier commits see {@link
  * Quorum#keepsWhatWasCommitted}.

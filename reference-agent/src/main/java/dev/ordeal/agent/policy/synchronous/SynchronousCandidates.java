@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which standbys may be synchronous, best first (contract, section 5). Pure. */
+/** Which standbys may be synchronous, best first. Pure. */
 final class SynchronousCandidates {
   private SynchronousCandidates() {}
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public record SynchronousNames(boolean any, int count, List<String> names) {
   public static final SynchronousNames NONE = new SynchronousNames(false, 0, List.of());
   private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_$]*");
-  private static final Set<String> WORDS = Set.of("first", "any");
+  private static final Set<String> KEYWORDS = Set.of("first", "any");
   private static final Pattern LIST =
       Pattern.compile("(?i)\\s*(?:(any|first)\\s+)?([0-9]+)\\s*\\((.*)\\)\\s*");
   private static final Pattern NAME = Pattern.compile("\"((?:[^\"]|\"\")*)\"|([^\\s,\"]+)");
@@ -74,7 +74,7 @@ public record SynchronousNames(boolean any, int count, List<String> names) {
     return isAllStandbys() ? Set.of() : new TreeSet<>(names);
   }
 
-  /** The text of the parameter as the contract writes it (section 5). */
+  /** The text of the parameter as Patroni writes it. */
   @Override
   public String toString() {
     if (names.isEmpty()) {
@@ -93,7 +93,7 @@ public record SynchronousNames(boolean any, int count, List<String> names) {
   private static String quoted(String name) {
     boolean plain =
         name.equals("*")
-            || PLAIN.matcher(name).matches() && !WORDS.contains(name.toLowerCase(Locale.ROOT));
+            || PLAIN.matcher(name).matches() && !KEYWORDS.contains(name.toLowerCase(Locale.ROOT));
     return plain ? name : '"' + name.replace("\"", "\"\"") + '"';
   }
 }

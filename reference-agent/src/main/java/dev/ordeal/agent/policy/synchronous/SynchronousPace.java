@@ -19,7 +19,8 @@ public final class SynchronousPace {
   private SynchronousPace() {}
 
   /**
-   * The longest time to the next cycle; empty if the state is complete or this node does not lead.
+   * The longest time to the next cycle; empty if the state is complete or this node is not the
+   * leader.
    */
   public static Optional<Duration> of(Observation seen) {
     if (!seen.isNamedLeader() || !seen.settings().isSynchronous()) {

@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How a synchronous standby gives up its role before its server restarts or stops (contract,
- * sections 4.9 and 5): it publishes the tag {@code nosync}, waits until the leader has removed it
- * from the key {@code sync}, and only then stops, so that no commit waits for it. Pure.
+ * How a synchronous standby gives up its role before its server restarts or stops: it publishes the
+ * tag {@code nosync}, waits until the leader has removed it from the key {@code sync}, and only
+ * then stops, so that no commit waits for it. Pure.
  */
 public final class SynchronousStandbyExit {
   private SynchronousStandbyExit() {}
@@ -34,7 +34,7 @@ public final class SynchronousStandbyExit {
   }
 
   /** The longest time that it waits for its removal. */
-  public static Duration patience(Timing timing) {
+  public static Duration timeout(Timing timing) {
     return timing.loopWait().multipliedBy(2);
   }
 
@@ -43,7 +43,7 @@ public final class SynchronousStandbyExit {
         && seen.memory()
             .synchronous()
             .leavingSince()
-            .map(since -> seen.now().isBefore(since.plus(patience(seen.settings().timing()))))
+            .map(since -> seen.now().isBefore(since.plus(timeout(seen.settings().timing()))))
             .orElse(true);
   }
 

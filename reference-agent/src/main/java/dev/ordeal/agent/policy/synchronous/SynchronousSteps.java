@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The next safe step between the key {@code sync} and {@code synchronous_standby_names} (contract,
- * section 5). Pure; an agent may crash between any two steps.
+ * The next safe step between the key {@code sync} and {@code synchronous_standby_names}. Pure; an
+ * agent may crash between any two steps.
  *
  * <p>Invariant: commits wait for a standby from before it is added to the key until after it is
  * removed.

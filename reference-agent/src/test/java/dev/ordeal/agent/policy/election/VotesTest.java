@@ -39,7 +39,8 @@ class VotesTest {
   void patroni_does_not_vote_without_a_received_position() {
     Seen restarted =
         election(Streamed.REPLAYED_NEWER_COMMIT).published("node3", Map.of("replay_lsn", 1000));
-    assertThat(restarted.decision().reason()).isEqualTo("not enough votes: 0 of 1");
+    assertThat(restarted.decision().reason())
+        .isEqualTo("not allowed to promote: not enough votes for the quorum: 0 of 1");
     assertThat(
             stands(restarted.published("node3", Map.of("replay_lsn", 1000, "receive_lsn", 1000))))
         .isTrue();

@@ -45,7 +45,10 @@ final class TakeoverDelayTest {
     Decision decision = seen.decision();
     assertThat(decision.isNothing()).as(decision.reason()).isTrue();
     assertThat(decision.reason())
-        .matches("waiting: " + leader + " may go on to lead for [0-9.]+ s without the key");
+        .matches(
+            "delaying the leader race: "
+                + leader
+                + " lost the leader key but may accept writes for another [0-9.]+ s");
   }
 
   @Test

@@ -100,6 +100,6 @@ class DataDirectoryEmptyTest {
   void in_maintenance_mode_a_node_without_data_reports_the_reason() {
     Seen paused = Seen.replica().settings(Settings.paused());
     assertThat(paused.emptyData().decision().reason()).isEqualTo("PAUSE: data directory is empty");
-    assertThat(paused.unfinishedData().decision().reason()).contains("broken off");
+    assertThat(paused.unfinishedData().decision().reason()).contains("interrupted clone or rewind");
   }
 }

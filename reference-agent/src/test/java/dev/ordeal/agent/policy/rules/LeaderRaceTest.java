@@ -47,7 +47,7 @@ class LeaderRaceTest {
             .noLeader()
             .remembers(AgentMemory.NONE)
             .answers("node2", false, 1001);
-    assertThat(seen.decision().reason()).contains("may go on to lead for");
+    assertThat(seen.decision().reason()).contains("may accept writes for another");
   }
 
   @Test

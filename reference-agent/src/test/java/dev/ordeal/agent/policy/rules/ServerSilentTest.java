@@ -61,7 +61,7 @@ final class ServerSilentTest {
   void a_leader_whose_server_takes_no_new_connections_for_a_lease_gives_up_too() {
     decides(withoutConnectionsFor(LEASE), "server-silent", GIVE_UP);
     assertThat(withoutConnectionsFor(LEASE).decision().reason())
-        .isEqualTo("demoting self because postgres takes no new connections");
+        .isEqualTo("demoting self because postgres does not accept new connections");
     assertThat(withoutConnectionsFor(LEASE.minusMillis(1)).decision().rule()).isEqualTo("leading");
     assertThat(Seen.leader().takesNoConnectionsFor(LEASE).silent("node2").decision().rule())
         .isEqualTo("leading");

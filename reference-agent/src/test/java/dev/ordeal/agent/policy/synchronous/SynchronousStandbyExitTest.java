@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class SynchronousStandbyExitTest {
   private static final Duration PATIENCE =
-      SynchronousStandbyExit.patience(DynamicSettings.DEFAULTS.timing());
+      SynchronousStandbyExit.timeout(DynamicSettings.DEFAULTS.timing());
 
   /** node1, for which the commits of node2 wait. */
   private static Seen synchronousStandby() {
