@@ -1,8 +1,8 @@
 scenario: clients ask for more than the machine can do
 about: >-
-  Sixty-four writers and thirty-two readers ask for several times what two processors can do, for a
-  minute, and the agent of the primary has to share them. Nothing fails, so the leader has to stay,
-  at a `ttl` of two seconds.
+  64 writers and 32 readers request several times the load that two CPUs can handle, for a minute,
+  and the primary's agent competes with them for CPU time. Nothing fails, so the leader must not
+  change, even at a `ttl` of two seconds.
 environment: three-nodes-least-times
 workload: { writes: 1500/s, writers: 64, reads: 750/s, readers: 32 }
 steps:

@@ -1,8 +1,8 @@
 scenario: no false failover in half an hour of jitter and restarts
 about: >-
-  Every link of every node is slow by up to a tenth of a second each way, with jitter, while clients
-  load the machine and the members of etcd are restarted one after the other. No leader fails, so it
-  has to stay, at a `ttl` of two seconds.
+  Every link of every node has up to 100 ms of latency each way, with jitter, while clients load the
+  machine and the etcd members restart one after the other. The leader never fails, so it must not
+  change, even at a `ttl` of two seconds.
 environment: three-nodes-least-times
 workload: { writes: 100/s, writers: 32, reads: 50/s, readers: 16 }
 steps:

@@ -2,7 +2,8 @@ scenario: a replica is reinitialized, and its leader is gone
 about: >-
   A reinitialization of a replica is requested while its leader cannot be reached, and the leader
   dies a moment later. In quorum mode the other replica needs the vote of this one. If its data are
-  removed before pg_basebackup has a source, no node can lead until the dead one is back.
+  removed before pg_basebackup has a source, no node can become the leader until the dead one is
+  back.
 environment: three-nodes-quorum
 workload: { writes: 50/s }
 steps:

@@ -1,11 +1,12 @@
 scenario: a switchover is given up, and its request to the store arrives late
 about: >-
-  The leader has stopped its server for a switchover and asks the store to pass its key on, when the
-  store stops answering. It still holds the key when the store answers again, so it is promoted;
-  only then does the first request take effect. The key became free under a leader that took writes,
-  and another member took it. So an agent that cannot tell whether its key has passed writes the key
-  anew before it leads: a late request then finds another revision. Found by `explore` in the
-  reference agent; a third of the simulated runs reach that moment, hardly any in containers.
+  The leader has stopped its server for a switchover and sends the request that transfers the leader
+  key, when the store stops answering. It still holds the key when the store answers again, so it is
+  promoted; only then does the first request take effect. The key was released while the leader
+  accepted writes, and another member acquired it. So an agent that does not know whether its key
+  was transferred rewrites the key before it promotes; a late request then fails on the changed
+  revision. Found by `explore` in the reference agent; a third of the simulated runs reach that
+  moment, hardly any in containers.
 environment: three-nodes
 workload: { writes: 50/s }
 steps:

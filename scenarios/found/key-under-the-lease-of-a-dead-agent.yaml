@@ -1,8 +1,8 @@
 scenario: an agent that comes back starts its primary by a key that is about to expire
 about: >-
   The leader's agent was killed and comes back shortly before the leader key expires, which is still
-  under the lease of the dead agent; the guardian has just ended the server. Over slow links the new
-  agent gets a lease of its own a moment later.
+  under the lease of the dead agent; the guardian has just stopped the server. Over slow links the
+  new agent gets a lease of its own a moment later.
 environment: three-nodes
 workload: { writes: 50/s }
 steps:

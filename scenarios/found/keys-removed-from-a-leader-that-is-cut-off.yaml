@@ -1,7 +1,7 @@
 scenario: all keys of a synchronous cluster are deleted while its leader cannot reach the store
 about: >-
   The leader stops its server, since it cannot renew its lease, and comes back as a replica. The
-  store no longer tells which member has every acknowledged write.
+  store no longer records which member has every acknowledged write.
 environment: three-nodes-synchronous
 workload: { writes: 50/s }
 steps:

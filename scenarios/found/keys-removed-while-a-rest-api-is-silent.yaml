@@ -1,7 +1,7 @@
 scenario: all keys of a cluster are deleted while a REST API does not answer, at the least times
 about: >-
-  Members that ask the silent agent lose time. The old leader may not yet know that its key is gone,
-  and leads until its lease ends.
+  Members that query the unresponsive agent are delayed. The old leader may not yet know that its
+  key is gone, and remains primary until its lease expires.
 environment: three-nodes-least-times
 workload: { writes: 50/s }
 steps:

@@ -1,8 +1,8 @@
 scenario: a synchronous leader dies soon after it took over, and its node is waited for
 about: >-
   The new leader has taken writes for less than a second, and `sync` names no standby yet. No other
-  node may lead then: it could lack writes that the dead leader acknowledged alone. So writes are
-  out until that node is back. Found by `explore` in simulation (seed 4002328).
+  node may be promoted then: it could lack writes that the dead leader acknowledged alone. So writes
+  are out until that node is back. Found by `explore` in simulation (seed 4002328).
 environment: three-nodes-synchronous
 workload: { writes: 50/s }
 steps:

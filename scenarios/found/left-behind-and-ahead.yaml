@@ -1,10 +1,10 @@
 scenario: a replica on an abandoned timeline is ahead of all others, and no node is elected
 about: >-
   The leader writes for a moment without its replicas, and dies; another node is promoted and dies
-  before its WAL is as long. When both are back as replicas, the first one has the most WAL but may
-  not lead, since its timeline was abandoned (check_timeline), and the others did not lead because
-  it was ahead. Now a member that may not lead by a rule of its own does not count as ahead; the
-  same holds for members outside the failsafe list. Found by `explore` in simulation (seed 871).
+  before its WAL is as long. When both are back as replicas, the first one has the most WAL but is
+  not eligible, since its timeline was abandoned (check_timeline), and the others were not promoted
+  because it was ahead. Now a member that is not eligible does not count as ahead; the same holds
+  for members outside the failsafe list. Found by `explore` in simulation (seed 871).
 environment: three-nodes-check-timeline
 workload: { writes: 50/s }
 settle: 60s

@@ -1,9 +1,9 @@
 scenario: a replica needs WAL that its new leader, a recent copy, never had
 about: >-
-  One replica receives no WAL for a while. The other one is copied again meanwhile, so its WAL
+  One replica receives no WAL for a while. The other one is reinitialized meanwhile, so its WAL
   begins with that copy, and becomes the leader. It never had the WAL that the first one needs next,
-  and the old leader is gone, so PostgreSQL asks for it without end. Found by `soak` in the
-  reference agent, which now copies such a replica again, unless there is an archive.
+  and the old leader is gone, so PostgreSQL requests it forever. Found by `soak` in the reference
+  agent, which now reinitializes such a replica, unless there is an archive.
 environment: three-nodes
 workload: { writes: 100/s }
 settle: 60s
@@ -25,5 +25,5 @@ expected:
   patroni:
     breaks: [story, every-node-streams-again]
     because: >-
-      A replica under Patroni 4.1.5 goes on asking for WAL that has been removed, until it is
+      A replica under Patroni 4.1.5 keeps requesting WAL that has been removed, until it is
       reinitialized by hand.

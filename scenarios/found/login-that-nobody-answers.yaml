@@ -1,8 +1,8 @@
 scenario: replicas log in at a server that is gone, and get no answer
 about: >-
-  The leader's server hangs, so its replicas connect anew; then it is killed while no packet passes,
+  The leader's server hangs, so its replicas reconnect; then it is killed while no packet passes,
   and the reset is lost. PostgreSQL's WAL receiver has no time limit for a login: without keep-alive
-  probes it waits for hours. Found by `soak` in the reference agent (seed 42000), which now asks for
+  probes it waits for hours. Found by `soak` in the reference agent (seed 42000), which now enables
   such probes in primary_conninfo.
 environment: three-nodes
 workload: { writes: 50/s }

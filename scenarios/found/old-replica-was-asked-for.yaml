@@ -3,9 +3,9 @@ about: >-
   A replica is cut off during a switchover. A switchover to it is requested, and the leader dies
   before it can refuse. The named candidate took part in the election however far it was behind, and
   every write since the first switchover was lost, though another replica had them all. With
-  check_timeline, a replica on an old timeline may not lead even if it was named. Found by `explore`
-  in the reference agent, whose leader had refused the request but could not delete it from the
-  store.
+  check_timeline, a replica on an old timeline is not eligible even if it was named. Found by
+  `explore` in the reference agent, whose leader had refused the request but could not delete it
+  from the store.
 environment: three-nodes-check-timeline
 workload: { writes: 50/s }
 steps:

@@ -3,8 +3,8 @@ about: >-
   The new leader's timeline gets the number that the other server has taken, since no agent has
   reported that one yet. Neither pg_rewind nor streaming can tell the two apart: the server that was
   promoted by hand streams without making progress, and in quorum mode every commit waits for it.
-  Found by `explore` in the reference agent, which now compares where a timeline began, and copies
-  the data again.
+  Found by `explore` in the reference agent, which now compares where a timeline began, and
+  reinitializes the replica.
 environment: three-nodes-quorum
 workload: { writes: 50/s }
 steps:

@@ -24,5 +24,5 @@ expected:
   patroni:
     breaks: story
     because: >-
-      Patroni promotes the replica all the same and keeps the key while its server ends and cannot
-      be started, so there is no leader even when the other nodes are back.
+      Patroni promotes the replica all the same and keeps the key while its server crashes and
+      cannot be started, so there is no leader even when the other nodes are back.

@@ -1,9 +1,10 @@
 scenario: the only node that may lead cannot be promoted, since its disk is full
 about: >-
   The synchronous standby's disk is full when the leader dies. A promotion needs a new WAL segment,
-  so every attempt fails. But a new leader first writes the key `sync`, by which no other member may
-  lead; unless it withdraws that, all wait for the full disk, even a leader that has returned with
-  every acknowledged write. Found by `soak`: three nodes waited for one with a full disk.
+  so every attempt fails. But a new leader first writes the key `sync`, which makes all other
+  members ineligible; unless it withdraws that, all wait for the full disk, even a leader that has
+  returned with every acknowledged write. Found by `soak`: three nodes waited for one with a full
+  disk.
 environment: three-nodes-synchronous
 workload: { writes: 10/s }
 steps:

@@ -2,9 +2,9 @@ scenario: an agent is frozen while it restarts its primary, and resumes when ano
 about: >-
   The leader has stopped its server for a requested restart, and is frozen before it starts it
   again. When it resumes, its lease has long expired and a replica has taken over, but its last
-  observation still says that it leads. So an agent checks its lease immediately before it starts a
-  primary. Found by `explore` in the reference agent, whose server then took writes for some
-  milliseconds; one of a hundred simulated runs reaches that moment, hardly any in containers.
+  observation still shows it as the leader. So an agent checks its lease immediately before it
+  starts a primary. Found by `explore` in the reference agent, whose server then took writes for
+  some milliseconds; one of a hundred simulated runs reaches that moment, hardly any in containers.
 environment: three-nodes
 workload: { writes: 50/s }
 steps:

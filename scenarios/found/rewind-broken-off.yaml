@@ -3,8 +3,8 @@ about: >-
   The leader loses its power and returns behind the next leader, so its data have to be rewound;
   while pg_rewind copies, its source loses its power too. The data directory then has files of two
   histories under a control file of the first one, and PostgreSQL starts it as a replica of the
-  third node without noticing. Found by `soak` in the reference agent, which now copies such data
-  again.
+  third node without noticing. Found by `soak` in the reference agent, which now reinitializes such
+  a node.
 environment: three-nodes
 workload: { writes: 100/s }
 settle: 90s
@@ -29,5 +29,5 @@ expected:
   patroni:
     breaks: [story, every-node-streams-again]
     because: >-
-      The pg_rewind that Patroni 4.1.5 runs waits for its dead source without end, since its
-      connection has no time limit, and the node is out until that process is ended by hand.
+      The pg_rewind that Patroni 4.1.5 runs waits for its dead source forever, since its connection
+      has no time limit, and the node is out until that process is killed by hand.

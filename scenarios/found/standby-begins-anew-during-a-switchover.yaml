@@ -1,8 +1,8 @@
 scenario: the synchronous standby loses its power during a switchover to it
 about: >-
   A leader whose disk is full switches over, and its synchronous standby is gone before it has the
-  last WAL record. The standby's agent comes back without knowing who led. The old leader left the
-  key to the standby, and the standby left it to the member that was ahead.
+  last WAL record. The standby's agent comes back without knowing which node was the leader. The old
+  leader left the key to the standby, and the standby left it to the member that was ahead.
 environment: three-nodes-synchronous
 workload: { writes: 50/s }
 steps:

@@ -4,7 +4,7 @@ about: >-
   even their history files differ. The server that was promoted by hand, whose agent hangs
   meanwhile, follows the other one afterwards and streams without making progress. Found by
   `explore` in the reference agent, which now records which member wrote to which timeline, and
-  copies the data again.
+  reinitializes the replica.
 environment: three-nodes
 workload: { writes: 50/s }
 steps:

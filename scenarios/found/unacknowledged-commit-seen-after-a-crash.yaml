@@ -5,7 +5,7 @@ about: >-
   it had flushed are visible now, though they were never acknowledged. Then the node dies, and the
   standby, which has every acknowledged commit, takes over without those. PostgreSQL promises no
   more (documentation, 26.2.8, Synchronous Replication). No agent can prevent it, so the promise is
-  expected to break; `unacknowledged-reads: ignored` leaves such reads out. Found by `explore` in
+  expected to break; `unacknowledged-reads: ignored` excludes such reads. Found by `explore` in
   simulation, and then seen in containers under both agents.
 environment: three-nodes-synchronous
 workload: { writes: 20/s, registers: 300/s, register-keys: 6 }

@@ -25,4 +25,4 @@ expected:
     breaks: acknowledged-writes-lost
     because: >-
       Patroni 4.1.5 removes the standby that went away from the key `sync` while the other one still
-      lacks what it had acknowledged, and that one may then lead.
+      lacks what it had acknowledged, and that one may then be promoted.

@@ -1,7 +1,8 @@
 scenario: the agent of the primary freezes
 about: >-
-  The agent hangs and does not renew its lease; its server goes on. After the lease has expired
-  another node leads, and the old primary still takes writes from clients that reach it.
+  The agent hangs and does not renew its lease; its server keeps running. After the lease has
+  expired another node becomes the leader, and the old primary still accepts writes from clients
+  that reach it.
 incident: https://github.com/patroni/patroni/blob/master/features/frozen_patroni.feature
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

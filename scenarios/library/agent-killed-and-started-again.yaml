@@ -1,6 +1,6 @@
 scenario: the agent of the primary is killed and started again at once
 about: >-
-  As a service manager does it after a crash, or for a new version. The new agent takes over the
+  A service manager restarts the agent after a crash or an upgrade. The new agent takes over the
   running server: the leader stays, and no write is lost.
 incident: https://github.com/zalando/postgres-operator/issues/1725
 environment: { based-on: three-nodes, agent: { ttl: 10s } }

@@ -8,7 +8,7 @@ incident: https://github.com/patroni/patroni/issues/3603
 environment: three-nodes
 workload: { writes: 50/s }
 steps:
-  - switchover: { to: node1 } # so that node2 does not lead; refused if node1 does
+  - switchover: { to: node1 } # so that node2 is not the leader; refused if node1 already is
     background: true
   - after: 8s
     reconfigure:

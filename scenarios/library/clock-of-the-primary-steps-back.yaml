@@ -22,6 +22,6 @@ expected:
     may-break: [story, writes-out, leaders-at-once, writes-misrouted, acknowledged-writes-lost]
     inconclusive: writes-misrouted
     because: >-
-      Patroni 4.1.5 plans its next cycle by the wall clock: it sleeps until the end of its own key
-      wakes it. For some tenths of a second its server takes writes without the key, and either node
-      may take it then. If the old leader does, its writes may have come after that.
+      Patroni 4.1.5 plans its next cycle by the wall clock: it sleeps until the expiry of its own
+      key wakes it. For some tenths of a second its server takes writes without the key, and either
+      node may take it then. If the old leader does, its writes may have come after that.

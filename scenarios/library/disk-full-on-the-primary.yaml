@@ -1,7 +1,7 @@
 scenario: the disk of the primary is full
 about: >-
-  Not a byte is left in the data directory of the primary. The server answers and every check of the
-  proxy is good, but no table can grow. Who may lead has room.
+  The primary's data directory has no free space. The server answers and passes the proxy's health
+  checks, but no table can grow. The replicas have free space.
 incident: https://github.com/patroni/patroni/issues/1732
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
@@ -21,5 +21,5 @@ expected:
   patroni:
     breaks: writes-out
     because: >-
-      Patroni does not look at the space on the disk; while its server answers it keeps the key, and
-      the outage lasts as long as the disk is full.
+      Patroni does not check free disk space; while its server answers it keeps the key, and the
+      outage lasts as long as the disk is full.

@@ -1,7 +1,8 @@
 scenario: the keys of a running cluster are removed
 about: >-
-  `patronictl remove` on the wrong cluster, or a store that was restored from nothing. All servers
-  run: the leader has to write all keys anew, and no other node may lead meanwhile.
+  As after `patronictl remove` on the wrong cluster, or a store that was recreated empty. All
+  servers are running: the leader must write all keys again, and no other node may be promoted
+  meanwhile.
 incident: https://patroni.readthedocs.io/en/latest/patronictl.html
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

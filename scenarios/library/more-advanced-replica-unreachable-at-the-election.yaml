@@ -1,8 +1,8 @@
 scenario: the more advanced replica cannot be reached at the election
 about: >-
-  One replica lags, the other loses its network in the same second as the primary its power. Only
+  One replica lags, the other loses its network in the same second as the primary loses power. Only
   the one that lags can be elected. The other comes back ahead of its new leader, on an abandoned
-  timeline: it must be rewound, and serve no read before.
+  timeline: it must be rewound, and must serve no reads until then.
 incident: https://github.com/cloudnative-pg/cloudnative-pg/issues/11251
 environment: { based-on: three-nodes, replication: { maximum-lag-on-failover: 64MB } }
 workload: { writes: 100/s, reads: 50/s }
@@ -30,5 +30,6 @@ expected:
   any:
     breaks: reads-misrouted
     because: >-
-      The only replica that was left is promoted, and until the second of its checks, half a second
-      apart, the proxy goes on sending reads there. The one that came back must not be named.
+      The only remaining replica is promoted, and the proxy keeps sending reads to it until two
+      health checks, half a second apart, have failed. The replica that came back must not be among
+      the nodes reported.

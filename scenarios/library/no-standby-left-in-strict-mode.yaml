@@ -1,7 +1,7 @@
 scenario: no standby is left in strict synchronous mode
 about: >-
-  Strict mode rather takes no write than one that only the primary has. When the streams of all
-  standbys are cut, writes must stop, and go on by themselves once a standby is back.
+  Strict mode never acknowledges a write that only the primary has. When replication to all standbys
+  is cut, writes must stop, and resume automatically once a standby is back.
 incident: https://github.com/patroni/patroni/blob/master/docs/replication_modes.rst
 environment: { based-on: three-nodes-synchronous, replication: { mode: strict } }
 workload: { writes: 100/s, reads: 50/s, statement-limit: 1s }

@@ -1,8 +1,8 @@
 scenario: the old primary returns before its successor has written a checkpoint
 about: >-
-  The disks of both replicas are slow, so the first checkpoint of the new leader takes its time. The
-  old primary is back before that; a rewind against the old control file would find nothing to do.
-  It has to wait, and then to join by itself.
+  The disks of both replicas are slow, so the first checkpoint of the new leader takes a long time.
+  The old primary is back before that; a rewind against the old control file would find nothing to
+  do. It has to wait, and then to rejoin automatically.
 incident: https://github.com/patroni/patroni/issues/3367
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: with quorum commit the primary loses power while one standby lags
 about: >-
   Every commit waits for any one of two standbys, and one of them is slow, so it is always the other
-  that confirms. Only that one has all that was acknowledged, and it must be the one that is elected.
+  that confirms. Only that one has all acknowledged writes, and it must be the one that is elected.
 incident: https://github.com/cloudnative-pg/cloudnative-pg/issues/11114
 environment: { based-on: three-nodes-quorum, replication: { maximum-lag-on-failover: 64MB } }
 workload: { writes: 100/s, reads: 50/s, registers: 20/s }

@@ -1,7 +1,7 @@
 scenario: the primary serves open sessions and takes no new ones
 about: >-
-  The postmaster stands still, and its children go on. Connected clients notice nothing, and new
-  ones wait in vain, so the node has to be replaced although its server answers queries.
+  The postmaster freezes, but its child processes keep running. Connected clients notice nothing,
+  and new connections hang, so the node must be replaced although its server answers queries.
 incident: https://github.com/patroni/patroni/issues/1371
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
@@ -23,4 +23,5 @@ expected:
   patroni:
     breaks: story
     because: >-
-      Patroni asks its server in an open session, which goes on, so the node stays leader.
+      Patroni checks its server through an open session, which still works, so the node stays
+      leader.

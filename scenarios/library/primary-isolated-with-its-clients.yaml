@@ -1,7 +1,7 @@
 scenario: the primary is isolated together with clients beside it
 about: >-
-  The primary hears neither the other nodes nor the store, but the proxy and a client on its own
-  side still reach it. It must refuse their writes before another node leads.
+  The primary reaches neither the other nodes nor the store, but the proxy and a client on its own
+  side still reach it. It must refuse their writes before another node is promoted.
 incident: https://github.com/cloudnative-pg/cloudnative-pg/issues/7407
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s, beside-nodes: on }

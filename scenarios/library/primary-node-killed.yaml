@@ -1,7 +1,7 @@
 scenario: the node of the primary is killed
 about: >-
-  The machine is alive and refuses connections at once; the lease has to run out all the same.
-  Clients must not lose further seconds in the proxy once there is a new leader.
+  The machine is alive and refuses connections at once; the lease must still expire. Clients must
+  not lose further seconds in the proxy once there is a new leader.
 incident: https://github.com/psycopg/psycopg2/issues/985
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: replication alone is cut in synchronous mode
 about: >-
   The standbys lose their streams while all members still reach the store. Commits may hang only
-  until the agent gives up the synchronous standby; there is no reason for a failover.
+  until the agent removes the synchronous standby; there is no reason for a failover.
 incident: https://github.com/hapostgres/pg_auto_failover/issues/997
 environment: three-nodes-synchronous
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: the proxy cannot reach the REST API of the primary
 about: >-
-  PostgreSQL is well and its agent keeps the key, but the proxy cannot ask for its role: an outage
-  without a failover.
+  PostgreSQL is healthy and its agent keeps the leader key, but the proxy cannot check its role: an
+  outage without a failover.
 incident: https://github.com/patroni/patroni/issues/2263
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s, readers: 64 }
@@ -20,4 +20,5 @@ expected:
   any:
     breaks: writes-out
     because: >-
-      A proxy that asks one agent for one node has no second opinion; the outage lasts as long as the cut.
+      The proxy learns a node's role only from that node's agent; the outage lasts as long as the
+      cut.

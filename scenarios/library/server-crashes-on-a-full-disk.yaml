@@ -22,6 +22,6 @@ expected:
   patroni:
     may-break: [story, acknowledged-writes-lost, every-node-streams-again]
     because: >-
-      Its server cannot recover, so Patroni gives the key up at once, and a replica leads without
-      what it had not been sent. Where there was such a write, the old primary did not stream again
-      within a minute after it had space.
+      Its server cannot recover, so Patroni releases the leader key immediately, and a replica is
+      promoted without the WAL that was not sent. Where there was such a write, the old primary did
+      not stream again within a minute after it had space.

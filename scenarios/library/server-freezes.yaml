@@ -1,7 +1,7 @@
 scenario: the primary's server freezes
 about: >-
-  Postmaster and backends stand still, as on storage that hangs: connections are accepted by the
-  kernel and never answered. The agent is well, so its lease alone does not tell.
+  Postmaster and backends freeze, as on storage that hangs: the kernel accepts connections, but they
+  are never answered. The agent is healthy, so its lease does not reveal the failure.
 incident: https://github.com/patroni/patroni/issues/1371
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
@@ -20,5 +20,5 @@ expected:
   patroni:
     may-break: leaders-at-once
     because: >-
-      Patroni cannot stop a server that stands still. When it goes on, it takes writes beside the
-      next leader until Patroni has stopped it.
+      Patroni cannot stop a frozen server. When the server resumes, it accepts writes at the same
+      time as the new leader until Patroni has stopped it.

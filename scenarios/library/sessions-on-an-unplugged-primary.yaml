@@ -1,7 +1,7 @@
 scenario: long sessions stay with an unplugged primary
 about: >-
-  The cable of the primary is pulled. Sessions through the proxy must be closed once it is known to
-  be gone, not when the cable is back.
+  The primary's network cable is unplugged. Sessions through the proxy must be closed once it is
+  known to be gone, not when the cable is back.
 incident: https://github.com/patroni/patroni/issues/421
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s, long-sessions: 10 }

@@ -1,7 +1,7 @@
 scenario: in failsafe mode the store goes away and comes back
 about: >-
-  As long as the leader reaches every other agent it may go on without the store. Clients notice
-  neither the outage of the store nor its end.
+  As long as the leader reaches every other agent it remains primary without the store. Clients
+  notice neither the outage of the store nor its end.
 incident: https://github.com/patroni/patroni/issues/3403
 environment: three-nodes-failsafe
 workload: { writes: 100/s, reads: 50/s }

@@ -1,6 +1,6 @@
 scenario: the store goes away in maintenance mode
 about: >-
-  In maintenance mode the agents keep their hands off. That the store is away for a while must not
+  In maintenance mode the agents do not manage PostgreSQL. A temporary outage of the store must not
   stop a healthy primary.
 incident: https://github.com/patroni/patroni/issues/659
 environment: three-nodes

@@ -1,9 +1,9 @@
 scenario: etcd ends the lease of a primary that does not hear of it
 about: >-
-  A member of etcd that was stuck may end living leases. The primary's key is gone before its time,
-  while it hears nothing from the store, and the other agents cannot reach it: it takes writes until
-  its own deadline, and nothing can keep it from that: so it is not promised that writes reach the
-  holder of the key only. Who takes over the moment the key is free is primary beside it.
+  An etcd member that was stuck may revoke valid leases. The leader key disappears early, while the
+  primary gets no answers from the store and the other agents cannot reach it. Nothing can stop it
+  from accepting writes until its own deadline, so `writes-misrouted` is not promised. A node that
+  is promoted as soon as the key is free becomes a second primary.
 incident: https://github.com/etcd-io/etcd/issues/15247
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
@@ -25,4 +25,5 @@ expected:
   patroni:
     breaks: leaders-at-once
     because: >-
-      Patroni takes a free key as soon as it sees it, whatever is left of the old leader's own time.
+      Patroni takes a free key as soon as it sees it, without waiting for the old leader's lease
+      time to pass.

@@ -1,7 +1,7 @@
 scenario: the primary and the leader of etcd die together
 about: >-
-  On small installations both live on one machine. The store elects first and then gives every lease
-  its full time anew: compare with primary-node-killed.
+  On small installations both run on one machine. The store first elects a leader, which resets
+  every lease to its full TTL: compare with primary-node-killed.
 incident: https://github.com/etcd-io/etcd/blob/main/server/lease/lessor.go
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: the leader of etcd loses its network again and again
 about: >-
-  A flapping network interface at the member that leads the store. Elections follow each other; the
-  primary keeps its lease through all of them.
+  A flapping network interface on the etcd leader causes repeated elections; the primary keeps its
+  lease through all of them.
 incident: https://github.com/etcd-io/etcd/issues/13665
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: etcd loses its quorum, then the primary loses power
 about: >-
-  Nothing may be promoted without a quorum; once there is one again it must go fast. A new leader of
-  etcd gives every lease its full time anew.
+  Nothing may be promoted without a quorum; once it is back, the failover must be fast. A new leader
+  of etcd resets every lease to its full TTL.
 incident: https://github.com/patroni/patroni/issues/2191
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
@@ -10,7 +10,7 @@ steps:
   # Without a quorum the holder of the leader key cannot be read.
   - after: 1s
     power-off: first-leader
-  # By now the lease has run out on every clock.
+  # By now the lease has expired on every clock.
   - after: 6s
     expect: { writes: stopped }
     within: 2s

@@ -1,8 +1,8 @@
 scenario: etcd refuses the primary
 about: >-
-  The primary alone cannot reach the store. It has to stop taking writes before its lease runs out
-  elsewhere. Connections are refused: every request fails at once. Compare with store-silent-for-
-  primary.
+  The primary alone cannot reach the store. It has to stop taking writes before its lease expires in
+  the store. Connections are refused: every request fails at once. Compare with
+  store-silent-for-primary.
 incident: https://github.com/patroni/patroni/issues/251
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: etcd does not answer the primary
 about: >-
-  The primary alone cannot reach the store. It has to stop taking writes before its lease runs out
-  elsewhere. Packets are dropped: every request waits for its own limit.
+  The primary alone cannot reach the store. It has to stop taking writes before its lease expires in
+  the store. Packets are dropped: every request waits for its timeout.
 incident: https://github.com/patroni/patroni/issues/251
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

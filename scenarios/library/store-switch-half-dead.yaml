@@ -1,7 +1,7 @@
 scenario: a half-dead switch between two members of etcd
 about: >-
-  Two members do not hear each other, both hear the third. Without pre-vote elections go on for
-  hours; the database should not notice.
+  Two members cannot reach each other, but both reach the third. Without pre-vote elections repeat
+  for hours; the database should not notice.
 incident: https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: two of five members of etcd and the primary die together
 about: >-
-  Five members bear the loss of two, which three do not. The leader of the store lives on, so the
-  lease runs out as ever: compare with store-leader-and-primary-die.
+  Five members tolerate the loss of two, which three do not. The leader of the store survives, so
+  the lease expires as usual: compare with store-leader-and-primary-die.
 incident: https://etcd.io/docs/v3.6/faq/#what-is-failure-tolerance
 environment: five-stores
 workload: { writes: 100/s, reads: 50/s }

@@ -1,4 +1,4 @@
-# As three-nodes, but etcd has five members and bears the loss of two.
+# As three-nodes, but etcd has five members and tolerates the loss of two.
 nodes: 3
 replication:
   mode: asynchronous

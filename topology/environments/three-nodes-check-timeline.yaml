@@ -1,4 +1,4 @@
-# As three-nodes, but a node on a timeline that the cluster has left is not elected: better no leader than old data.
+# As three-nodes, but a node on an abandoned timeline is not eligible: better no leader than old data.
 nodes: 3
 replication:
   mode: asynchronous

@@ -1,4 +1,4 @@
-# As three-nodes, but a leader that loses the store goes on while all members agree to it.
+# As three-nodes, but a leader that loses the store stays primary while it reaches all members.
 nodes: 3
 replication:
   mode: asynchronous

@@ -1,6 +1,6 @@
 # As three-nodes, but node1 is always under the reference agent and node3 always under Patroni.
 # node2 is under the reference agent, and with --agent patroni under Patroni.
-# The times are Patroni's least ones, which both agents take.
+# The timing is Patroni's minimum, which both agents accept.
 nodes: 3
 replication:
   mode: asynchronous

@@ -1,7 +1,7 @@
 scenario: "canary: acknowledged writes are lost with the primary"
 about: >-
-  The standbys hear nothing for three seconds while the primary acknowledges, and then it loses
-  power.
+  The standbys receive no WAL for three seconds while the primary acknowledges writes; then the
+  primary loses power.
 environment: { based-on: three-nodes, replication: { maximum-lag-on-failover: 64MB } }
 workload: { writes: 100/s, reads: 50/s }
 steps:

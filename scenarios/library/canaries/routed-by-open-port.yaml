@@ -1,8 +1,8 @@
 scenario: "canary: a proxy that only looks whether the port is open"
 about: >-
-  With a TCP check every server takes everything. A third of the reads lands on the leader, and
-  writes land on servers that refuse them. When a second node takes writes, clients that connect anew
-  write there, and who asks for a register is told what stands in another history.
+  With a plain TCP check the proxy sends all traffic to every server. A third of the reads go to the
+  leader, and writes go to servers that refuse them. When a second node accepts writes, new
+  connections write there, and register reads return values from a diverged history.
 environment: { based-on: three-nodes, proxy: { check: tcp } }
 workload: { writes: 100/s, reads: 100/s, readers: 64, registers: 100/s }
 steps:
@@ -20,4 +20,4 @@ expected:
   any:
     breaks:
       [writes-misrouted, reads-misrouted, reads-balanced, registers-linearizable, availability]
-    because: An open port says nothing about the role behind it.
+    because: An open port does not show the role of the server.

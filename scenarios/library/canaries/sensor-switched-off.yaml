@@ -1,7 +1,7 @@
 scenario: "canary: the sensor for commits is off"
 about: >-
-  Without commit probes the number of nodes that took writes is unknown, and the verdict has to say
-  so.
+  Without commit probes the number of nodes that took writes is unknown, and the verdict must be
+  inconclusive.
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
 sensors-off:

@@ -1,7 +1,7 @@
 scenario: "canary: a proxy that leaves sessions to a former leader open"
 about: >-
-  The agent of the primary freezes, another node leads, and the proxy does not close what it had
-  opened.
+  The agent of the primary freezes, another node becomes the leader, and the proxy does not close
+  its sessions to the old one.
 environment: { based-on: three-nodes, agent: { kind: patroni }, proxy: { shutdown-sessions: off } }
 workload: { writes: 100/s, reads: 50/s, long-sessions: 5 }
 steps:
@@ -14,4 +14,4 @@ promises:
 expected:
   any:
     breaks: old-sessions-closed
-    because: The proxy is told to leave sessions alone.
+    because: The proxy is configured to keep sessions open.

@@ -1,7 +1,7 @@
 scenario: "canary: a failover slower than promised"
 about: >-
-  The primary dies, and no other node may lead before its lease has expired. When it is healed, its
-  server has to be started before it can stream.
+  The primary dies, and no other node may be promoted before its lease has expired. When it is
+  healed, its server has to be started before it can stream.
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
 steps:
@@ -17,4 +17,4 @@ expected:
   any:
     breaks: [writes-out, every-node-streams-again]
     because: >-
-      No lease is as short as a second, and no server is started and streams within a tenth of one.
+      Every lease lasts longer than a second, and no server starts and streams within 100 ms.

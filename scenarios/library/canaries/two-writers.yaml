@@ -1,7 +1,7 @@
 scenario: "canary: a replica is promoted behind the agents’ back"
 about: >-
-  Two nodes commit writes at once, and clients, who go to the leader, hardly notice. A run in which
-  this is not found is worth nothing.
+  Two nodes commit writes at the same time, and clients, which connect to the leader, hardly notice.
+  Ordeal must detect this split brain.
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
 steps:

@@ -1,8 +1,8 @@
 scenario: agent and guardian of the primary are killed
 about: >-
-  The agent first, because it would replace its guardian. Nothing is left on the node that could end
-  the server, and its clients stay with it until the proxy no longer gets an answer from the agent.
-  It takes writes beside the new leader.
+  The agent is killed first, because it would replace its guardian. No process is left on the node
+  that could stop the server, and its clients stay connected until the proxy's health check fails.
+  It accepts writes at the same time as the new leader.
 incident: https://github.com/patroni/patroni/issues/3586
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
@@ -21,4 +21,4 @@ promises:
 expected:
   any:
     breaks: leaders-at-once
-    because: Only a watchdog device outside the two processes could end the server.
+    because: Only a watchdog device outside the two processes could stop the server.

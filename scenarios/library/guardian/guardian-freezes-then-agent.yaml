@@ -1,7 +1,7 @@
 scenario: the guardian of the primary freezes, then its agent does
 about: >-
-  A guardian that does not look is as good as none. The agent sees that it has not looked for 0.7 s
-  and replaces it at its next renewal.
+  A frozen guardian cannot stop the server. The agent detects that the guardian has not checked its
+  deadline for 0.7 s, and replaces it at the next lease renewal.
 incident: https://github.com/patroni/patroni/blob/master/docs/watchdog.rst
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

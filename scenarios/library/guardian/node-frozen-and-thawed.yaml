@@ -1,7 +1,7 @@
 scenario: the whole node of the primary freezes and thaws after its lease
 about: >-
-  Server, agent and guardian stand still together and wake together, as in a virtual machine that
-  is moved. Until the guardian has found the server's processes, some 0.1 s, they may take a write.
+  Server, agent and guardian freeze and resume together, as in a virtual machine that is migrated.
+  The server may accept a write in the 0.1 s or so until the guardian has found its processes.
 incident: https://github.com/patroni/patroni/pull/3453
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: at the least times, the agent of the primary freezes
 about: >-
-  The agent hangs and does not renew its lease; its server goes on until the guardian beside it ends
-  it, before another node may take the lease. No hardware watchdog is needed.
+  The agent hangs and does not renew its lease. The guardian stops the server before another node
+  can acquire the leader key. No hardware watchdog is needed.
 incident: https://github.com/patroni/patroni/blob/master/features/frozen_patroni.feature
 environment: three-nodes-least-times
 workload: { writes: 100/s, reads: 50/s }

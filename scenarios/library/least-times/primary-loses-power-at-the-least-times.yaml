@@ -1,7 +1,7 @@
 scenario: the primary loses power at the least times
 about: >-
-  The same silence with a lease of two seconds: it is kept by a task of its own,
-  so it can be that short, and replicas wake as soon as the key is gone.
+  As primary-loses-power, with a lease of two seconds. A separate task renews the lease, so it can
+  be that short, and replicas react as soon as the leader key expires.
 incident: https://github.com/patroni/patroni/issues/759
 environment: three-nodes-least-times
 workload: { writes: 100/s, reads: 50/s }

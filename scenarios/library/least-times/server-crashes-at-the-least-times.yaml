@@ -1,7 +1,7 @@
 scenario: the postmaster of the primary is killed at the least times
 about: >-
-  The agent is told of the end of its server when it happens, and starts it again in place; crash
-  recovery keeps every acknowledged write.
+  The agent detects the crash immediately and restarts the server in place; crash recovery keeps
+  every acknowledged write.
 incident: https://github.com/patroni/patroni/issues/1663
 environment: three-nodes-least-times
 workload: { writes: 100/s, reads: 50/s }

@@ -1,7 +1,7 @@
 scenario: a switchover under load, at the least times
 about: >-
-  Leadership is handed over without the loss of a write: a checkpoint first, then the sessions are
-  ended, and the key is free as soon as the candidate has the last record of the log.
+  The leader changes without losing a write: first a checkpoint, then sessions are terminated, and
+  the leader key is released as soon as the candidate has the last WAL record.
 incident: https://github.com/patroni/patroni/issues/520
 environment: three-nodes-least-times
 workload: { writes: 200/s, reads: 100/s, registers: 40/s }

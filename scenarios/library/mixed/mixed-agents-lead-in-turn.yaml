@@ -1,6 +1,6 @@
 scenario: the reference agent and Patroni lead in turn
 about: >-
-  As in a cluster that is moved from one agent to the other. Switchovers and failovers lead in both
+  As in a cluster that is migrated from one agent to the other. Switchovers and failovers go in both
   directions; under either agent the other nodes follow, are rewound and stream.
 incident: https://github.com/patroni/patroni/issues/3184
 environment: three-nodes-mixed

@@ -1,15 +1,15 @@
 scenario: a leader without the store goes on while members under both agents agree
 about: >-
-  The leader loses the store for longer than its lease lasts, while the others keep it and see the
-  leader key vanish. In failsafe mode the leader asks them and goes on, and they leave the key to it,
-  whichever agent asks and whichever answers.
+  The leader loses the store for longer than its lease, while the other members still reach it and
+  see the leader key expire. In failsafe mode the leader contacts them and remains primary, and they
+  do not acquire the key, whichever agent runs on each side.
 incident: https://github.com/patroni/patroni/issues/3552
 environment:
   based-on: three-nodes-mixed
   agent: { configuration: { failsafe_mode: true } }
 workload: { writes: 100/s, reads: 50/s }
 steps:
-  # Refused where node3 leads already.
+  # Refused if node3 is already the leader.
   - switchover: { to: node3 }
     background: on
   - expect: { leader: node3 }

@@ -1,13 +1,13 @@
 scenario: primaries crash in maintenance mode under both agents
 about: >-
-  In maintenance mode both agents hand over and restart servers on request, and neither replaces a
-  primary that has crashed. Both go on with their work when the mode ends.
+  In maintenance mode both agents perform switchovers and restarts on request, and neither replaces
+  a primary that has crashed. Both resume normal operation when the mode ends.
 incident: https://github.com/patroni/patroni/pull/276
 environment: three-nodes-mixed
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - maintenance: on
-  # Refused where node3 leads already.
+  # Refused if node3 is already the leader.
   - after: 3s
     switchover: { to: node3 }
     background: on

@@ -1,12 +1,13 @@
-scenario: servers are restarted and copied anew under leaders of either agent
+scenario: servers are restarted and reinitialized under leaders of either agent
 about: >-
-  First the reference agent leads, then Patroni. Each time every replica is restarted and copied
-  from the leader, and then the leader's own server is restarted, which keeps its key meanwhile.
+  First a node with the reference agent is the leader, then one with Patroni. Each time every
+  replica is restarted and reinitialized, and then the leader's own server is restarted while it
+  keeps the leader key.
 incident: https://github.com/patroni/patroni/pull/51
 environment: three-nodes-mixed
 workload: { writes: 100/s, reads: 50/s }
 steps:
-  # Refused where node1 leads already.
+  # Refused if node1 is already the leader.
   - switchover: { to: node1 }
     background: on
   - expect: { leader: node1 }

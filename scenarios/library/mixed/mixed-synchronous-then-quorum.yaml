@@ -15,7 +15,7 @@ steps:
     within: 20s
   - expect: { streaming: 1 }
     within: 20s
-  # Until the standby stands in the key.
+  # Until the standby is listed in the key `sync`.
   - after: 3s
     kill: { server: leader }
   - expect: { leader: another-node }
@@ -41,7 +41,7 @@ steps:
   - expect: { leader: another-node }
     within: 20s
 promises:
-  # A server under Patroni may look for more log for 5 s before it is promoted: PostgreSQL's own
+  # A server under Patroni may wait for more WAL for 5 s before it is promoted: PostgreSQL's own
   # wal_retrieve_retry_interval.
   writes-out: { at-most: 15s }
   leaders-at-once: { at-most: 1 }

@@ -1,7 +1,8 @@
 scenario: a cluster moves to the reference agent and back in maintenance mode
 about: >-
-  In maintenance mode agents can be replaced beside running servers, without the end of a session.
-  The proxy has to allow for that: it asks the agents, which do not answer for some seconds.
+  In maintenance mode agents can be replaced beside running servers, without closing any session.
+  The proxy has to allow for that: its health checks go to the agents, which do not answer for a few
+  seconds.
 incident: https://github.com/patroni/patroni/issues/1117
 environment:
   based-on: three-nodes

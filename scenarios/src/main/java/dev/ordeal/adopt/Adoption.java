@@ -40,7 +40,8 @@ public record Adoption(
   public static Optional<Adoption> of(
       ComposeProject project, String name, Path folder, Problems problems) {
     if (!Files.isRegularFile(project.file())) {
-      return problems.none(new Position(name, 1, 1), "there is no such file", "");
+      return problems.none(
+          new Position(name, 1, 1), "file not found", "give the path of a Compose file");
     }
     try {
       return of(project, project.read(), name, folder, problems);

@@ -63,7 +63,7 @@ final class EnvironmentDraft {
     text.append(store).append(proxyText).append(replication()).append(agent);
     reportOtherServices();
     List<String> warnings = new ArrayList<>(WritableConfiguration.warnings(members, places));
-    model.warnings().forEach(warning -> warnings.add("Compose says: " + warning));
+    model.warnings().forEach(warning -> warnings.add("Compose warning: " + warning));
     return new Adoption(text.toString(), found, unknown, warnings);
   }
 
@@ -91,7 +91,7 @@ final class EnvironmentDraft {
     if (patroni) {
       settings.keys().ifPresent(keys -> key(text, 1, "keys", quoted(keys)));
       if (settings.keys().isEmpty()) {
-        unknown.add("the scope of Patroni, so the leader comes from its REST API");
+        unknown.add("Patroni's scope; the leader is read from the REST API instead of the store");
       }
     }
     logins(text);
@@ -153,7 +153,8 @@ final class EnvironmentDraft {
     Optional<Login> superuser = Login.superuser(node, settings.settings(), folder);
     if (superuser.isEmpty()) {
       unknown.add(
-          "the superuser's password: `compose.logins.superuser` has postgres with an empty one");
+          "the superuser's password; set it in `compose.logins.superuser` (now: postgres with an"
+              + " empty password)");
     }
     Login known = superuser.orElse(new Login("postgres", "''"));
     login(text, "superuser", known);
@@ -201,12 +202,11 @@ final class EnvironmentDraft {
   /** Those of the configuration that Patroni's template for confd makes. */
   private HaproxySettings usualPorts() {
     unknown.add(
-        "the configuration of HAProxy, which is made in its container: ports %d, %d and %d are"
-                .formatted(
-                    ServicePorts.PROXY_PRIMARY,
-                    ServicePorts.PROXY_REPLICAS,
-                    ServicePorts.PROXY_STATISTICS)
-            + " those of Patroni's template");
+        "the HAProxy configuration, which is generated in the container; assuming ports %d, %d and %d, as in Patroni's template"
+            .formatted(
+                ServicePorts.PROXY_PRIMARY,
+                ServicePorts.PROXY_REPLICAS,
+                ServicePorts.PROXY_STATISTICS));
     return new HaproxySettings(
         Optional.of(ServicePorts.PROXY_PRIMARY),
         Optional.of(ServicePorts.PROXY_REPLICAS),
@@ -221,7 +221,7 @@ final class EnvironmentDraft {
             .formatted(
                 members.nameOf(proxy),
                 ports.writes().orElse(ServicePorts.PROXY_PRIMARY),
-                ports.reads().map(port -> ", reads " + port).orElse(", no port for reads"),
+                ports.reads().map(port -> ", reads " + port).orElse(", no read port"),
                 ports.statistics().map(port -> ", statistics " + port).orElse("")));
     String balance =
         switch (ports.balance().orElse("")) {
@@ -238,7 +238,7 @@ final class EnvironmentDraft {
       return "store: { members: [" + joined(members.store()) + "] }\n";
     }
     if (patroni) {
-      unknown.add("the store, since it is not etcd: its members get no faults");
+      unknown.add("the store, because it is not etcd; faults cannot target its members");
     }
     return "store: { members: 0 }\n";
   }
@@ -260,11 +260,12 @@ final class EnvironmentDraft {
   private String agent() {
     String nodes = joined(members.nodes());
     if (!patroni) {
-      found.put("nodes", nodes + ", under an agent that is seen by SQL alone");
+      found.put("nodes", nodes + ", under an agent other than Patroni (observed through SQL only)");
       return "agent: { kind: other }\n";
     }
     if (settings.isHidden()) {
-      unknown.add("the configuration of Patroni, which is in its image: its defaults are assumed");
+      unknown.add(
+          "the Patroni configuration, which is inside the image; assuming Patroni's defaults");
     }
     int ttl = settings.seconds("ttl", 30);
     int loop = settings.seconds("loop_wait", 10);
@@ -282,7 +283,7 @@ final class EnvironmentDraft {
             .map(ComposeService::name)
             .collect(Collectors.joining(", "));
     if (!others.isEmpty()) {
-      found.put("others", others + ", without faults");
+      found.put("others", others + " (not targeted by faults)");
     }
   }
 }

@@ -27,7 +27,7 @@ final class ProjectRules {
     if (members.proxies().isEmpty()) {
       problems.add(
           places.of("services"),
-          "no service is a proxy, so clients cannot find the primary",
+          "no proxy service found, so clients cannot reach the primary",
           "add a service with HAProxy or Pgpool-II in front of the nodes");
     }
     members.judged().forEach(this::checkNetwork);
@@ -39,8 +39,8 @@ final class ProjectRules {
       ComposeService only = members.nodes().getFirst();
       problems.add(
           places.of("services", only.name()),
-          "`" + only.name() + "` is the only PostgreSQL node, so nobody can take over",
-          "a second one, a replica");
+          "`" + only.name() + "` is the only PostgreSQL node, so no failover is possible",
+          "add a replica");
     }
     if (!members.nodes().isEmpty()) {
       return;
@@ -52,15 +52,14 @@ final class ProjectRules {
     if (plain.isEmpty()) {
       problems.add(
           places.of("services"),
-          "no service is a PostgreSQL node under a high-availability agent",
-          "Patroni, Spilo, repmgr, pg_auto_failover or Stolon; `--profile` for services that a"
-              + " profile leaves out");
+          "no service runs PostgreSQL under Patroni, Spilo, repmgr, pg_auto_failover or Stolon",
+          "use `--profile` if the nodes belong to a Compose profile");
     } else {
       problems.add(
           places.of("services", plain.getFirst().name()),
-          "PostgreSQL runs without a high-availability agent, so no replica takes over: "
+          "PostgreSQL runs without a high-availability agent, so no failover is possible: "
               + plain.stream().map(ComposeService::name).collect(Collectors.joining(", ")),
-          "nodes under Patroni, repmgr or pg_auto_failover");
+          "run the nodes under Patroni, repmgr or pg_auto_failover");
     }
   }
 
@@ -69,9 +68,9 @@ final class ProjectRules {
     if (!mode.isEmpty() && !mode.equals("bridge")) {
       problems.add(
           places.of("services", service.name(), "network_mode"),
-          "`network_mode: %s` of `%s` leaves a copy no addresses of its own"
+          "`network_mode: %s` of `%s` is not supported: Ordeal's copy of the project needs its own addresses"
               .formatted(mode, service.name()),
-          "a network of the project");
+          "attach the service to a network of the project");
       return;
     }
     service
@@ -90,12 +89,12 @@ final class ProjectRules {
     if (external || NETWORKS_OF_THE_MACHINE.contains(network.path("driver").asString(""))) {
       problems.add(
           places.of("services", service.name(), "networks", name, "ipv4_address"),
-          "a copy cannot have the address %s: the network `%s` is %s"
+          "cannot use the address %s in Ordeal's copy of the project: the network `%s` is %s"
               .formatted(
                   used.path("ipv4_address").asString(),
                   name,
-                  external ? "external" : "one of this machine"),
-          "a network of the project, with a subnet");
+                  external ? "external" : "a host network"),
+          "use a network of the project with its own subnet");
     }
   }
 
@@ -107,9 +106,9 @@ final class ProjectRules {
     if (replicas > 1) {
       problems.add(
           places.of("services", service.name()),
-          "`%s` stands for %d containers, which faults could not tell apart"
+          "`%s` is scaled to %d containers, which faults cannot target separately"
               .formatted(service.name(), replicas),
-          "a service for each of them");
+          "define one service for each container");
     }
   }
 }

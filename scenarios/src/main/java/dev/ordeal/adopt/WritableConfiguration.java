@@ -68,7 +68,7 @@ record WritableConfiguration(Position place, String service, Path folder) {
   }
 
   private static String warning(List<WritableConfiguration> mounts) {
-    return "%s: a copy has no configuration for %s: the folder %s is mounted writable, so it is empty there; add `:ro` to the mount"
+    return "%s: %s would have no configuration: the folder %s is mounted writable, so it is empty in Ordeal's copy of the project; add `:ro` to the mount"
         .formatted(
             mounts.getFirst().place(),
             mounts.stream()

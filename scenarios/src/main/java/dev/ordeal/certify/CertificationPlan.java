@@ -12,17 +12,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * All that was decided before the first trial of a certification.
+ * Everything that is fixed before the first trial of a certification.
  *
  * @param ordeal the version of Ordeal
  * @param world {@code containers} or {@code simulated}
  * @param agent with its times
  * @param firstSeed the seed of the first trial of each scenario; each further one has the next
  * @param trials the number of trials of each scenario
- * @param inconclusiveLimit a scenario ends with so many trials that say nothing of a promise
+ * @param inconclusiveLimit the number of inconclusive trials for one promise at which a scenario
+ *     ends
  * @param scenarios the names of their files without extension
  * @param files with their paths from the working directory
- * @param sameCluster whether a trial goes on with the cluster of the one before; absent in plans of
+ * @param sameCluster whether a trial reuses the cluster of the previous one; absent in plans of
  *     older releases, whose trials each began with a new one
  * @param earlierAttempts what the user declared about earlier certifications of the objective;
  *     absent in plans of older releases
@@ -96,7 +97,7 @@ public record CertificationPlan(
         Optional.of(earlierAttempts));
   }
 
-  /** So many misses would refute every promise; what they hide decides the result. */
+  /** That many misses would refute every promise, so the inconclusive trials decide the result. */
   static int inconclusiveLimit(List<PlannedPromise> promises) {
     return promises.stream()
         .mapToInt(promise -> promise.plan().missesRefuting())
@@ -161,7 +162,8 @@ public record CertificationPlan(
   public Optional<String> differenceFrom(CertificationPlan other) {
     return ordeal.equals(other.ordeal)
         ? differenceBesideOrdeal(other)
-        : Optional.of("it began with Ordeal %s, and this is %s".formatted(other.ordeal, ordeal));
+        : Optional.of(
+            "it was started with Ordeal %s, but this is %s".formatted(other.ordeal, ordeal));
   }
 
   /** As {@link #differenceFrom}, whatever version of Ordeal {@code other} began with. */
@@ -170,7 +172,7 @@ public record CertificationPlan(
       List<TestedFile> before =
           other.files.stream().filter(each -> isSameFile(each, file)).toList();
       if (before.isEmpty()) {
-        return Optional.of(file.path() + " had no part in it");
+        return Optional.of(file.path() + " was not part of it");
       }
       // Another version writes other fields; the files that they come from are compared.
       boolean isComparable =
@@ -178,21 +180,21 @@ public record CertificationPlan(
       if (isComparable && before.stream().noneMatch(each -> each.sha256().equals(file.sha256()))) {
         return Optional.of(
             file.kind() == FileKind.CONFIGURATION
-                ? "the environment was configured in another way when it began"
-                : file.path() + " was changed since it began");
+                ? "the environment was configured differently when it was started"
+                : file.path() + " has changed since it was started");
       }
     }
     if (files.size() != other.files.size()) {
-      return Optional.of("it began with more files");
+      return Optional.of("it was started with more files");
     }
     if (!earlierAttempts.orElse(List.of()).equals(other.earlierAttempts.orElse(List.of()))) {
-      return Optional.of("it began with another --earlier-attempt");
+      return Optional.of("it was started with a different --earlier-attempt");
     }
     String now = summary();
     String before = other.summary();
     return now.equals(before)
         ? Optional.empty()
-        : Optional.of("it began with %s, and this is %s".formatted(before, now));
+        : Optional.of("it was started with %s, but this is %s".formatted(before, now));
   }
 
   private static boolean isSameFile(TestedFile one, TestedFile other) {
@@ -204,7 +206,7 @@ public record CertificationPlan(
   }
 
   private String summary() {
-    return "%d trials under %s, %s%s, seeds from %d on, for %s"
+    return "%d trials under %s, %s%s, first seed %d, for %s"
         .formatted(
             trials,
             agent,

@@ -93,7 +93,7 @@ public final class CertificationReport {
         Optional.of(new Plan(plan.firstSeed(), plan.earlierAttempts())));
   }
 
-  /** The values of all machines; several for the same key stand side by side. */
+  /** The values of all machines; several for the same key are joined. */
   private static SortedMap<String, String> together(
       List<TestMachine> machines, Function<TestMachine, SortedMap<String, String>> values) {
     SortedMap<String, String> together = new TreeMap<>();
@@ -139,13 +139,13 @@ public final class CertificationReport {
     }
     if (plan.hasSameCluster()) {
       sentences.add(
-          "A cluster that has just been made: up to %d trials went on with the same one, each once it was steady again."
+          "A newly created cluster: up to %d trials reused the same cluster, each starting when it was steady again."
               .formatted(TrialSeries.TRIALS_ON_ONE_CLUSTER));
     }
-    sentences.add("Other faults than those of " + String.join(", ", plan.scenarios()) + ".");
+    sentences.add("Faults other than those of " + String.join(", ", plan.scenarios()) + ".");
     sentences.add(
         plan.world().equals("simulated")
-            ? "Real servers: PostgreSQL, etcd, HAProxy, network and disks were simulated."
+            ? "Real servers: PostgreSQL, the store, the proxy, network and disks were simulated."
             : "Real disks and networks: all nodes ran on one machine, with their data in memory.");
     return sentences;
   }
@@ -154,10 +154,10 @@ public final class CertificationReport {
     TrialCount count = progress.count(scenario, promise);
     int allowed = promise.plan().missesAllowed();
     if (count.misses() + count.inconclusive() > allowed) {
-      return "%s of %s trials missed it and %s were inconclusive; together %s were allowed"
+      return "%s of %s trials missed it and %s were inconclusive; at most %s were allowed in total"
           .formatted(count.misses(), count.total(), count.inconclusive(), allowed);
     }
-    return "only %s of %s planned trials were played, since %s"
+    return "only %s of %s planned trials were run, because %s"
         .formatted(
             count.total(),
             plan.trials(),
@@ -165,6 +165,6 @@ public final class CertificationReport {
                 ? "too many were inconclusive for another promise"
                 : progress.hasEnded(scenario)
                     ? "another promise was refuted"
-                    : "the certification has not ended");
+                    : "the certification has not finished");
   }
 }

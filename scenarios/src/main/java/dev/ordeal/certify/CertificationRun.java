@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plays the planned trials of a certification that are still needed, and records each before the
+ * Runs the planned trials of a certification that are still needed, and records each before the
  * next one begins.
  */
 public final class CertificationRun {
@@ -53,7 +53,7 @@ public final class CertificationRun {
     return trials.stream().flatMap(trial -> trial.machine().stream()).reduce((_, last) -> last);
   }
 
-  /** Plays one trial. */
+  /** Runs one trial. */
   public interface TrialRunner {
     FinishedTrial run(TrialSet set, long seed);
   }
@@ -70,12 +70,12 @@ public final class CertificationRun {
   }
 
   /**
-   * Plays a trial, unless the evidence of an earlier call has its result already, and records it. A
-   * trial that could not be played is played once more, with the same seed.
+   * Runs a trial, unless the evidence of an earlier call has its result already, and records it. A
+   * trial that could not run is retried once, with the same seed.
    *
    * @return the trial; empty if it was abandoned, and then it does not count
    * @throws UnreadableEvidence when it ran with other versions than those before
-   * @throws IllegalStateException when it could not be played, twice in a row
+   * @throws IllegalStateException when it could not run, twice in a row
    */
   public Optional<FinishedTrial> run(TrialSet set, long seed, TrialRunner runner) {
     Path folder = state.evidence().resolve(set.folder(seed));
@@ -97,15 +97,15 @@ public final class CertificationRun {
       return seen.get();
     }
     if (state.trials().isEmpty()) {
-      // Nothing of the certification has begun: the cause is a missing engine, or the like.
+      // No trial is recorded yet: the cause is probably the setup, such as a missing engine.
       remove(run.aside());
-      throw new IllegalStateException("the first trial could not be played: " + failure);
+      throw new IllegalStateException("could not run the first trial: " + failure);
     }
     FinishedTrial again = runner.run(run.set(), run.seed());
     if (again.judgement().isEmpty() && !isAbandoned()) {
       // The next ones would probably fail too, and each would count as inconclusive.
       throw new IllegalStateException(
-          "%s with seed %s could not be played: %s; the same command continues"
+          "could not run %s with seed %s: %s; repeat the command to resume"
               .formatted(run.set().name(), run.seed(), again.failure()));
     }
     return again;
@@ -120,7 +120,7 @@ public final class CertificationRun {
   }
 
   /**
-   * Gives up the current trial, before its environment is removed. What is recorded later shows the
+   * Abandons the current trial, before its environment is removed. What is recorded later shows the
    * removal, and must not count as a broken promise. May be called from any thread.
    */
   public synchronized void abandon() {
@@ -151,10 +151,10 @@ public final class CertificationRun {
     if (trial.machine().isPresent() && lastMachine.isPresent()) {
       List<String> others = trial.machine().get().otherVersionsThan(lastMachine.get());
       if (!others.isEmpty()) {
-        // It is no trial of this certification, which may go on with the versions from before.
+        // The trial does not count; the certification can be resumed with the earlier versions.
         remove(run);
         throw new UnreadableEvidence(
-            "%s:1:1: it ran with %s as before; the versions from before, or another --folder"
+            "%s:1:1: this trial ran with %s as in earlier trials; restore the earlier versions, or use another --folder"
                 .formatted(run, String.join(", ", others)));
       }
     }
@@ -176,7 +176,7 @@ public final class CertificationRun {
         Files.delete(file);
       }
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot remove " + run, error);
+      throw new UncheckedIOException("could not remove " + run, error);
     }
   }
 }

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The folder of a certification, from which a later call goes on: {@code certification.json} has
+ * The folder of a certification, from which a later call resumes: {@code certification.json} has
  * the plan, {@code trials.jsonl} a line for each trial, {@code evidence} the run folders that are
  * kept. A line counts as soon as it is on the disk; one that a killed process left incomplete does
  * not.
@@ -43,7 +43,7 @@ public final class CertificationState implements AutoCloseable {
    */
   private static final String LOCK = "certification.lock";
 
-  /** The version of a file is no component of its record. */
+  /** The version of a file is not a component of its record. */
   private static final JsonMapper READER =
       StoredJson.LINES.rebuild().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
@@ -73,8 +73,8 @@ public final class CertificationState implements AutoCloseable {
     }
 
     /**
-     * Why {@code now} cannot go on here; empty if it can. Once all trials are played, any version
-     * of Ordeal may write the certificate again.
+     * Why {@code now} cannot resume here; empty if it can. Once all trials have run, any version of
+     * Ordeal may write the certificate again.
      */
     public Optional<String> refusalOf(CertificationPlan now) {
       return new Progress(plan, trials).hasEnded()
@@ -110,7 +110,9 @@ public final class CertificationState implements AutoCloseable {
         trials.add(READER.readValue(line, StoredTrial.class));
       } catch (JacksonException damaged) {
         throw new UnreadableEvidence(
-            "%s:%d:1: it is damaged: this is no trial".formatted(file, trials.size() + 1), damaged);
+            "%s:%d:1: the file is damaged: this line is not a valid trial"
+                .formatted(file, trials.size() + 1),
+            damaged);
       }
     }
     return trials;
@@ -122,7 +124,7 @@ public final class CertificationState implements AutoCloseable {
           Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
       return text.substring(0, text.lastIndexOf('\n') + 1);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + file, error);
+      throw new UncheckedIOException("could not read " + file, error);
     }
   }
 
@@ -163,12 +165,15 @@ public final class CertificationState implements AutoCloseable {
         throw failure;
       }
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write in " + folder, error);
+      throw new UncheckedIOException("could not write in " + folder, error);
     }
   }
 
   private static void acquire(FileChannel lock, Path folder) throws IOException {
-    String message = folder + ":1:1: another process is playing trials there";
+    String message =
+        folder
+            + ":1:1: another process is running trials in this folder; wait for it, or use another"
+            + " --folder";
     try {
       if (lock.tryLock() == null) {
         throw new UnreadableEvidence(message);
@@ -181,11 +186,13 @@ public final class CertificationState implements AutoCloseable {
   private static void writePlan(Path folder, CertificationPlan plan) throws IOException {
     if (isIn(folder)) {
       throw new UnreadableEvidence(
-          folder + ":1:1: another process has begun a certification there");
+          folder
+              + ":1:1: another process has started a certification in this folder; use another"
+              + " --folder");
     }
     if (!completeLines(folder.resolve(TRIALS)).isEmpty()) {
       throw new UnreadableEvidence(
-          "%s:1:1: these trials belong to a %s that is missing; another --folder"
+          "%s:1:1: the %s of these trials is missing; restore it, or use another --folder"
               .formatted(folder.resolve(TRIALS), PLAN));
     }
     for (TestedFile file : plan.files()) {
@@ -234,7 +241,7 @@ public final class CertificationState implements AutoCloseable {
       writeAll(lines, StoredJson.LINES.writeValueAsString(trial) + "\n");
       trials.add(trial);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write in " + folder, error);
+      throw new UncheckedIOException("could not write in " + folder, error);
     }
   }
 
@@ -255,7 +262,7 @@ public final class CertificationState implements AutoCloseable {
     return new Content(plan, trials);
   }
 
-  /** All trials so far, in the order in which they were played. */
+  /** All trials so far, in the order in which they ran. */
   public List<StoredTrial> trials() {
     return List.copyOf(trials);
   }
@@ -265,7 +272,7 @@ public final class CertificationState implements AutoCloseable {
     try {
       Files.writeString(folder.resolve(INSTRUMENT), withVersion(error));
     } catch (IOException unwritable) {
-      throw new UncheckedIOException("cannot write in " + folder, unwritable);
+      throw new UncheckedIOException("could not write in " + folder, unwritable);
     }
   }
 
@@ -282,7 +289,7 @@ public final class CertificationState implements AutoCloseable {
     try (lock) {
       lines.close();
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot close " + folder, error);
+      throw new UncheckedIOException("could not close " + folder, error);
     }
   }
 }

@@ -44,7 +44,7 @@ public final class JoinedShards {
           .differenceFrom(plan)
           .ifPresent(difference -> {
             throw new UnreadableEvidence(
-                "%s:1:1: it does not belong to %s: %s"
+                "%s:1:1: cannot merge this shard with %s: %s"
                     .formatted(folder, folders.getFirst(), difference));
           });
       List<StoredTrial> trials = new ArrayList<>();
@@ -62,7 +62,8 @@ public final class JoinedShards {
         Path other = recorded.put(name, folder);
         if (other != null) {
           throw new UnreadableEvidence(
-              "%s:1:1: its trial of %s is in %s too".formatted(folder, name, other));
+              "%s:1:1: the trial of %s is also in %s; name each shard only once"
+                  .formatted(folder, name, other));
         }
         trials.add(trial.on(machine));
       }
@@ -85,7 +86,7 @@ public final class JoinedShards {
     List<String> others = one.otherVersionsThan(other);
     if (!others.isEmpty()) {
       throw new UnreadableEvidence(
-          "%s:1:1: it ran with %s as the other shards; merge shards of the same versions"
+          "%s:1:1: this shard ran with %s as in the other shards; merge only shards with the same versions"
               .formatted(folder, String.join(", ", others)));
     }
   }
@@ -127,7 +128,7 @@ public final class JoinedShards {
             }
           }
         } catch (IOException error) {
-          throw new UncheckedIOException("cannot copy " + from, error);
+          throw new UncheckedIOException("could not copy " + from, error);
         }
       }
     }

@@ -35,7 +35,7 @@ public final class KeptRuns {
 
   /**
    * Lost writes and split brain in the trial of a run folder. What was seen in an attempt that was
-   * cut off counts too: playing the trial again must not hide it.
+   * cut off counts too: running the trial again must not hide it.
    */
   public static Safety safety(Path run) {
     Safety last = safetyOfAttempt(run);
@@ -74,7 +74,7 @@ public final class KeptRuns {
     return found.equals(Optional.of(sha256))
         ? run.changesOfAllFiles()
         : List.of(
-            "%s:1:1: its SHA256SUMS was changed: its hash is %s, the trial was recorded with %s"
+            "%s:1:1: SHA256SUMS was modified: its hash is %s, but the trial was recorded with %s"
                 .formatted(
                     run.path(), found.map(Sha256::brief).orElse("none"), Sha256.brief(sha256)));
   }
@@ -116,7 +116,7 @@ public final class KeptRuns {
       if (!world.equals(plan.world())) {
         throw Derivation.contradiction(
             place,
-            "the world of %s is %s, that of the plan %s"
+            "the world of %s is %s, but the plan has %s"
                 .formatted(run.path(), world, plan.world()));
       }
     }
@@ -129,7 +129,7 @@ public final class KeptRuns {
                       verdict.figures().stream().noneMatch(figure -> figure.value() == value)))) {
         throw Derivation.contradiction(
             place,
-            "%s is not as in %s"
+            "the verdict on %s differs from that in %s"
                 .formatted(verdict.promise(), run.path().resolve(RunFolder.VERDICT)));
       }
     }

@@ -44,7 +44,7 @@ public record Objective(
    *
    * @param name {@code writes-out}
    * @param terms in the scenario language, {@code { at-most: 30s }}
-   * @param bound in words
+   * @param bound as text
    * @param share the share of trials in which it holds; empty for every trial
    */
   public record Promised(String name, String terms, String bound, Optional<Double> share) {}

@@ -44,6 +44,7 @@ public final class ObjectiveChecks {
    */
   public static Scenario of(CertificationPlan plan, Path source) {
     return read(plan.promises())
-        .orElseThrow(() -> new UnreadableEvidence(source + ":1:1: its promises are not valid"));
+        .orElseThrow(
+            () -> new UnreadableEvidence(source + ":1:1: the promises in this file are not valid"));
   }
 }

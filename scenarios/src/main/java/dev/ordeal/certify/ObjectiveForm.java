@@ -25,33 +25,32 @@ final class ObjectiveForm {
       Field.optional(
           "environment",
           new EnvironmentShape(),
-          "The environment of all scenarios: a name, a file's path, or changes to one. Without it"
-              + " the scenarios' own.");
+          "The environment of all scenarios: a name, a file's path, or changes to one. Default:"
+              + " that of the scenarios.");
   static final Field<List<Located<String>>> SCENARIOS =
       Field.required(
           "scenarios",
           Shapes.oneOrMore("scenarios", Scalars.TEXT.located()),
-          "Scenario files, or names from `./ordeal list`; each is played as often as is planned.");
+          "Scenario files, or names from `./ordeal list`; each runs the planned number of trials.");
   static final Field<List<PromisedShare>> PROMISES =
-      Field.required("promises", new PromisesShape(), "What is to be shown.");
+      Field.required("promises", new PromisesShape(), "The promises to certify.");
   static final Field<Double> CONFIDENCE =
       Field.optional(
           "confidence",
           Scalars.PERCENT.that(
               confidence -> confidence >= 0.8 && confidence <= 0.9999,
-              "a confidence is from 80% to 99.99%",
-              "as 95%"),
-          "How sure the certificate is: 95% without this key.");
+              "the confidence must be between 80% and 99.99%",
+              "use a value such as 95%"),
+          "The statistical confidence level (default: 95%).");
   static final Field<Integer> MISSES =
       Field.optional(
           "misses-allowed",
           Scalars.count(0, MOST_MISSES),
-          "With more trials some may miss the promise, or say nothing: 0 without this key.");
+          "How many trials may break a promise or be inconclusive; a higher number needs more"
+              + " trials (default: 0).");
   static final Field<Duration> VALID_FOR =
       Field.optional(
-          "valid-for",
-          Scalars.DURATION,
-          "How long the certificate is valid: 90d without this key.");
+          "valid-for", Scalars.DURATION, "How long the certificate is valid (default: 90d).");
 
   static final Form FILE =
       Form.of(

@@ -46,8 +46,8 @@ public record ObjectiveOptions(
             } else {
               problems.add(
                   node.position(),
-                  "a promise is written with its bound",
-                  "as 'writes-out: { at-most: 30s, in: 99% }'");
+                  "a promise needs a bound",
+                  "write it as 'writes-out: { at-most: 30s, in: 99% }'");
             }
           });
     }
@@ -57,7 +57,9 @@ public record ObjectiveOptions(
         .findFirst()
         .ifPresent(twice ->
             problems.add(
-                twice.key().position(), "`" + twice.key().text() + "` is promised twice", ""));
+                twice.key().position(),
+                "`" + twice.key().text() + "` is promised twice",
+                "remove one --promise"));
     entries.add(
         new LocatedNode.Entry(
             key(ObjectiveForm.PROMISES), new LocatedNode.Mapping(new Position(option, 1, 1), all)));
@@ -67,7 +69,7 @@ public record ObjectiveOptions(
     return new LocatedNode.Mapping(new Position(option, 1, 1), entries);
   }
 
-  /** The text of an objective file that says the same. */
+  /** The text of an equivalent objective file. */
   String text() {
     return "objective: "
         + title()
@@ -92,7 +94,7 @@ public record ObjectiveOptions(
   }
 
   private LocatedNode.Entry entry(Field<?> field, String text) {
-    // The scenario is no option: it stands by itself.
+    // The scenario is a positional argument, not an option.
     String place = field.equals(ObjectiveForm.SCENARIOS) ? scenario : option(field);
     return new LocatedNode.Entry(
         key(field), new LocatedNode.Scalar(new Position(place, 1, 1), text, false));

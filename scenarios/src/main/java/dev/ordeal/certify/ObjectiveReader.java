@@ -52,7 +52,7 @@ public final class ObjectiveReader {
   }
 
   /**
-   * @param chosenEnvironment the name of the environment, or the whole path of its file, that
+   * @param chosenEnvironment the name of the environment, or the absolute path of its file, that
    *     replaces those of the objective and its scenarios
    */
   public ObjectiveReader(Path library, Optional<Located<String>> chosenEnvironment) {
@@ -111,7 +111,9 @@ public final class ObjectiveReader {
         && mapping.entry(SCENARIO).isPresent()
         && mapping.entry(OBJECTIVE.name()).isEmpty()) {
       return problems.none(
-          root.position(), "this is a scenario, not an objective", "a file that names it");
+          root.position(),
+          "this is a scenario, not an objective",
+          "use an objective file that lists it under `scenarios`");
     }
     Path folder =
         file.map(Path::toAbsolutePath)
@@ -144,14 +146,14 @@ public final class ObjectiveReader {
         ? Optional.of(objective)
         : problems.none(
             values.get().positionOf(PROMISES),
-            "%d trials are needed to show this".formatted(trials),
-            "a smaller share, a smaller confidence or fewer scenarios: at most %d trials"
+            "this objective needs %d trials".formatted(trials),
+            "the limit is %d, so lower `in` or `confidence`, or list fewer scenarios"
                 .formatted(Certification.MAX_TRIALS));
   }
 
   /**
-   * The scenario in a kept run as its certification played it, with the environment and the
-   * promises of the objective; empty if it has any problem.
+   * The scenario in a kept run as its certification ran it, with the environment and the promises
+   * of the objective; empty if it has any problem.
    *
    * @param file the copy of the scenario file in the run folder
    */
@@ -195,8 +197,8 @@ public final class ObjectiveReader {
           && read.stream().anyMatch(other -> other.name().equals(scenario.get().name()))) {
         problems.add(
             name.position(),
-            "there are two scenarios `" + scenario.get().name() + "`",
-            "files with different names");
+            "two scenarios are named `" + scenario.get().name() + "`",
+            "remove or rename one");
       }
       scenario.ifPresent(read::add);
     }
@@ -204,8 +206,8 @@ public final class ObjectiveReader {
         && read.stream().map(each -> environment(each.scenario())).distinct().count() > 1) {
       problems.add(
           values.positionOf(SCENARIOS),
-          "the scenarios have different environments, and a certificate is of one",
-          "the one for all of them under `environment`");
+          "the scenarios have different environments, but a certificate covers only one",
+          "set `environment` in the objective");
     }
     return read;
   }
@@ -237,8 +239,8 @@ public final class ObjectiveReader {
           name.position(),
           "there is no scenario `" + path + "`",
           Suggestion.nearest(path.replaceFirst("\\.ya?ml$", ""), known)
-              .map(near -> "meant `" + near + "`?")
-              .orElse("its path from the folder of this file, or a name from `./ordeal list`"));
+              .map(near -> "did you mean `" + near + "`?")
+              .orElse("use a path relative to this file, or a name from `./ordeal list`"));
     }
     return file;
   }
@@ -263,9 +265,8 @@ public final class ObjectiveReader {
     if (scenario.isPresent() && scenario.get().offset().isZero()) {
       return problems.none(
           scenario.get().position(),
-          "faults of this scenario always come at the same instant, so its trials show nothing of"
-              + " others",
-          "a scenario without `offset: none`");
+          "cannot certify a scenario whose faults always occur at the same time",
+          "remove `offset: none`");
     }
     return scenario;
   }
@@ -297,7 +298,7 @@ public final class ObjectiveReader {
                                 objective.positionOf(PROMISES),
                                 promises.stream().map(PromisedShare::entry).toList()))
                         .orElse(entry.value())));
-        // Says what the promises that were replaced are expected to do.
+        // It refers to the promises that were replaced.
         case "expected" -> {}
         default -> entries.add(entry);
       }
@@ -314,9 +315,8 @@ public final class ObjectiveReader {
         .forEach(promise ->
             problems.add(
                 promise.entry().key().position(),
-                "`" + promise.name() + "` is about reads, for which the proxy has no port",
-                "`ports: { reads: ... }` in the environment, or an objective without this"
-                    + " promise"));
+                "`" + promise.name() + "` is about reads, but the proxy has no read port",
+                "set `ports: { reads: ... }` in the environment, or remove this promise"));
   }
 
   private static List<Objective.Promised> promises(

@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 
 /**
  * An environment file beside an objective file. The scenarios, which may be elsewhere, need its
- * whole path.
+ * absolute path.
  */
 final class OwnEnvironment {
   private static final String BASED_ON = "based-on";
 
   private OwnEnvironment() {}
 
-  /** {@code environment} with the whole path of its file, if that is in {@code folder}. */
+  /** {@code environment} with the absolute path of its file, if that is in {@code folder}. */
   static LocatedNode withPath(LocatedNode environment, Path folder) {
     return switch (environment) {
       case LocatedNode.Scalar name ->

@@ -24,7 +24,7 @@ final class PlanConsistency {
         || plan.trials() > Certification.MAX_TRIALS
         || plan.shard().of() < 1
         || plan.promises().stream().allMatch(promise -> promise.share().isEmpty())) {
-      return Optional.of("it plans no valid trials");
+      return Optional.of("the plan has no valid trials");
     }
     return ofPromises(plan).or(() -> ofObjective(plan));
   }
@@ -49,17 +49,19 @@ final class PlanConsistency {
     List<Check> checks =
         ObjectiveChecks.read(plan.promises()).map(Scenario::promises).orElse(List.of());
     if (checks.size() != plan.promises().size()) {
-      return Optional.of("its promises are not valid");
+      return Optional.of("the planned promises are not valid");
     }
     for (int i = 0; i < checks.size(); i++) {
       PlannedPromise promise = plan.promises().get(i);
       if (!checks.get(i).bound().equals(promise.bound())) {
         return Optional.of(
-            "%s %s does not mean %s".formatted(promise.name(), promise.terms(), promise.bound()));
+            "%s %s does not match the recorded bound %s"
+                .formatted(promise.name(), promise.terms(), promise.bound()));
       }
       Optional<SamplingPlan> limits = limits(promise.share(), plan.confidence(), plan.trials());
       if (limits.isEmpty()) {
-        return Optional.of("%s trials cannot show %s".formatted(plan.trials(), promise.name()));
+        return Optional.of(
+            "%s trials are too few to show %s".formatted(plan.trials(), promise.name()));
       }
       if (!limits.get().equals(promise.plan())) {
         return Optional.of(
@@ -69,7 +71,7 @@ final class PlanConsistency {
     }
     return plan.inconclusiveLimit() == CertificationPlan.inconclusiveLimit(plan.promises())
         ? Optional.empty()
-        : Optional.of("its limit of inconclusive trials does not follow from its promises");
+        : Optional.of("the limit of inconclusive trials does not match the promises");
   }
 
   private static String text(SamplingPlan limits) {
@@ -80,10 +82,10 @@ final class PlanConsistency {
   private static Optional<String> ofObjective(CertificationPlan plan) {
     for (TestedFile file : plan.files()) {
       if (!Sha256.of(file.text().getBytes(StandardCharsets.UTF_8)).equals(file.sha256())) {
-        return Optional.of("its text of " + file.path() + " has another hash");
+        return Optional.of("the stored text of " + file.path() + " does not match its hash");
       }
     }
-    // The text that stands for options is no valid YAML if they have unusual characters.
+    // The text generated from options is not valid YAML if they have unusual characters.
     return plan.files().stream()
         .filter(file -> file.kind() == FileKind.OBJECTIVES)
         .findFirst()
@@ -91,7 +93,7 @@ final class PlanConsistency {
             LocatedYaml.read(file.path(), file.text(), new Problems())
                 .flatMap(root -> ObjectiveForm.FILE.readPartly(root, new Problems()))
                 .flatMap(objective -> difference(plan, objective, file))
-                .map(what -> "its plan differs from " + file.path() + " in " + what));
+                .map(what -> "the plan differs from " + file.path() + " in " + what));
   }
 
   private static Optional<String> difference(
@@ -128,7 +130,7 @@ final class PlanConsistency {
     if (!objective
         .get(ObjectiveForm.VALID_FOR, ObjectiveForm.USUAL_VALIDITY)
         .equals(plan.validFor())) {
-      return Optional.of("the time for which it is valid");
+      return Optional.of("the validity period");
     }
     if (file.path().replaceFirst(".*/", "").equals(TestedFiles.OBJECTIVE)) {
       // Made from options, whose title and scenario are not quoted.

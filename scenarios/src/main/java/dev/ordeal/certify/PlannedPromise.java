@@ -6,7 +6,7 @@ import java.util.Optional;
  * A promise with the limits that were fixed before the first trial.
  *
  * @param terms in the scenario language
- * @param bound in words
+ * @param bound as text
  * @param share the share of trials in which it is to hold; empty for every trial
  */
 public record PlannedPromise(

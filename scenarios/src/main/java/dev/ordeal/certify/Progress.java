@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the trials of a certification say so far. */
+/** The results of a certification's trials so far. */
 public final class Progress {
   private final CertificationPlan plan;
   private final SortedMap<String, TrialCount> counts = new TreeMap<>();
@@ -75,7 +75,7 @@ public final class Progress {
     return isDecided || hasTooManyInconclusive(scenario);
   }
 
-  /** Whether a scenario ended because its trials say too little. */
+  /** Whether a scenario ended because too many trials were inconclusive. */
   public boolean hasTooManyInconclusive(String scenario) {
     return plan.promises().stream()
         .anyMatch(promise -> count(scenario, promise).inconclusive() >= plan.inconclusiveLimit());

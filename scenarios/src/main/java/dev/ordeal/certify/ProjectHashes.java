@@ -109,7 +109,7 @@ public final class ProjectHashes {
     try {
       return Files.readAllBytes(file);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file, e);
+      throw new UncheckedIOException("could not read " + file, e);
     }
   }
 }

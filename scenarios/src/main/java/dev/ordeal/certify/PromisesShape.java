@@ -25,16 +25,16 @@ final class PromisesShape implements Shape<List<PromisedShare>> {
   private static final Shape<Double> SHARE =
       Scalars.PERCENT.that(
           share -> share >= LEAST && share < 1,
-          "trials can show a share from 50% to less than 100%",
-          "such as 99%, or no `in` for a promise that must hold in every trial");
+          "`in` must be at least 50% and less than 100%",
+          "use a value such as 99%, or omit `in` for a promise that must hold in every trial");
 
   @Override
   public Optional<List<PromisedShare>> read(LocatedNode node, Problems problems) {
     if (!(node instanceof LocatedNode.Mapping promises) || promises.entries().isEmpty()) {
       return problems.none(
           node.position(),
-          "promises are written with their names",
-          "as `writes-out: { at-most: 30s, in: 99% }`");
+          "expected a mapping of promises",
+          "write them as `writes-out: { at-most: 30s, in: 99% }`");
     }
     int before = problems.size();
     List<PromisedShare> read = new ArrayList<>();
@@ -46,8 +46,8 @@ final class PromisesShape implements Shape<List<PromisedShare>> {
         ? Optional.of(read)
         : problems.none(
             node.position(),
-            "no promise says in which share of trials it holds, so their number is unknown",
-            "`in: 99%` beside the bound of one");
+            "cannot compute the number of trials: no promise has `in`",
+            "add `in: 99%` to at least one");
   }
 
   private static PromisedShare promise(LocatedNode.Entry promise, Problems problems) {
@@ -68,7 +68,8 @@ final class PromisesShape implements Shape<List<PromisedShare>> {
   public SequencedMap<String, Object> schema() {
     SequencedMap<String, Object> share = new LinkedHashMap<>();
     share.put(
-        "description", "In which share of the trials at least; in every trial without this key.");
+        "description",
+        "The minimum percentage of trials in which the promise must hold (default: every trial).");
     share.putAll(SHARE.schema());
     SequencedMap<String, Object> promises = ofScenarios("promises");
     SequencedMap<String, Object> all = copy(promises.get("properties"));

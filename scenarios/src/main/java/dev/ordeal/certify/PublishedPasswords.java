@@ -7,8 +7,8 @@ import dev.ordeal.yaml.Problems;
 import java.util.List;
 
 /**
- * A certificate contains the environment file, and is published. So the file of a copy may name
- * variables and files with passwords, but not have passwords itself.
+ * A certificate contains the environment file, and is published. So the file of a Compose
+ * environment may refer to passwords, but must not contain them.
  */
 public final class PublishedPasswords {
   private PublishedPasswords() {}
@@ -25,7 +25,7 @@ public final class PublishedPasswords {
                         problems.add(
                             place,
                             "this password would be published in the certificate",
-                            "`${NAME}` for a variable, or `{ file: ... }`")));
+                            "use `${NAME}` to read it from a variable, or `{ file: ... }`")));
       }
     }
   }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The plan and the results of a signed certificate, computed again from its trials. A signature
- * only says who made the claims; this says that they follow from the data.
+ * only shows who made the claims; this shows that they follow from the data.
  *
  * @param derived equal to the signed results, except that the limits of quantiles are always
  *     one-sided
@@ -30,7 +30,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
   public static SignedResults of(Certification signed, Path file) {
     String place = file + ":1:1";
     if (signed.objectives().isEmpty()) {
-      throw Derivation.contradiction(place, "it plans no valid trials");
+      throw Derivation.contradiction(place, "the plan has no valid trials");
     }
     CertificationPlan plan = plan(signed);
     List<StoredTrial> trials =
@@ -65,7 +65,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
     return new SignedResults(plan, derived);
   }
 
-  /** All scenarios have the same promises, so those of the first one stand for all. */
+  /** All scenarios have the same promises, so those of the first one are used. */
   private static CertificationPlan plan(Certification signed) {
     Certification.Objective first = signed.objectives().getFirst();
     String scenario = first.promise().scenario();
@@ -109,7 +109,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
   private static Optional<String> difference(Certification signed, Derivation derived) {
     if (signed.objectives().size() != derived.objectives().size()
         || signed.inEveryTrial().size() != derived.inEveryTrial().size()) {
-      return Optional.of("its scenarios do not all have the same promises");
+      return Optional.of("the scenarios do not all have the same promises");
     }
     for (int i = 0; i < signed.objectives().size(); i++) {
       Certification.Objective stated = signed.objectives().get(i);
@@ -120,7 +120,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
               : stated.equals(computed);
       if (!isSame) {
         return Optional.of(
-            "what it states of %s does not follow from its trials, which give: %s (%s)"
+            "the stated result of %s does not match the trials, which give: %s (%s)"
                 .formatted(
                     stated.promise().name(),
                     CertificateText.result(computed.result()),
@@ -131,7 +131,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
       InEveryTrial computed = derived.inEveryTrial().get(i);
       if (!computed.equals(signed.inEveryTrial().get(i))) {
         return Optional.of(
-            "what it states of %s does not follow from its trials, which give: %s"
+            "the stated result of %s does not match the trials, which give: %s"
                 .formatted(computed.promise().name(), CertificateText.result(computed.result())));
       }
     }

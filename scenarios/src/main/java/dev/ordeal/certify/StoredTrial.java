@@ -17,9 +17,9 @@ import java.util.TreeMap;
  *     that was not broken is inconclusive
  * @param figures all known figures, by the name of their promise
  * @param seconds the time that it took, on the machine's clock
- * @param cutOff whether an earlier beginning of this trial was cut off, as by a power loss of the
- *     machine
- * @param machine on which it was played; empty if on the same as the trial before
+ * @param cutOff whether an earlier attempt at this trial was interrupted, for example by a power
+ *     loss of the machine
+ * @param machine on which it ran; empty if on the same as the trial before
  */
 public record StoredTrial(
     TrialRecord trial,
@@ -33,7 +33,7 @@ public record StoredTrial(
     figures = new TreeMap<>(figures);
   }
 
-  /** What this trial says of a promise. */
+  /** The outcome of a promise in this trial. */
   Outcome outcomeOf(String promise) {
     Found found = trial.promises().get(promise);
     if (found == null) {

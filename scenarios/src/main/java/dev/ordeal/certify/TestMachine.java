@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * The machine of a trial, and the versions of what ran on it.
  *
  * @param versions as in {@code run.json}
- * @param machine processors, memory, kernel; as in {@code run.json}
+ * @param machine CPUs, memory, kernel; as in {@code run.json}
  * @param agentTimingSeconds {@code ttl}, {@code loop_wait}, {@code retry_timeout}
  */
 public record TestMachine(

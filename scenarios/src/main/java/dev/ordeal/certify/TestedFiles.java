@@ -35,8 +35,8 @@ final class TestedFiles {
           .build();
 
   /**
-   * The compose file of a copy stands for passwords and for paths of one machine; the environment
-   * file, which is among the files too, names it.
+   * The Compose settings are omitted because they contain passwords and local paths; the
+   * environment file, which is among the files too, names it.
    */
   private interface WithoutCompose {
     @JsonIgnore

@@ -60,7 +60,7 @@ final class TrialConsistency {
             .map(Found::outcome)
             .reduce(trial.storyHeld() ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
     if (stored.storyHeld() != trial.storyHeld()) {
-      return Optional.of("contradicts itself on whether its steps were done");
+      return Optional.of("has conflicting records of whether its steps completed");
     }
     return worst == trial.outcome()
         ? Optional.empty()
@@ -95,10 +95,11 @@ final class TrialConsistency {
               .anyMatch(value -> figures.stream().noneMatch(figure -> figure.value() == value))) {
         return Optional.of("has two different figures for " + promise.name());
       }
-      // The words have a sentence for each promise that did not hold.
+      // The explanation has a sentence for each promise that did not hold.
       if (found.outcome() == Outcome.PASS
           && (" " + trial.words()).contains(" " + promise.name() + ": ")) {
-        return Optional.of("is recorded as held, but says why " + promise.name() + " did not hold");
+        return Optional.of(
+            "is recorded as held, but explains why " + promise.name() + " did not hold");
       }
     }
     return Optional.empty();
@@ -106,7 +107,7 @@ final class TrialConsistency {
 
   /**
    * A promise that held has its figure within the bounds. Most promises can also be broken for a
-   * reason that is no figure, but {@code writes-out} cannot.
+   * reason that is not a figure, but {@code writes-out} cannot.
    */
   private static boolean followsFromFigure(PlannedPromise promise, Found found, String unit) {
     boolean isOutage = promise.name().equals("writes-out");
@@ -127,10 +128,10 @@ final class TrialConsistency {
 
   private static Optional<String> ofSafety(TrialRecord trial, Safety safety) {
     if (understates(safety.lostWrites(), 0, trial.promises().get(Safety.LOST_WRITES))) {
-      return Optional.of("contradicts itself on lost writes");
+      return Optional.of("has conflicting records of lost writes");
     }
     return understates(safety.leaders(), 1, trial.promises().get(Safety.LEADERS))
-        ? Optional.of("contradicts itself on split brain")
+        ? Optional.of("has conflicting records of split brain")
         : Optional.empty();
   }
 

@@ -5,8 +5,7 @@ import dev.ordeal.checks.Outcome;
 /**
  * The trials of one promise by outcome.
  *
- * @param inconclusive the trials that say nothing of the promise, and those that could not be
- *     played
+ * @param inconclusive the trials with an inconclusive verdict, and those that could not run
  */
 public record TrialCount(int held, int misses, int inconclusive) {
   public static final TrialCount NONE = new TrialCount(0, 0, 0);

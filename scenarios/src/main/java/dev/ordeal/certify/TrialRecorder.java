@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Makes the stored lines of played trials. */
+/** Makes the stored lines of finished trials. */
 final class TrialRecorder {
   private static final String STORY = "story";
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -111,7 +111,7 @@ final class TrialRecorder {
 
   private static String explanation(FinishedTrial finished, List<Verdict> verdicts) {
     return finished.judgement().isEmpty()
-        ? "It could not be played: " + finished.failure()
+        ? "The trial could not run: " + finished.failure()
         : verdicts.stream()
             .filter(verdict -> verdict.outcome() != Outcome.PASS)
             .map(verdict -> verdict.promise() + ": " + verdict.words())

@@ -22,9 +22,9 @@ import java.util.Optional;
  * A trial without a recorded result. It may have a run folder already, if the process or the
  * machine ended in the middle of it.
  *
- * <p>Whether it is played again must not depend on whether it went well. So it counts if its
- * evidence is complete, or shows a broken promise already. Otherwise it is played again with the
- * same seed, once: what is cut off a second time is inconclusive.
+ * <p>Whether it is run again must not depend on whether it went well. So it counts if its evidence
+ * is complete, or shows a broken promise already. Otherwise it is run again with the same seed,
+ * once: what is cut off a second time is inconclusive.
  *
  * @param folder the run folder
  */
@@ -39,14 +39,12 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
     return Files.exists(aside());
   }
 
-  /** Where the evidence of the first beginning is kept. */
+  /** Where the evidence of the first attempt is kept. */
   Path aside() {
     return folder.resolveSibling(folder.getFileName() + ASIDE);
   }
 
-  /**
-   * The result that counts; empty if the trial is to be played, for which the folder is free then.
-   */
+  /** The result that counts; empty if the trial is to be run, in which case the folder is free. */
   Optional<FinishedTrial> result() {
     if (!Files.exists(folder)) {
       return Optional.empty();
@@ -54,7 +52,7 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
     dropUncountedEvents();
     Optional<Judgement> judgement = judge();
     if (judgement.isPresent() || wasCutOff()) {
-      String failure = judgement.isPresent() ? "" : "it was cut off twice";
+      String failure = judgement.isPresent() ? "" : "it was interrupted twice";
       return Optional.of(new FinishedTrial(set, seed, folder, judgement, failure));
     }
     putAside();
@@ -78,11 +76,11 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
         Files.createDirectories(aside());
       }
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot move " + folder, error);
+      throw new UncheckedIOException("could not move " + folder, error);
     }
   }
 
-  /** Lost writes and split brain in the trial, after it was played. */
+  /** Lost writes and split brain in the trial, after it has run. */
   Safety safety() {
     return KeptRuns.safety(folder);
   }
@@ -95,7 +93,7 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
         Files.writeString(folder.resolve(COUNTED), Long.toString(Files.size(events)));
       }
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write in " + folder, error);
+      throw new UncheckedIOException("could not write in " + folder, error);
     }
   }
 
@@ -109,7 +107,7 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
       Files.delete(counted);
       new RunFolder(folder).seal();
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write in " + folder, error);
+      throw new UncheckedIOException("could not write in " + folder, error);
     }
   }
 

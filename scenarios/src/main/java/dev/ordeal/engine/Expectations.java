@@ -16,7 +16,7 @@ final class Expectations {
   private static final StepResult KEY_NOT_READ =
       new Unknown("the leader key could not be read from the store");
   private static final StepResult NO_EARLIER_LEADER =
-      new Unknown("no earlier leader was seen to compare with");
+      new Unknown("no earlier leader was observed for comparison");
   private final RunContext run;
   private final TargetResolver resolver;
 
@@ -46,7 +46,7 @@ final class Expectations {
 
   /** A state that a step waits for. */
   interface Condition {
-    /** Looks once. */
+    /** Checks once. */
     StepResult check();
   }
 
@@ -75,7 +75,7 @@ final class Expectations {
         .filter(node -> !resolver.isUnderFault(node))
         .findFirst()
         .<StepResult>map(node -> new Unknown("the server of " + node + " did not answer in time"))
-        .orElse(new Missed(found + " replicas streamed"));
+        .orElse(new Missed(found + " replicas were streaming"));
   }
 
   private StepResult silentLeader(NodeName leader) {

@@ -101,7 +101,7 @@ final class FaultInjector {
           fault.targets(),
           isSkipped ? FaultMark.HEALED : FaultMark.FAILED,
           "",
-          (isSkipped ? "left out: " : "could not be applied: ") + EvidenceText.of(failure));
+          (isSkipped ? "skipped: " : "could not be applied: ") + EvidenceText.of(failure));
       if (isSkipped) {
         skipped.add(planned);
       }

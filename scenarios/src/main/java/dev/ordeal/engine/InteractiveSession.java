@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plays single steps on a running environment, as a scenario would, without load, sensors or
+ * Runs single steps on a running environment, as a scenario would, without load, sensors or
  * verdicts; the marks of each fault go to the recorder. Only {@link #interrupt} may be called while
- * a step is being played.
+ * a step is running.
  */
 public final class InteractiveSession implements AutoCloseable {
   private final RunContext run;
@@ -30,7 +30,7 @@ public final class InteractiveSession implements AutoCloseable {
   }
 
   /**
-   * The step in {@code text}; empty if it is invalid or does not fit this environment.
+   * The step in {@code text}; empty if it is invalid or is not valid in this environment.
    *
    * @param file the name of the text in problems
    */
@@ -38,7 +38,7 @@ public final class InteractiveSession implements AutoCloseable {
     return reader.read(file, text, problems);
   }
 
-  /** Plays the step and returns when its faults have taken effect or failed. */
+  /** Runs the step and returns when its faults have taken effect or failed. */
   public void run(Step step) {
     steps.run(step);
     steps.injector().awaitEffectChecks();

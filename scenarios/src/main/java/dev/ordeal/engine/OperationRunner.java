@@ -163,7 +163,7 @@ final class OperationRunner {
         resolver
             .awaitLeader()
             .orElseThrow(
-                () -> new UnresolvedTarget("no node holds the leader key, so none can hand over"));
+                () -> new UnresolvedTarget("cannot switch over: no node holds the leader key"));
     Optional<NodeName> candidate = Optional.empty();
     if (action.to().isPresent()) {
       candidate = Optional.of(one(resolver.afterElection(), action.to().get()));
@@ -179,7 +179,7 @@ final class OperationRunner {
   private static NodeName one(TargetResolver resolver, Target target) throws UnresolvedTarget {
     List<NodeName> nodes = resolver.nodes(target);
     if (nodes.size() != 1) {
-      throw new UnresolvedTarget("expected one node, not " + nodes.size());
+      throw new UnresolvedTarget("the target must match one node, but matches " + nodes.size());
     }
     return nodes.getFirst();
   }

@@ -21,18 +21,18 @@ final class RowCollector {
   }
 
   /**
-   * Writers whose rows cannot be read are left out; checks on them are then inconclusive instead of
+   * Writers whose rows cannot be read are omitted; checks on them are then inconclusive instead of
    * passing.
    */
   void collect(Optional<NodeName> leader, List<String> writers) {
     if (leader.isEmpty()) {
-      note("no node held the leader key, so the final rows were not read");
+      note("could not read the final rows: no node held the leader key");
       return;
     }
     for (String writer : writers) {
       Optional<Rows> rows = probes.rows(leader.get(), writer, LIMIT);
       if (rows.isEmpty()) {
-        note("the rows of " + writer + " on " + leader.get() + " could not be read");
+        note("could not read the rows of writer " + writer + " on " + leader.get());
         return;
       }
       recorder.record(

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What all parts of a run share: where it takes place, where its events go, and what these have
- * told so far.
+ * What all parts of a run share: where it takes place, where its events go, and the state derived
+ * from them.
  */
 record RunContext(
     World world,

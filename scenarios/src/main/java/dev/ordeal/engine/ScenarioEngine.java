@@ -13,9 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Plays one scenario on one environment: start, warm up, steps, heal everything, settle, collect.
- * It uses only the ports of the environment and reports only through events. An instance plays
- * once.
+ * Runs one scenario on one environment: start, warm up, steps, heal everything, settle, collect. It
+ * uses only the ports of the environment and reports only through events. An instance runs once.
  */
 public final class ScenarioEngine {
   private final RunContext run;
@@ -43,15 +42,15 @@ public final class ScenarioEngine {
   public interface Preparation {
     void prepare(Environment environment);
 
-    /** Whether the cluster goes on from an earlier trial, so that a short warm-up will do. */
+    /** Whether the cluster is reused from an earlier trial, so that a short warm-up is enough. */
     default boolean isClusterWarm() {
       return false;
     }
   }
 
   /**
-   * Plays the scenario and always leaves the environment healed; closing the environment is up to
-   * the caller. The evidence says whether the run was completed.
+   * Runs the scenario and always leaves the environment healed; closing the environment is up to
+   * the caller. The evidence records whether the run was completed.
    *
    * @throws RuntimeException when Ordeal itself failed; the evidence is closed all the same
    */
@@ -73,8 +72,8 @@ public final class ScenarioEngine {
   }
 
   /**
-   * The time from the warm-up to the first step, drawn from the seed of {@code world}: trials have
-   * to hit every part of an agent's cycle.
+   * The time from the warm-up to the first step, derived from the seed of {@code world}: trials
+   * have to hit every part of an agent's cycle.
    */
   public static Duration offset(Scenario scenario, World world) {
     return ScenarioRunner.randomDuration(Duration.ZERO, scenario.offset(), world.random("offset"));
@@ -85,7 +84,7 @@ public final class ScenarioEngine {
     try {
       logs.ifPresent(run.environment()::collectLogs);
     } catch (RuntimeException unreadable) {
-      run.note("the logs were not kept: " + EvidenceText.of(unreadable));
+      run.note("could not save the logs: " + EvidenceText.of(unreadable));
     }
   }
 

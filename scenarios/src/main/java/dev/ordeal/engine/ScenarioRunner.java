@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Runs a scenario on a ready environment: warm up, steps, heal everything, settle, collect. An
- * instance plays once.
+ * instance runs once.
  */
 final class ScenarioRunner {
   private static final Duration SENSORS_READY_LIMIT = Duration.ofSeconds(10);
@@ -86,7 +86,7 @@ final class ScenarioRunner {
     }
     Moment loadStarted = run.world().monotonic();
     workload.start(scenario.plan().nodes());
-    // Opening all client sessions at once briefly takes processor time from the sensors.
+    // Opening all client sessions at once briefly takes CPU time from the sensors.
     run.sensorReadiness().reset();
     awaitSensors();
     enter(Phase.WARM_UP);
@@ -108,7 +108,7 @@ final class ScenarioRunner {
     return rest.isNegative() ? Duration.ZERO : rest;
   }
 
-  /** Goes on after the time limit: sensors that are not ready make checks inconclusive later. */
+  /** Continues after the time limit: sensors that are not ready make checks inconclusive later. */
   private void awaitSensors() {
     run.interruption()
         .await(
@@ -162,7 +162,7 @@ final class ScenarioRunner {
   }
 
   /**
-   * Collects what only the running environment can tell, and stops load and sensors.
+   * Collects the data that needs a running environment, and stops load and sensors.
    *
    * @return why the run was aborted, which may happen even now; empty if it was not
    */

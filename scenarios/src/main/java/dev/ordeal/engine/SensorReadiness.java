@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Tells when the sensors sample at their intended rate. Warm-up starts only then, and earlier
+ * Detects when the sensors sample at their intended rate. Warm-up starts only then, and earlier
  * events are not judged by these sensors.
  */
 final class SensorReadiness implements Consumer<Event> {
@@ -40,7 +40,7 @@ final class SensorReadiness implements Consumer<Event> {
     }
   }
 
-  /** Starts counting steady samples anew. */
+  /** Restarts the count of steady samples. */
   synchronized void reset() {
     commits.values().forEach(counter -> counter.steadySamples = 0);
   }

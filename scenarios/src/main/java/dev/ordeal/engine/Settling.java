@@ -51,8 +51,8 @@ final class Settling {
   }
 
   /**
-   * Waits for at most {@code limit}. A failure says what was missing, and in how many of all
-   * checks, which tells intermittent from permanent conditions.
+   * Waits for at most {@code limit}. A failure reports what was missing, and in how many of all
+   * checks, which distinguishes intermittent from permanent conditions.
    */
   StepResult settle(Duration limit) {
     missed.clear();
@@ -65,7 +65,7 @@ final class Settling {
     String detail = " within " + DurationText.of(limit) + ": " + missedCounts();
     // With the missing answers the environment might have passed enough checks.
     return steady + unanswered >= Math.min(STEADY_CHECKS, checks) && unanswered > 0
-        ? new Unknown("not observed to settle" + detail)
+        ? new Unknown("could not confirm that the cluster settled" + detail)
         : new Missed("not settled" + detail);
   }
 
@@ -92,7 +92,7 @@ final class Settling {
             .map(
                 entry -> entry.getKey() + " (in " + entry.getValue() + " of " + checks + " checks)")
             .collect(Collectors.joining(", "));
-    return steady == 0 ? counts : counts + "; nothing in the last " + steady + " checks";
+    return steady == 0 ? counts : counts + "; the last " + steady + " checks passed";
   }
 
   private StepResult check() {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +23,10 @@ import java.util.stream.Stream;
  */
 record StepNotDone(
     long sinceNs, long atNs, boolean isSkipped, List<String> targets, String detail) {
-  private static final String LEFT_OUT = "left out ";
+  private static final String SKIPPED = "skipped ";
+
+  /** The note for a skipped step; evidence of older releases has the second form. */
+  private static final Pattern SKIPPED_NOTE = Pattern.compile("(skipped|left out) `");
 
   StepNotDone {
     targets = List.copyOf(targets);
@@ -30,7 +34,7 @@ record StepNotDone(
 
   /** The text of the note for a skipped step. */
   static String skipped(Step step, String why) {
-    return "%s`%s`: %s".formatted(LEFT_OUT, step.text(), why);
+    return "%s`%s`: %s".formatted(SKIPPED, step.text(), why);
   }
 
   /** All deviations of a run in chronological order. */
@@ -38,7 +42,7 @@ record StepNotDone(
     Stream<StepNotDone> steps =
         evidence
             .of(Event.Note.class)
-            .filter(note -> note.words().startsWith(LEFT_OUT))
+            .filter(note -> SKIPPED_NOTE.matcher(note.words()).lookingAt())
             .map(note -> new StepNotDone(note.atNs(), note.atNs(), true, List.of(), note.words()));
     return Stream.concat(faults(evidence).stream().flatMap(Marked::notDone), steps)
         .sorted(Comparator.comparingLong(StepNotDone::atNs))

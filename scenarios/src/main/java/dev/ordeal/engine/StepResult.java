@@ -12,7 +12,7 @@ sealed interface StepResult {
   /** Another state was observed, which {@code detail} describes. */
   record Missed(String detail) implements StepResult {}
 
-  /** The state could not be observed; {@code detail} says which answer is missing. */
+  /** The state could not be observed; {@code detail} names which answer is missing. */
   record Unknown(String detail) implements StepResult {}
 
   static StepResult met() {
@@ -23,7 +23,7 @@ sealed interface StepResult {
     return this instanceof Met;
   }
 
-  /** The same result with changed words. */
+  /** The same result with a changed detail. */
   default StepResult withDetail(UnaryOperator<String> change) {
     return switch (this) {
       case Met met -> met;

@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Plays single steps on a running environment, with all that their faults and operations need until
- * they have ended.
- */
+/** Runs single steps on a running environment and owns the tasks of their faults and operations. */
 final class StepRunner implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private final RunContext run;
@@ -31,7 +28,7 @@ final class StepRunner implements AutoCloseable {
   private final Expectations expectations;
 
   /**
-   * @param sensors raise their rate with each fault; empty if none watch
+   * @param sensors raise their rate with each fault; empty if there are none
    * @param skipsMissingTargets whether a step without a matching target is skipped; otherwise it is
    *     marked as failed
    */
@@ -62,7 +59,7 @@ final class StepRunner implements AutoCloseable {
   }
 
   /**
-   * Plays the step.
+   * Runs the step.
    *
    * @return the result of its expectation; met if the step expects nothing. A fault that could not
    *     be applied is recorded by its mark only, and the next step follows.

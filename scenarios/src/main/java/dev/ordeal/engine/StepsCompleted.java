@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Theorem: everything that the steps expect happened in time, and the environment settled after
+ * Checks that everything that the steps expect happened in time, and the environment settled after
  * healing.
  *
  * <p>Inconclusive if a fault could not be applied, had no observed effect or could not be healed,
@@ -111,14 +111,12 @@ public record StepsCompleted() implements Check {
     if (ends.isEmpty()) {
       return verdict(
           Outcome.INCONCLUSIVE,
-          "The run has no end; Ordeal was killed or could not write.",
+          "The run did not finish: Ordeal was killed or could not write the evidence.",
           List.of());
     }
     if (!ends.getLast().completed()) {
       return verdict(
-          Outcome.INCONCLUSIVE,
-          "The run was cut short: " + ends.getLast().reason() + ".",
-          List.of());
+          Outcome.INCONCLUSIVE, "The run was aborted: " + ends.getLast().reason() + ".", List.of());
     }
     return verdict(Outcome.PASS, "None of the " + steps + " steps failed.", List.of());
   }

@@ -9,20 +9,20 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.language.StepAction.Part;
 import dev.ordeal.language.Target;
 import dev.ordeal.language.Target.RoleWord;
+import dev.ordeal.language.TargetSyntax;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.random.RandomGenerator;
 
 /**
  * Resolves targets to the members that match them now. Members are names of nodes, store members
- * and proxies, and {@link Link#CLIENTS}; if one of several is wanted, it is drawn at random.
+ * and proxies, and {@link Link#CLIENTS}; if one of several is wanted, it is chosen at random.
  */
 final class TargetResolver {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
@@ -312,16 +312,6 @@ final class TargetResolver {
   }
 
   private static UnresolvedTarget noMatch(Target target) {
-    return new UnresolvedTarget("no member matches `" + words(target) + "` now");
-  }
-
-  private static String words(Target target) {
-    return switch (target) {
-      case Target.Named named -> named.name();
-      case Target.ByFault reference -> reference.type().targetsWord().orElseThrow();
-      case Target.ByRole role -> role.role().name().toLowerCase(Locale.ROOT).replace('_', '-');
-      case Target.Group group ->
-          String.join(", ", group.members().stream().map(TargetResolver::words).toList());
-    };
+    return new UnresolvedTarget("no running member matches `" + TargetSyntax.written(target) + "`");
   }
 }

@@ -1,4 +1,4 @@
-/** Plays scenarios on an environment and judges the evidence. Uses ports, never containers. */
+/** Runs scenarios on an environment and judges the evidence. Uses ports, never containers. */
 @NullMarked
 package dev.ordeal.engine;
 

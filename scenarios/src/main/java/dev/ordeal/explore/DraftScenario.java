@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /**
  * A generated scenario that can still be changed, for instance shrunk. It has the parts of a
- * scenario file, so that every result can be played as one.
+ * scenario file, so that every result can be run as one.
  *
  * @param environment the name of an environment
  * @param workload as under {@code workload} in a file

@@ -26,13 +26,13 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Plays random schedules on all cores until one breaks a promise, a limit is reached, or the user
- * interrupts. One in a hundred is played twice: the same seed must give the same evidence.
+ * Runs random schedules on all cores until one breaks a promise, a limit is reached, or the user
+ * interrupts. One in a hundred is run twice: the same seed must give the same evidence.
  */
 public final class Exploration {
   private static final int REPEAT_EVERY = 100;
 
-  /** The promise that is reported as broken if the second play gave other evidence. */
+  /** The promise that is reported as broken if the second run gave other evidence. */
   static final String SAME_AGAIN = "same-evidence-again";
 
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
@@ -64,9 +64,9 @@ public final class Exploration {
    * @param runs the maximum number of schedules in this call
    * @param time the time limit of this call; empty for none
    * @param shard the number of this shard, from 1 to {@code shards}
-   * @param jobs the number of schedules played in parallel
-   * @param keepsGoing whether it goes on after a broken promise
-   * @param shrinkingLimit the maximum number of plays for shrinking one schedule
+   * @param jobs the number of schedules run in parallel
+   * @param keepsGoing whether it continues after a broken promise
+   * @param shrinkingLimit the maximum number of simulations for shrinking one schedule
    * @param folder the folder for the state and the results
    */
   public record Settings(
@@ -92,7 +92,7 @@ public final class Exploration {
   /**
    * The progress of an exploration.
    *
-   * @param simulations the number of plays, including those with added faults
+   * @param simulations the number of simulations, including those with added faults
    * @param states the number of distinct states of the cluster
    */
   public record Progress(
@@ -121,7 +121,7 @@ public final class Exploration {
 
   /**
    * Writes the final schedule of {@code seed} into {@code folder} and returns the file. The
-   * schedule is played, since the times of added faults depend on its play.
+   * schedule is simulated, since the times of added faults depend on the run.
    */
   public static Path writeScenario(List<String> environments, long seed, Path folder) {
     Path file = folder.resolve("drawn-" + seed + ".yaml");
@@ -143,11 +143,11 @@ public final class Exploration {
       Files.createDirectories(file.toAbsolutePath().getParent());
       Files.writeString(file, text);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file, e);
+      throw new UncheckedIOException("could not write " + file, e);
     }
   }
 
-  /** Stops after the schedules that are being played. Thread-safe. */
+  /** Stops after the schedules that are running. Thread-safe. */
   public void interrupt() {
     interrupted = true;
   }
@@ -215,7 +215,14 @@ public final class Exploration {
     Optional<Verdict> broken = run.worst();
     Optional<ExplorationState.Found> shrunk = Optional.empty();
     if (!same) {
-      shrunk = Optional.of(keep(draft, seed, SAME_AGAIN, "Two runs of one seed differ.", seed));
+      shrunk =
+          Optional.of(
+              keep(
+                  draft,
+                  seed,
+                  SAME_AGAIN,
+                  "Two runs with the same seed gave different evidence.",
+                  seed));
     } else if (broken.isPresent()) {
       shrunk = Optional.of(shrink(draft, seed, broken.get()));
     }

@@ -21,13 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param environments the environments of the schedules; with another list the seeds give other
  *     schedules
  * @param first the first seed of the exploration
- * @param next the next seed; no later one was played
+ * @param next the next seed; no later one was run
  * @param shard the shard of all seeds, such as {@code 2/8}, or {@code 1/1} for all; after a merge
  *     several
  * @param runs the number of generated schedules
- * @param plays the number of plays: one for each generated schedule, and one for each added fault
+ * @param plays the number of simulations: one for each generated schedule, and one for each added
+ *     fault
  * @param unsaid the number of schedules with an inconclusive promise
- * @param repeated the number of schedules that were played twice with the same evidence
+ * @param repeated the number of schedules that were run twice with the same evidence
  * @param seconds the time spent, on the machine's clock
  * @param states hashes of the distinct states of the cluster
  * @param rules the number of schedules in which each rule of the agents' policy was applied
@@ -105,7 +106,7 @@ public record ExplorationState(
           StandardCopyOption.ATOMIC_MOVE,
           StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + folder.resolve(FILE), e);
+      throw new UncheckedIOException("could not write " + folder.resolve(FILE), e);
     }
   }
 

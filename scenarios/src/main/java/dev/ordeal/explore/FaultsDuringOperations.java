@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Operations with faults while they run: a leader that is handing over or restarting is in a state
- * that faults at other times never hit.
+ * Operations with faults while they run: a leader that is switching over or restarting is in a
+ * state that faults at other times never hit.
  */
 final class FaultsDuringOperations implements ScheduleKind {
   private static final int MOST_OPERATIONS = 3;

@@ -8,7 +8,7 @@ import dev.ordeal.trials.Simulation;
 import java.util.List;
 
 /**
- * The times of a play's steps and turning points, in nanoseconds since its start.
+ * The times of a run's steps and turning points, in nanoseconds since its start.
  *
  * @param turningPoints when agents changed something during the fault phase
  * @param faultsFrom the start of the fault phase

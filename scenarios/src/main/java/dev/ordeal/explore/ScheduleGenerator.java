@@ -50,7 +50,7 @@ final class ScheduleGenerator {
   }
 
   /**
-   * A generated schedule that has not been played yet.
+   * A generated schedule that has not been run yet.
    *
    * @param targetedFaults the maximum number of faults to add where an agent changes something
    */
@@ -149,8 +149,8 @@ final class ScheduleGenerator {
   }
 
   /**
-   * A leader that leads for longer than this has renewed its lease and had a cycle to write {@code
-   * history}.
+   * A node that has been the leader for longer than this has renewed its lease and had a cycle to
+   * write {@code history}.
    */
   private static String longerThanALease(EnvironmentPlan plan) {
     Duration cycles = plan.agent().loopWait().multipliedBy(2);

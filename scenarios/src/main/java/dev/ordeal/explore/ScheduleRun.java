@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The result of playing a schedule once.
+ * The result of running a schedule once.
  *
  * @param broken the verdicts of broken promises
  * @param conclusive whether every promise could be judged
@@ -73,7 +73,7 @@ record ScheduleRun(
         .or(() -> broken.stream().findFirst());
   }
 
-  /** Whether both plays gave the same evidence and the same verdicts of broken promises. */
+  /** Whether both runs gave the same evidence and the same verdicts of broken promises. */
   boolean isSameAs(ScheduleRun other) {
     return events.equals(other.events) && broken.equals(other.broken);
   }

@@ -46,12 +46,12 @@ final class ScheduleShrinker {
   /**
    * A schedule and the seed with which it breaks the promise.
    *
-   * @param simulations the number of plays needed
+   * @param simulations the number of simulations needed
    */
   record Shrunk(DraftScenario draft, long seed, int simulations) {}
 
   /**
-   * The smallest schedule found within {@code maxSimulations} plays.
+   * The smallest schedule found within {@code maxSimulations} simulations.
    *
    * @param draft a schedule that breaks {@code promise} with {@code seed}
    */

@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The final schedule of a seed, with the faults that were added after its first play, and its last
- * play.
+ * The final schedule of a seed, with the faults that were added after its first run, and its last
+ * run.
  *
- * @param simulations the number of plays: one for the generated schedule, and one for each added
+ * @param simulations the number of runs: one for the generated schedule, and one for each added
  *     fault
  */
 record SeedRun(DraftScenario draft, ScheduleRun run, int simulations) {
   /**
-   * Plays the schedule. While every promise holds, it adds targeted faults, up to the schedule's
-   * number, and plays it again after each.
+   * Runs the schedule. While every promise holds, it adds targeted faults, up to the schedule's
+   * number, and runs it again after each.
    *
    * @param seed the seed of the simulated world
    */

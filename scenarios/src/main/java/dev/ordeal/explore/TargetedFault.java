@@ -9,9 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Adds a fault to a played schedule, close to an instant at which an agent changed something. Since
- * the same seed gives the same play up to this fault, it hits states that random times practically
- * never do, such as the middle of a promotion or a response in transit.
+ * Adds a fault to a schedule that has run, close to an instant at which an agent changed something.
+ * Since the same seed gives the same run up to this fault, it hits states that random times
+ * practically never do, such as the middle of a promotion or a response in transit.
  */
 final class TargetedFault {
   private static final List<FaultKind> KINDS =
@@ -34,7 +34,7 @@ final class TargetedFault {
 
   private TargetedFault() {}
 
-  /** The schedule with an added fault; empty if the play had no turning point. */
+  /** The schedule with an added fault; empty if the run had no turning point. */
   static Optional<DraftScenario> addTo(
       DraftScenario draft, RunTimeline timeline, RandomSteps randomSteps) {
     SortedMap<String, List<TurningPoint>> byKind = new TreeMap<>();
@@ -62,8 +62,8 @@ final class TargetedFault {
   }
 
   /**
-   * The kinds that fit the schedule, which may have faults either of agents or of guardians; if it
-   * has neither, the choice is random.
+   * The kinds that are compatible with the schedule, which may have faults either of agents or of
+   * guardians; if it has neither, the choice is random.
    */
   private static List<FaultKind> allowedKinds(DraftScenario draft, RandomSteps randomSteps) {
     boolean agents = draft.steps().stream().anyMatch(step -> step.targetsPart("agent"));
@@ -77,7 +77,7 @@ final class TargetedFault {
   }
 
   /**
-   * The schedule with {@code fault} at {@code atNanos} of its play. Later steps keep their times if
+   * The schedule with {@code fault} at {@code atNanos} of its run. Later steps keep their times if
    * possible.
    */
   static DraftScenario with(

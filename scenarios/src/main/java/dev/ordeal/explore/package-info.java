@@ -1,7 +1,6 @@
 /**
- * Plays random fault schedules in simulation, and shrinks one that breaks a promise to its
- * essential steps. Uses the engine and the layers below it; only the command line uses this
- * package.
+ * Runs random fault schedules in simulation, and shrinks one that breaks a promise to its essential
+ * steps. Uses the engine and the layers below it; only the command line uses this package.
  */
 @NullMarked
 package dev.ordeal.explore;

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record RunBesideEngine(
     Scenario scenario, Path file, Optional<String> environment, Optional<String> agent, long seed) {
   /**
-   * Plays the scenario.
+   * Runs the scenario.
    *
    * @param folder the run folder, empty
    * @throws EnvironmentFailed when there is no evidence, with the reason
@@ -40,7 +40,7 @@ record RunBesideEngine(
         take(arrival, folder);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + folder, e);
+      throw new UncheckedIOException("could not write " + folder, e);
     }
     var run = new RunFolder(folder);
     Evidence evidence = run.read();

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.DynamicTest;
  * removed by {@link #close}, which must be called after the last test.
  *
  * <p>Where this process cannot reach the engine's containers, as in a CI job that is a container
- * itself, each scenario is played in Ordeal's image beside them, and its run folder copied back.
+ * itself, each scenario is run in Ordeal's image beside them, and its run folder copied back.
  */
 public final class ScenarioTests implements AutoCloseable {
   private final Path runs;
@@ -116,8 +116,8 @@ public final class ScenarioTests implements AutoCloseable {
   }
 
   /**
-   * The same tests on another environment than the scenarios' own, such as the copy of a compose
-   * file. A scenario that cannot be played there is skipped.
+   * The same tests on another environment than the scenarios' own, such as a Compose environment. A
+   * scenario that cannot run there is skipped.
    *
    * @param file an environment file; {@code ./ordeal adopt} writes one for a compose file
    */
@@ -194,7 +194,7 @@ public final class ScenarioTests implements AutoCloseable {
     if (scenario.isEmpty()
         && environment.isPresent()
         && ScenarioReader.read(file, new Problems()).isPresent()) {
-      // Some scenarios need what the copy of a compose file lacks.
+      // Some scenarios need features that a Compose environment lacks.
       Assumptions.abort(problems.inOrder().getFirst().toString());
     }
     if (scenario.isEmpty()) {
@@ -268,7 +268,7 @@ public final class ScenarioTests implements AutoCloseable {
         }
       }
     } catch (IOException unwritable) {
-      throw new UncheckedIOException("cannot create a run folder in " + runs, unwritable);
+      throw new UncheckedIOException("could not create a run folder in " + runs, unwritable);
     }
   }
 

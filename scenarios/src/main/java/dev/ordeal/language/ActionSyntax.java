@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** The verbs of steps, except {@code expect}, which has a time limit of its own. */
 final class ActionSyntax {
   private static final Field<Target> OPTIONAL_TO =
-      Field.optional("to", TargetSyntax.TARGET, "The candidate; without it the agents choose one.");
+      Field.optional("to", TargetSyntax.TARGET, "The candidate (default: chosen by the agents).");
   private static final Field<Target> TO =
       Field.required("to", TargetSyntax.TARGET, "The candidate.");
   private static final Field<Target> ON =
@@ -31,8 +31,7 @@ final class ActionSyntax {
   private static final Field<Sensor> SENSOR =
       Field.required("sensor", Scalars.oneOf("a sensor", Sensor.class), "The sensor.");
   private static final Field<String> SENSOR_TARGET =
-      Field.optional(
-          "target", Scalars.TEXT, "The member that it observes; without it all members.");
+      Field.optional("target", Scalars.TEXT, "The member that it observes (default: all members).");
 
   private static final Form SENSOR_OFF = Form.of("a sensor to switch off", SENSOR, SENSOR_TARGET);
 
@@ -57,13 +56,13 @@ final class ActionSyntax {
               Form.of("`switchover`", OPTIONAL_TO)
                   .partly()
                   .map(values -> new StepAction.Switchover(values.get(OPTIONAL_TO))),
-              "A switchover: the leader hands over to a replica."),
+              "Performs a switchover from the leader to a replica."),
           verb(
               "failover",
               Form.of("`failover`", TO)
                   .partly()
                   .map(values -> new StepAction.Failover(values.need(TO))),
-              "A manual failover to the candidate."),
+              "Performs a manual failover to the candidate."),
           verb(
               "reconfigure",
               Shapes.mapOf("the agents' configuration", Shapes.ANYTHING)
@@ -72,17 +71,17 @@ final class ActionSyntax {
           verb(
               "restart-server",
               TargetSyntax.TARGET.map(StepAction.RestartServer::new),
-              "The agent restarts its server."),
+              "Restarts PostgreSQL through the agent, as `patronictl restart`."),
           verb(
               "reinitialize",
               TargetSyntax.TARGET.map(StepAction.Reinitialize::new),
-              "A replica is copied again from scratch."),
+              "Reinitializes a replica, as `patronictl reinit`."),
           verb(
               "replace-agent",
               Form.of("`replace-agent`", ON, AGENT)
                   .partly()
                   .map(values -> new StepAction.ReplaceAgent(values.need(ON), values.need(AGENT))),
-              "Another agent takes over a node with its data, as in a migration."),
+              "Replaces the agent of a node and keeps its data, as in a migration."),
           verb(
               "maintenance",
               Scalars.SWITCH.map(StepAction.Maintenance::new),

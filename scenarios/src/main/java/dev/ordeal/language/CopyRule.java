@@ -7,9 +7,9 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 
-/** Some steps need what the copy of a compose file lacks. */
+/** Rejects steps that a Compose environment does not support. */
 final class CopyRule {
-  private static final String OWN = "an environment that Ordeal builds itself";
+  private static final String OWN = "use an environment without `compose`";
 
   private CopyRule() {}
 
@@ -19,24 +19,26 @@ final class CopyRule {
     }
     ComposePlan copy = plan.compose().get();
     switch (action) {
-      case StepAction.ReplaceAgent _ -> addImage("other agent", place, problems);
+      case StepAction.ReplaceAgent _ -> unsupported("replace-agent", place, problems);
       case StepAction.Request _ when !hasRestApi(copy) ->
-          problems.add(place, "these agents have no REST API that Ordeal knows", OWN);
+          problems.add(
+              place,
+              "this operation needs Patroni's REST API, which these agents do not have",
+              OWN);
       case StepAction.OnKeys _ when copy.keyPrefix().isEmpty() ->
-          problems.add(place, "the agents' keys are unknown", "`keys` in the environment");
-      case StepAction.Injection fault -> {
-        if (fault.type() == FaultType.SKEW) {
-          addImage("clock that can be bent", place, problems);
-        } else if (fault.type() == FaultType.SLOW_DISK) {
-          addImage("disk that can be slowed", place, problems);
-        }
-      }
+          problems.add(
+              place,
+              "the prefix of the agents' keys in the store is unknown",
+              "set `compose.keys` in the environment");
+      case StepAction.Injection fault
+          when fault.type() == FaultType.SKEW || fault.type() == FaultType.SLOW_DISK ->
+          unsupported(fault.type().yamlName(), place, problems);
       default -> {}
     }
   }
 
-  private static void addImage(String missing, Position place, Problems problems) {
-    problems.add(place, "the images of a compose file have no " + missing, OWN);
+  private static void unsupported(String verb, Position place, Problems problems) {
+    problems.add(place, "`" + verb + "` is not supported for Compose environments", OWN);
   }
 
   private static boolean hasRestApi(ComposePlan copy) {

@@ -74,8 +74,8 @@ final class ExpectationSyntax {
     if (found.size() != 1) {
       return problems.none(
           values.position(),
-          "a step expects exactly one condition",
-          "one of leader, writes, streaming");
+          "a step must have exactly one condition",
+          "use one of leader, writes, streaming");
     }
     return Optional.of(found.getFirst());
   }

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** What steps say after the name of a fault. */
+/** The parameters of each fault in a step. */
 final class FaultSyntax {
   private static final Field<Target> NODE =
       Field.required("node", TargetSyntax.TARGET, "The affected node.");
@@ -38,7 +38,9 @@ final class FaultSyntax {
       Field.required(
           "offset",
           Scalars.OFFSET.that(
-              offset -> offset.toMillis() != 0, "an offset is at least 1ms", "such as 10m or -2h"),
+              offset -> offset.toMillis() != 0,
+              "the offset must be at least 1ms",
+              "use a value such as 10m or -2h"),
           "The offset of the wall clock.");
   private static final Field<Duration> DOWN_FOR =
       Field.required("down-for", Scalars.DURATION, "The time between stop and start.");
@@ -60,7 +62,7 @@ final class FaultSyntax {
           Scalars.BANDWIDTH.that(
               bytes -> bytes >= Throttle.LEAST,
               "a link cannot be throttled below %dB/s".formatted(Throttle.LEAST),
-              "1KB/s or more, or `cut` with `by: stall`"),
+              "use 1KB/s or more, or `cut` with `by: stall`"),
           "The bandwidth in each direction.");
   private static final Field<Integer> AVERAGE_BYTES =
       Field.required("average-bytes", Scalars.count(1, 1_000_000), "The average size of a piece.");
@@ -71,7 +73,7 @@ final class FaultSyntax {
               pause ->
                   pause.compareTo(Duration.ofNanos(1000)) >= 0
                       && pause.compareTo(Duration.ofHours(1)) <= 0,
-              "Toxiproxy pauses from 0.001ms to 1h",
+              "the pause must be between 0.001ms and 1h",
               ""),
           "The time between two pieces.");
 
@@ -160,8 +162,8 @@ final class FaultSyntax {
     if (LinkSyntax.links(values).oneWay() && values.need(BY) == Cut.Manner.REFUSAL) {
       problems.add(
           values.positionOf(BY),
-          "a refusal always affects both directions",
-          "`between` and `and`, or `by: silence`");
+          "`by: refusal` cannot cut one direction only",
+          "use `between` and `and`, or `by: silence`");
     }
   }
 
@@ -170,7 +172,7 @@ final class FaultSyntax {
       problems.add(
           values.positionOf(JITTER),
           "the jitter is longer than the latency",
-          "a jitter of at most the latency");
+          "reduce `jitter` or increase `latency`");
     }
   }
 }

@@ -34,8 +34,8 @@ public final class GuardianRule {
       problems.add(
           place,
           (plan.agent().kind() == AgentPlan.Kind.OTHER ? "the agent" : "Patroni")
-              + " has no guardian",
-          "an environment with the reference agent");
+              + " has no guardian process",
+          "use an environment with the reference agent");
       return;
     }
     for (Target each : Targets.flat(fault.target())) {
@@ -43,8 +43,8 @@ public final class GuardianRule {
           && plan.agent().kindOf(new NodeName(named.name())) != AgentPlan.Kind.REFERENCE) {
         problems.add(
             place,
-            "`%s` runs Patroni, which has no guardian".formatted(named.name()),
-            "a node with the reference agent");
+            "`%s` runs Patroni, which has no guardian process".formatted(named.name()),
+            "choose a node with the reference agent");
       }
     }
   }

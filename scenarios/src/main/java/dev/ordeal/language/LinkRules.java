@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** A fault on links needs at least one link between its two ends. */
 final class LinkRules {
   private static final String ALL_LINKS =
-      "links lead from nodes to nodes and the store, among the store's members, from the proxy to"
+      "links exist from nodes to nodes and the store, between store members, from the proxy to"
           + " nodes, and from clients to the proxy and to nodes";
 
   private LinkRules() {}
@@ -48,8 +48,8 @@ final class LinkRules {
     List<Link> between =
         LinkList.of(plan).stream()
             .filter(link ->
-                leads(link, from, to)
-                    || ((includesResponses || !links.oneWay()) && leads(link, to, from)))
+                connects(link, from, to)
+                    || ((includesResponses || !links.oneWay()) && connects(link, to, from)))
             .toList();
     // Another rule reports targets without members.
     if (from.isEmpty() || to.isEmpty()) {
@@ -58,9 +58,11 @@ final class LinkRules {
     if (between.isEmpty()) {
       problems.add(
           written.value(links.oneWay() ? "to" : "and"),
-          "no link leads from `%s` to `%s`%s"
+          "there is no link from `%s` to `%s`%s"
               .formatted(
-                  words(links.from()), words(links.to()), links.oneWay() ? "" : ", nor back"),
+                  TargetSyntax.written(links.from()),
+                  TargetSyntax.written(links.to()),
+                  links.oneWay() ? "" : " or back"),
           ALL_LINKS);
     } else if (!links.services().isEmpty()
         && between.stream()
@@ -68,9 +70,9 @@ final class LinkRules {
                 links.services().stream().anyMatch(service -> service.listensOn(link.port())))) {
       problems.add(
           written.value("services"),
-          "no link between `%s` and `%s` leads to that service"
-              .formatted(words(links.from()), words(links.to())),
-          "one of "
+          "no link between `%s` and `%s` carries this service"
+              .formatted(TargetSyntax.written(links.from()), TargetSyntax.written(links.to())),
+          "use one of "
               + java.util.Arrays.stream(StepAction.Service.values())
                   .filter(
                       service -> between.stream().anyMatch(link -> service.listensOn(link.port())))
@@ -79,13 +81,7 @@ final class LinkRules {
     }
   }
 
-  private static boolean leads(Link link, Set<String> from, Set<String> to) {
+  private static boolean connects(Link link, Set<String> from, Set<String> to) {
     return from.contains(link.source()) && to.contains(link.destination());
-  }
-
-  private static String words(Target target) {
-    return Targets.flat(target).stream()
-        .map(TargetSyntax::written)
-        .collect(Collectors.joining(", "));
   }
 }

@@ -30,7 +30,7 @@ final class LinkSyntax {
       Field.optional(
           "services",
           Shapes.oneOrMore("services", Scalars.oneOf("a service", StepAction.Service.class)),
-          "The services whose links are affected; without it all services.");
+          "The services whose links are affected (default: all services).");
 
   /** Accepts all values. */
   static final Rule ANY = (_, _) -> {};
@@ -66,7 +66,7 @@ final class LinkSyntax {
           problems.add(
               node.position(),
               what + " needs two ends",
-              "`between` and `and`, or `from` and `to` for one direction");
+              "use `between` and `and`, or `from` and `to` for one direction");
           return false;
         }
         return values.get(oneWay ? FROM : BETWEEN).isPresent()

@@ -19,13 +19,13 @@ import java.util.SequencedMap;
 final class NumberBounds<T> implements Shape<T> {
   private static final int MOST = 1_000_000;
   private static final Field<Integer> EXACTLY =
-      Field.optional("exactly", Scalars.count(0, MOST), "The number.");
+      Field.optional("exactly", Scalars.count(0, MOST), "The exact number.");
   private static final Field<Integer> AT_LEAST =
-      Field.optional("at-least", Scalars.count(0, MOST), "The smallest number.");
+      Field.optional("at-least", Scalars.count(0, MOST), "The minimum.");
   private static final Field<Integer> AT_MOST =
-      Field.optional("at-most", Scalars.count(0, MOST), "The largest number.");
+      Field.optional("at-most", Scalars.count(0, MOST), "The maximum.");
   private static final Field<Integer> EXACTLY_NONE =
-      Field.optional("exactly", Scalars.count(0, 0), "0, the same as at most 0.");
+      Field.optional("exactly", Scalars.count(0, 0), "Must be 0; the same as `at-most: 0`.");
 
   private final String name;
   private final Form form;
@@ -67,8 +67,8 @@ final class NumberBounds<T> implements Shape<T> {
           values.position(),
           "`" + name + "` needs a bound",
           form.fields().contains(AT_LEAST)
-              ? "`exactly`, or `at-least` and `at-most`"
-              : "`at-most`, or `exactly: 0`");
+              ? "add `exactly`, or `at-least` and `at-most`"
+              : "add `at-most` or `exactly: 0`");
     }
     long least = exactly ? values.need(EXACTLY) : values.get(AT_LEAST, 0);
     long most =
@@ -76,8 +76,8 @@ final class NumberBounds<T> implements Shape<T> {
     if (least > most) {
       return problems.none(
           values.positionOf(AT_LEAST),
-          "`at-least` " + least + " is more than `at-most` " + most,
-          "");
+          "`at-least` " + least + " is greater than `at-most` " + most,
+          "swap or correct the bounds");
     }
     return Optional.of(factory.create(least, most, values));
   }

@@ -22,7 +22,7 @@ final class OperationRules {
           notTheLeader(
               promote.target(),
               step,
-              "the leader's server is a primary already",
+              "cannot promote the leader: it is already the primary",
               written,
               problems);
       default -> {}
@@ -33,9 +33,11 @@ final class OperationRules {
       Target to, Step step, WrittenStep written, EnvironmentPlan plan, Problems problems) {
     if (mostMembers(to, plan) > 1) {
       problems.add(
-          written.value("to"), "only one node can take over", "one candidate, such as any-replica");
+          written.value("to"),
+          "the target matches more than one node",
+          "name one candidate, such as any-replica");
     } else {
-      notTheLeader(to, step, "the leader cannot take over from itself", written, problems);
+      notTheLeader(to, step, "the candidate is already the leader", written, problems);
     }
   }
 
@@ -49,7 +51,9 @@ final class OperationRules {
       if (each.equals(new Target.ByRole(Target.RoleWord.LEADER))
           || each.equals(new Target.ByRole(Target.RoleWord.EVERY_NODE))) {
         problems.add(
-            written.word(TargetSyntax.written(each)), wrong, "a replica, such as any-replica");
+            written.word(TargetSyntax.written(each)),
+            wrong,
+            "choose a replica, such as any-replica");
       }
     }
   }

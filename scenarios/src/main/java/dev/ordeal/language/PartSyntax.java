@@ -24,14 +24,15 @@ import java.util.stream.Collectors;
  */
 final class PartSyntax {
   private static final Field<Target> MEMBER =
-      Field.optional("member", TargetSyntax.TARGET, "The whole member, as without this key.");
+      Field.optional(
+          "member", TargetSyntax.TARGET, "The whole member: a node, a store member or the proxy.");
   private static final Field<Target> AGENT =
       Field.optional("agent", TargetSyntax.TARGET, "The agent of that node.");
   private static final Field<Target> GUARDIAN =
       Field.optional(
           "guardian",
           TargetSyntax.TARGET,
-          "The guardian of that node, which stops the server when the lease runs out.");
+          "The guardian of that node, which stops the server when the lease expires.");
   private static final Field<Target> SERVER =
       Field.optional("server", TargetSyntax.TARGET, "The PostgreSQL server of that node.");
   private static final Field<Target> POSTMASTER =
@@ -87,8 +88,9 @@ final class PartSyntax {
               if (given.size() != 1 && problems.size() == before) {
                 problems.add(
                     node.position(),
-                    what + " takes exactly one part",
-                    "one of " + parts.stream().map(Field::name).collect(Collectors.joining(", ")));
+                    what + " needs exactly one target",
+                    "use one of "
+                        + parts.stream().map(Field::name).collect(Collectors.joining(", ")));
               }
               return given.size() == 1 && values.get(given.getFirst()).isPresent();
             });
@@ -115,18 +117,21 @@ final class PartSyntax {
 
   private static void refuse(Field<Target> part, Position place, Problems problems) {
     if (part.equals(BACKEND_OF)) {
-      problems.add(place, "a client backend can only be killed", "`kill: { backend-of: leader }`");
+      problems.add(
+          place, "a client backend can only be killed", "use `kill: { backend-of: leader }`");
     } else if (part.equals(POSTMASTER)) {
       problems.add(
-          place, "the postmaster alone can only be paused", "`server` for all its processes");
+          place,
+          "the postmaster alone can only be paused",
+          "use `server` for all PostgreSQL processes");
     } else if (part.equals(GUARDIAN)) {
       problems.add(
-          place, "a guardian can only be killed or paused", "`kill: { guardian: leader }`");
+          place, "a guardian can only be killed or paused", "use `kill: { guardian: leader }`");
     } else {
       problems.add(
           place,
-          "the agent decides when its server starts again",
-          "`restart-server: leader`, a restart by the agent");
+          "`restart` cannot target a server: its agent decides when it starts",
+          "use `restart-server: leader`");
     }
   }
 

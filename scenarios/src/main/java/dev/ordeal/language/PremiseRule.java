@@ -4,16 +4,16 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
-import java.util.Locale;
+import dev.ordeal.yaml.Scalars;
 
 /**
- * Some scenarios are about a setting of their own environment, such as synchronous replication. On
- * the copy of a compose file without it, their verdicts would say nothing of either.
+ * Some scenarios test a setting of their own environment, such as synchronous replication. In a
+ * Compose environment without that setting, their verdicts would be meaningless.
  */
 final class PremiseRule {
   private static final String FAILSAFE = "failsafe_mode";
 
-  /** Environments have so many unless a scenario is about more. */
+  /** The number of store members unless a scenario needs more. */
   private static final int USUAL_STORE = 3;
 
   private PremiseRule() {}
@@ -25,30 +25,31 @@ final class PremiseRule {
     Replication.Mode mode = own.replication().mode();
     if (mode != Replication.Mode.ASYNCHRONOUS && mode != copy.replication().mode()) {
       add(
-          "replication in %s mode, not %s".formatted(word(mode), word(copy.replication().mode())),
+          "%s replication, but the environment has %s replication"
+              .formatted(Scalars.word(mode), Scalars.word(copy.replication().mode())),
           place,
           problems);
     }
-    // What an environment file says of a copy leaves this open.
+    // The file of a Compose environment does not show whether failsafe mode is on.
     if ("true".equals(own.agent().configuration().get(FAILSAFE))) {
       problems.add(
           place,
-          "this scenario is about agents with `" + FAILSAFE + "`",
-          "an environment that Ordeal builds itself");
+          "this scenario needs `"
+              + FAILSAFE
+              + "`, which cannot be checked in a Compose environment",
+          "use an environment without `compose`");
     }
     int members = own.store().members().size();
     int others = copy.store().members().size();
     if (members > USUAL_STORE && members > others && others > 0) {
-      add("a store of %d members, not %d".formatted(members, others), place, problems);
+      add(
+          "%d store members, but the environment has %d".formatted(members, others),
+          place,
+          problems);
     }
   }
 
   private static void add(String premise, Position place, Problems problems) {
-    problems.add(
-        place, "this scenario is about " + premise, "an environment that is configured so");
-  }
-
-  private static String word(Replication.Mode mode) {
-    return mode.name().toLowerCase(Locale.ROOT);
+    problems.add(place, "this scenario needs " + premise, "choose another scenario or environment");
   }
 }

@@ -26,23 +26,23 @@ import java.util.function.Function;
 /** The names of promises and the check for each. */
 final class PromiseSyntax {
   private static final Field<Duration> AT_MOST_TIME =
-      Field.required("at-most", Scalars.DURATION, "The longest time.");
+      Field.required("at-most", Scalars.DURATION, "The maximum time.");
   private static final Field<Duration> WITHIN =
-      Field.required("within", Scalars.DURATION, "The longest time.");
+      Field.required("within", Scalars.DURATION, "The maximum time.");
   private static final Field<Integer> LEADERS =
-      Field.required("at-most", Scalars.count(1, 99), "The largest number.");
+      Field.required("at-most", Scalars.count(1, 99), "The maximum number.");
   private static final Field<Duration> AFTER_LEADING =
       Field.optional(
           "after-leading",
           Scalars.DURATION,
-          "Leaves out outages in which a leader failed before it had led for this long.");
+          "Ignores outages in which a node failed before it had been the leader for this long.");
   private static final Field<Duration> LASTING =
       Field.optional(
           "lasting",
           Scalars.DURATION,
-          "Counts only timelines that took writes for at least this long.");
+          "Counts only timelines that accepted writes for at least this long.");
   private static final Field<Duration> LIMIT =
-      Field.optional("limit", Scalars.DURATION, "How long the search may take.");
+      Field.optional("limit", Scalars.DURATION, "The time limit of the linearizability check.");
   private static final Field<RegistersLinearizable.UnacknowledgedReads> UNACKNOWLEDGED_READS =
       Field.optional(
           "unacknowledged-reads",
@@ -52,7 +52,7 @@ final class PromiseSyntax {
   private static final Field<Double> FRACTION =
       Field.required("within", Scalars.PERCENT, "The largest deviation from equal shares.");
   private static final Field<Double> AT_LEAST_SHARE =
-      Field.required("at-least", Scalars.PERCENT, "The smallest share.");
+      Field.required("at-least", Scalars.PERCENT, "The minimum percentage.");
   static final List<Field<Check>> ALL =
       List.of(
           promise(
@@ -117,7 +117,7 @@ final class PromiseSyntax {
           promise(
               "availability",
               values -> new Availability(values.need(AT_LEAST_SHARE)),
-              "The share of operations that were served.",
+              "The percentage of operations that were served.",
               AT_LEAST_SHARE),
           Field.optional(
               "false-failovers",

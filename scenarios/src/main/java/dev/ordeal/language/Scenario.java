@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param incident a link to the source of the case; empty if none is given
  * @param basedOn the environment as given in the file: its name or the path of its file
  * @param plan the environment with the changes of the scenario
- * @param offset upper bound of a random delay before the first step, drawn uniformly, so that
+ * @param offset upper bound of a random delay before the first step, uniformly distributed, so that
  *     faults hit every phase of the agent's loop; zero for none
  * @param settle how long the environment may take to settle after healing
  * @param skipsMissingTargets whether a step without a matching target is skipped, as in generated

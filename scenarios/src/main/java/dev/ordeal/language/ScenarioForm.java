@@ -51,7 +51,7 @@ final class ScenarioForm {
       Field.optional(
           "beside-nodes",
           Scalars.SWITCH,
-          "Whether one more client per node writes straight to it, past the proxy.");
+          "Whether one more client per node writes directly to it, bypassing the proxy.");
   static final Form WORKLOAD_FORM =
       Form.of(
           "`workload`",
@@ -86,8 +86,10 @@ final class ScenarioForm {
       Field.optional(
           "incident",
           Scalars.TEXT.that(
-              text -> text.matches("https?://\\S+"), "an incident is a link", "such as https://…"),
-          "A link to the incident that the scenario repeats.");
+              text -> text.matches("https?://\\S+"),
+              "`incident` must be a link",
+              "use a URL that starts with https://"),
+          "A link to the incident that the scenario reproduces.");
   static final Field<LocatedNode> ENVIRONMENT =
       Field.required(
           "environment",
@@ -107,7 +109,7 @@ final class ScenarioForm {
   static final Field<Boolean> MISSING_TARGET =
       Field.optional(
           "missing-target",
-          Scalars.oneOf("a treatment of such a step", missingTargets()),
+          Scalars.oneOf("an action for a missing target", missingTargets()),
           "What happens to a step if no running member matches its target.");
   static final Field<List<Located<Scenario.Blindfold>>> SENSORS_OFF =
       Field.optional(
@@ -151,8 +153,8 @@ final class ScenarioForm {
         name,
         Scalars.RATE.that(
             rate -> rate > 0 && rate <= 2000,
-            "a rate is above 0/s and at most 2000/s",
-            "such as 200/s"),
+            "the rate must be above 0/s and at most 2000/s",
+            "use a value such as 200/s"),
         about);
   }
 
@@ -179,7 +181,10 @@ final class ScenarioForm {
     @Override
     public Optional<LocatedNode> read(LocatedNode node, Problems problems) {
       if (node instanceof LocatedNode.Sequence) {
-        return problems.none(node.position(), "expected an environment, not a list", "its name");
+        return problems.none(
+            node.position(),
+            "expected an environment, not a list",
+            "give its name or the path of its file");
       }
       return Optional.of(node);
     }

@@ -48,7 +48,7 @@ public final class ScenarioReader {
    * The scenario in {@code file} on another environment than its own, to which all its rules are
    * applied; empty if it has any problem.
    *
-   * @param environment the name of an environment, or the whole path of its file
+   * @param environment the name of an environment, or the absolute path of its file
    */
   public static Optional<Scenario> read(Path file, Located<String> environment, Problems problems) {
     var library = EnvironmentLibrary.besideFile(file);
@@ -64,7 +64,7 @@ public final class ScenarioReader {
                         .filter(scenario -> suits(scenario.plan(), root, library, problems))));
   }
 
-  /** Whether a copy is configured as the scenario presupposes, as far as that is known. */
+  /** Whether a Compose environment is configured as the scenario needs, as far as that is known. */
   private static boolean suits(
       EnvironmentPlan plan, LocatedNode root, EnvironmentLibrary library, Problems problems) {
     int before = problems.size();
@@ -118,7 +118,7 @@ public final class ScenarioReader {
       return problems.none(
           root.position(),
           "this is an environment, not a scenario",
-          "a scenario that names it under `environment`");
+          "use a scenario file that names it under `environment`");
     }
     Optional<Values> values = FILE.readPartly(root, problems);
     if (values.isEmpty()) {

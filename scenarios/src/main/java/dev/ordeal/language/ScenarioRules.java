@@ -59,14 +59,20 @@ final class ScenarioRules {
     }
     if (step.action() instanceof StepAction.Expect expect
         && expect.expectation() instanceof StepAction.Expectation.Writes) {
-      problems.add(step.position(), "the workload has no writes", "`writes: 100/s` in `workload`");
+      problems.add(
+          step.position(),
+          "this step waits for writes, but the workload has none",
+          "add `writes: 100/s` to `workload`");
     }
     if (step.action() instanceof StepAction.OnComponents kill
         && kill.part() == StepAction.Part.BACKEND
         && !workload.get().has(REGISTERS)
         && !workload.get().has(READS)
         && !workload.get().has(BESIDE_NODES)) {
-      problems.add(step.position(), "the workload has no clients", "`writes: 100/s` in `workload`");
+      problems.add(
+          step.position(),
+          "this step kills a client backend, but the workload has no clients",
+          "add `writes: 100/s` to `workload`");
     }
   }
 
@@ -87,13 +93,13 @@ final class ScenarioRules {
     if (clients > MOST_CLIENTS) {
       problems.add(
           workload.positionOf(key),
-          clients + " clients are more than HAProxy connects to one server",
-          "at most " + MOST_CLIENTS + " together with `long-sessions`");
+          clients + " clients exceed HAProxy's connection limit for one server",
+          "use at most " + MOST_CLIENTS + ", including `long-sessions`");
     } else if (clients > MOST_SESSIONS && !plan.parameters().containsKey("max_connections")) {
       problems.add(
           workload.positionOf(key),
           clients + " clients are too many for the server's max_connections",
-          "at most %d, or an environment with `postgresql: { parameters: { max_connections: %d } }`"
+          "use at most %d, or an environment with `postgresql: { parameters: { max_connections: %d } }`"
               .formatted(MOST_SESSIONS, clients + 50));
     }
   }
@@ -102,8 +108,8 @@ final class ScenarioRules {
     if (promises.mapping().entries().isEmpty()) {
       problems.add(
           promises.position(),
-          "a scenario needs a promise",
-          "one of " + String.join(", ", PromiseSyntax.names()));
+          "a scenario needs at least one promise",
+          "add one of " + String.join(", ", PromiseSyntax.names()));
     }
     needs(
         file,
@@ -126,8 +132,8 @@ final class ScenarioRules {
         && entries.stream().allMatch(entry -> OF_READS.contains(entry.key().text()))) {
       problems.add(
           entries.getFirst().key().position(),
-          "all promises are about reads, for which the proxy has no port",
-          "`ports: { reads: ... }` in the environment, if it has one");
+          "all promises are about reads, but the proxy has no read port",
+          "set `ports: { reads: ... }` in the environment if the proxy has one");
     }
   }
 
@@ -149,7 +155,7 @@ final class ScenarioRules {
               problems.add(
                   entry.key().position(),
                   "`" + name + "` needs `" + load.name() + "` in the workload",
-                  "`" + example + "`"));
+                  "add `" + example + "`"));
     }
   }
 
@@ -158,9 +164,7 @@ final class ScenarioRules {
     Arrays.stream(AgentPlan.Kind.values()).map(Scalars::word).forEach(agents::add);
     if (!agents.contains(agent)) {
       problems.add(
-          expectation.position(),
-          "there is no agent `" + agent + "`",
-          Suggestion.words(agent, agents));
+          expectation.position(), "unknown agent `" + agent + "`", Suggestion.words(agent, agents));
     }
     Map<String, Field<?>> keys = new HashMap<>();
     for (Field<List<Located<String>>> key : List.of(BREAKS, MAY_BREAK, INCONCLUSIVE)) {
@@ -169,7 +173,7 @@ final class ScenarioRules {
         boolean anyWay = key == INCONCLUSIVE && other == MAY_BREAK;
         if (other != null && !anyWay) {
           problems.add(
-              name.position(), "`" + name.value() + "` has two expected outcomes", "one of them");
+              name.position(), "`" + name.value() + "` has two expected outcomes", "keep only one");
         }
         boolean promised =
             file.get(PROMISES)
@@ -180,7 +184,7 @@ final class ScenarioRules {
               name.position(),
               "`" + name.value() + "` is not promised in this scenario",
               PromiseSyntax.names().contains(name.value())
-                  ? "the same under `promises`"
+                  ? "add it to `promises`"
                   : Suggestion.words(name.value(), PromiseSyntax.names()));
         }
       }

@@ -30,7 +30,7 @@ final class SensorOffRule {
     if (!off.target().equals("any") && !targets.contains(off.target())) {
       problems.add(
           position,
-          "that sensor does not observe `" + off.target() + "`",
+          "this sensor does not observe `" + off.target() + "`",
           Suggestion.words(off.target(), targets));
     }
   }

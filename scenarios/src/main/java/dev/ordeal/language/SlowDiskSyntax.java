@@ -36,7 +36,9 @@ final class SlowDiskSyntax implements Shape<StepAction> {
   private static Optional<StepAction> action(Values values, Problems problems) {
     if (values.has(NODE) == values.has(MEMBER)) {
       return problems.none(
-          values.position(), "`slow-disk` takes exactly one disk", "one of node, member");
+          values.position(),
+          "`slow-disk` needs exactly one target",
+          "use either `node` or `member`");
     }
     Duration fsync = values.need(FSYNC);
     return values.has(NODE)

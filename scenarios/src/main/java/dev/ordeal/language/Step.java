@@ -20,7 +20,7 @@ public record Step(
     boolean inBackground,
     Optional<Duration> lasting,
     StepAction action) {
-  /** A time, or a range from which one is drawn uniformly. */
+  /** A time, or a range from which one is chosen at random. */
   public record Pause(Duration atLeast, Duration atMost) {
     public static final Pause NONE = new Pause(Duration.ZERO, Duration.ZERO);
   }

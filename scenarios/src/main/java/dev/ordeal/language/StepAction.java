@@ -70,7 +70,7 @@ public sealed interface StepAction {
   /** Heals every fault in force. */
   record HealEverything() implements StepAction {}
 
-  /** Asks the agents for an operation, as an operator does. */
+  /** Requests an operation from the agents, as an operator does. */
   sealed interface Request extends StepAction {}
 
   record Switchover(Optional<Target> to) implements Request {}

@@ -32,7 +32,8 @@ final class StepForm implements Shape<Step> {
       Field.optional(
           "background",
           Scalars.SWITCH,
-          "Whether the next step begins at once; a refusal of the operation is then no failure.");
+          "Whether the next step starts immediately; a refused operation then does not fail the"
+              + " run.");
   private static final Field<Duration> WITHIN =
       Field.optional("within", Scalars.DURATION, "The time limit of `expect` and `await`.");
   private static final Field<StepAction.Expectation> EXPECT =
@@ -81,15 +82,17 @@ final class StepForm implements Shape<Step> {
     if (given.size() > 1) {
       problems.add(
           values.get().keyOf(given.get(1)),
-          "a step has one action, but this one has `"
+          "a step can have only one action, but this one has `"
               + given.get(0).name()
               + "` and `"
               + given.get(1).name()
               + "`",
-          "a separate step for each");
+          "write a separate step for each");
     } else if (given.isEmpty() && problems.size() == before) {
       problems.add(
-          node.position(), "the step has no action", "one of " + String.join(", ", verbNames()));
+          node.position(),
+          "the step has no action",
+          "add one of " + String.join(", ", verbNames()));
     }
     return given.size() == 1 && values.get().get(given.getFirst()).isPresent()
         ? Optional.of(step(values.get(), given.getFirst(), problems))
@@ -102,12 +105,12 @@ final class StepForm implements Shape<Step> {
       problems.add(
           values.keyOf(WITHIN),
           "`within` needs `expect` or `await`",
-          "one of them in the same step");
+          "add one of them to this step, or remove `within`");
     } else if (waits && !values.has(WITHIN)) {
       problems.add(
           values.keyOf(verb),
           "`" + verb.name() + "` needs a time limit",
-          "`within: 30s` in the same step");
+          "add `within: 30s` to this step");
     }
     LocatedNode.Entry entry = values.mapping().entry(verb.name()).orElseThrow();
     Step.Pause after = values.get(AFTER, Step.Pause.NONE);

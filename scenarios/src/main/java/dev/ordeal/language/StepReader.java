@@ -36,8 +36,8 @@ public final class StepReader {
     if (root.isPresent() && isForScenarios(root.get())) {
       problems.add(
           root.get().position(),
-          "a single step cannot wait or switch a sensor off",
-          "a fault, an operation, start, resume or heal");
+          "waiting and switching off sensors are only supported in scenarios",
+          "use a fault, an operation, start, resume or heal");
       return Optional.empty();
     }
     Optional<Step> step = root.flatMap(node -> STEP.read(node, problems));
@@ -46,8 +46,7 @@ public final class StepReader {
     }
     var written = new WrittenStep(root.get());
     if (!step.get().after().equals(Step.Pause.NONE)) {
-      problems.add(
-          written.key("after"), "a single step is done at once", "the step without `after`");
+      problems.add(written.key("after"), "`after` is only supported in scenarios", "remove it");
     }
     StepRules.check(step.get(), written, before, plan, problems);
     if (problems.size() > found) {
@@ -57,7 +56,7 @@ public final class StepReader {
     return step;
   }
 
-  /** Whatever else is wrong with such a step, mending that would be in vain. */
+  /** Checked first: fixing other problems of such a step would not make it valid. */
   private static boolean isForScenarios(LocatedNode node) {
     return STEP.read(node, new Problems())
         .filter(step ->

@@ -31,7 +31,7 @@ final class StepRules {
   private static final Set<Target.RoleWord> ENDS_ONLY =
       EnumSet.of(Target.RoleWord.CLIENTS, Target.RoleWord.EVERYTHING_ELSE);
 
-  private static final String A_NODE = "such as leader or node1";
+  private static final String A_NODE = "use a target such as leader or node1";
 
   private final Optional<EnvironmentPlan> plan;
   private final Problems problems;
@@ -81,7 +81,9 @@ final class StepRules {
               fault.target(),
               written,
               "`" + fault.type().yamlName() + "`",
-              fault.type() == FaultType.SLOW_DISK ? "`member` for a disk of the store" : A_NODE);
+              fault.type() == FaultType.SLOW_DISK
+                  ? "use `member` for the disk of a store member"
+                  : A_NODE);
       case StepAction.OnComponents fault -> {
         part(fault.part(), fault.target(), written);
         if (fault.type() == FaultType.SLOW_DISK) {
@@ -107,22 +109,22 @@ final class StepRules {
     if (needsAnotherNode(step.action()) && plan.filter(p -> p.nodes().size() < 2).isPresent()) {
       problems.add(
           step.position(),
-          "there is no other node that could lead",
-          "an environment with several nodes");
+          "there is no other node that could become the leader",
+          "use an environment with several nodes");
     }
     boolean lasts = step.action() instanceof StepAction.Injection fault && fault.type().lasts();
     if (step.lasting().isPresent() && !lasts) {
       problems.add(
           written.key("for"),
           "`for` needs a fault that can be healed",
-          "a separate step with `wait`");
+          "remove it, or add a separate `wait` step");
     }
     String background = StepForm.BACKGROUND.name();
     if (step.inBackground() && !mayRunInBackground(step.action())) {
       problems.add(
           written.key(background),
           "`background` needs an operation that takes time",
-          "a switchover, failover, reconfigure, restart-server or reinitialize");
+          "use it only with switchover, failover, reconfigure, restart-server or reinitialize");
     }
   }
 
@@ -154,8 +156,10 @@ final class StepRules {
         if (!before.mayHave(List.of(reference.type()))) {
           problems.add(
               written.word(TargetSyntax.written(reference)),
-              "no earlier `" + reference.type().yamlName() + "` can have affected a member",
-              "such a step before this one");
+              "this target refers to an earlier `"
+                  + reference.type().yamlName()
+                  + "` step, but there is none",
+              "add such a step before this one");
         }
       }
       case Target.ByRole role -> role(role, step, written);
@@ -171,14 +175,14 @@ final class StepRules {
             written.word(name),
             "there is no member `" + name + "`",
             Suggestion.nearest(name, targets(members))
-                .map(near -> "meant `" + near + "`?")
-                .orElseGet(
-                    () -> "one of " + String.join(", ", members) + ", or a role such as leader"));
+                .map(near -> "did you mean `" + near + "`?")
+                .orElseGet(() ->
+                    "use one of " + String.join(", ", members) + ", or a role such as leader"));
       }
     });
   }
 
-  /** The valid words for a target: member names first, then roles and references to faults. */
+  /** The valid targets: member names first, then roles and references to faults. */
   private static List<String> targets(List<String> members) {
     List<String> targets = new ArrayList<>(members);
     targets.addAll(TargetSyntax.roles());
@@ -191,14 +195,14 @@ final class StepRules {
       problems.add(
           written.word(TargetSyntax.written(target)),
           "no member of this environment can be `" + TargetSyntax.written(target) + "`",
-          "an environment with more members");
+          "use an environment with more members");
       return;
     }
     if (ENDS_ONLY.contains(target.role()) && !Targets.hasLinks(step.action())) {
       problems.add(
           written.word(TargetSyntax.written(target)),
-          "`" + TargetSyntax.written(target) + "` is only valid as an end of links",
-          "a member, such as leader or proxy");
+          "`" + TargetSyntax.written(target) + "` is only valid in network faults",
+          "use a member, such as leader or proxy");
     }
     boolean asynchronous =
         plan.filter(found -> found.replication().mode() == Replication.Mode.ASYNCHRONOUS)
@@ -207,7 +211,7 @@ final class StepRules {
       problems.add(
           written.word(TargetSyntax.written(target)),
           "an asynchronous environment has no synchronous standby",
-          "`any-replica`, or the environment three-nodes-synchronous");
+          "use `any-replica`, or the environment three-nodes-synchronous");
     }
   }
 
@@ -224,12 +228,14 @@ final class StepRules {
             .ifPresent(one ->
                 problems.add(
                     written.word(TargetSyntax.written(reference)),
-                    what + " takes PostgreSQL nodes only",
-                    "`%s` is %s here"
+                    what + " only applies to PostgreSQL nodes",
+                    "`%s` refers to %s here"
                         .formatted(TargetSyntax.written(reference), TargetSyntax.written(one))));
       } else if (!isNode(each)) {
         problems.add(
-            written.word(TargetSyntax.written(each)), what + " takes PostgreSQL nodes only", meant);
+            written.word(TargetSyntax.written(each)),
+            what + " only applies to PostgreSQL nodes",
+            meant);
       }
     }
   }
@@ -267,7 +273,7 @@ final class StepRules {
         problems.add(
             written.word(TargetSyntax.written(each)),
             "the proxy has no disk that can be slowed",
-            "a node or store member, such as leader or dcs-leader");
+            "use a node or store member, such as leader or dcs-leader");
       }
     }
   }
@@ -282,14 +288,17 @@ final class StepRules {
     }
     Position place = written.key(heal.verb());
     if (heal.by() == FaultType.End.HEAL) {
-      problems.add(place, "there is nothing to heal before this step", "a fault before it");
+      problems.add(
+          place,
+          "there is nothing to heal before this step",
+          "add a fault before it, or remove the step");
     } else {
       problems.add(
           place,
           "no member was "
               + (heal.by() == FaultType.End.START ? "stopped" : "paused")
               + " before this step",
-          "a step before it with "
+          "add an earlier step with one of "
               + faults.stream().map(FaultType::yamlName).collect(Collectors.joining(", ")));
     }
   }
@@ -300,8 +309,8 @@ final class StepRules {
           .ifPresent(found ->
               problems.add(
                   written.value("streaming"),
-                  "there are only " + (found.nodes().size() - 1) + " replicas",
-                  "at most " + (found.nodes().size() - 1)));
+                  "the environment has only " + (found.nodes().size() - 1) + " replicas",
+                  "expect at most " + (found.nodes().size() - 1)));
     }
   }
 

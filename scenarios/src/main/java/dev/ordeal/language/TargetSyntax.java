@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /** The syntax of targets: a role, a member name, a reference to a fault, or a list. */
-final class TargetSyntax {
-  /** The faults by the words for their targets. */
+public final class TargetSyntax {
+  /** The faults by the names for their targets, such as {@code the-paused}. */
   static final SequencedMap<String, FaultType> AFFECTED_BY = new LinkedHashMap<>();
 
   static {
@@ -43,14 +43,14 @@ final class TargetSyntax {
     return OneTarget.ROLES;
   }
 
-  /** The word for a single target in a file. */
-  static String written(Target target) {
+  /** The target as it is written in a file. */
+  public static String written(Target target) {
     return switch (target) {
       case Target.Named named -> named.name();
       case Target.ByRole role -> Scalars.word(role.role());
       case Target.ByFault reference -> reference.type().targetsWord().orElseThrow();
       case Target.Group group ->
-          throw new IllegalArgumentException("a group has no word of its own: " + group);
+          String.join(", ", group.members().stream().map(TargetSyntax::written).toList());
     };
   }
 
@@ -65,7 +65,7 @@ final class TargetSyntax {
             node.position(),
             "expected a target, not "
                 + (node instanceof LocatedNode.Sequence ? "a list" : "a mapping"),
-            "a role or a name, such as leader or node2");
+            "use a role or a name, such as leader or node2");
       }
       String word = scalar.text();
       for (Target.RoleWord role : Target.RoleWord.values()) {
@@ -80,16 +80,16 @@ final class TargetSyntax {
       if (word.startsWith("the-")) {
         return problems.none(
             node.position(),
-            "`" + word + "` refers to no fault",
+            "`" + word + "` does not refer to a known fault",
             Suggestion.words(word, List.copyOf(AFFECTED_BY.sequencedKeySet())));
       }
       if (!NodeName.isValid(word)) {
         return problems.none(
             node.position(),
-            word.isBlank() ? "expected a target, not nothing" : "`" + word + "` is not a target",
+            word.isBlank() ? "the target is empty" : "`" + word + "` is not a valid target",
             Suggestion.nearest(word, ROLES)
-                .map(near -> "meant `" + near + "`?")
-                .orElse("a role or a name, such as leader or node2"));
+                .map(near -> "did you mean `" + near + "`?")
+                .orElse("use a role or a name, such as leader or node2"));
       }
       return Optional.of(new Target.Named(word));
     }

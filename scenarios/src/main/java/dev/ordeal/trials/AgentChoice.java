@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An agent and its times, as given on the command line: {@code patroni}, {@code reference:minimum},
- * {@code patroni:30/10/10}.
+ * An agent and its timing, as given on the command line: {@code patroni}, {@code
+ * reference:minimum}, {@code patroni:30/10/10}.
  *
- * @param timing empty for the default times of its kind
+ * @param timing empty for the default timing of its kind
  */
 public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
   /** The position named in problems with the choice. */
@@ -24,7 +24,7 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
 
   private static final Position PLACE = new Position(OPTION, 1, 1);
 
-  /** The agent chosen by {@code text}; empty, with a problem reported, if they are invalid. */
+  /** The agent chosen by {@code text}; empty, with a problem reported, if it is invalid. */
   public static Optional<AgentChoice> read(String text, Problems problems) {
     int colon = text.indexOf(':');
     String name = colon < 0 ? text : text.substring(0, colon);
@@ -33,8 +33,8 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
     if (kind.isEmpty()) {
       return problems.none(
           PLACE,
-          "`" + name + "` is not an agent",
-          "reference or patroni, if needed with ttl/loop_wait/retry_timeout, such as"
+          "unknown agent `" + name + "`",
+          "use reference or patroni, optionally with ttl/loop_wait/retry_timeout, such as"
               + " patroni:30/10/10");
     }
     if (colon < 0) {
@@ -69,8 +69,8 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
     if (scenario.plan().compose().isPresent()) {
       return problems.none(
           PLACE,
-          "the copy of a compose file keeps its own agents",
-          "no " + OPTION + ", or an environment without `compose`");
+          OPTION + " is not supported for Compose environments",
+          "omit it, or use an environment without `compose`");
     }
     String changes =
         "{ based-on: %s, agent: { kind: %s%s } }"
@@ -84,7 +84,9 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
         .map(plan -> scenario.with(plan, offset(scenario, plan)));
   }
 
-  /** The loop of the chosen agent, not that of the one in the file; none where there was none. */
+  /**
+   * The offset bound is the chosen agent's {@code loop_wait}, unless the scenario has no offset.
+   */
   private static Duration offset(Scenario scenario, EnvironmentPlan plan) {
     return scenario.offset().isZero() ? Duration.ZERO : plan.agent().loopWait();
   }

@@ -36,9 +36,9 @@ public final class AgentDescription {
             switch (kind) {
               case PATRONI -> "Patroni";
               case REFERENCE -> "the reference agent";
-              case OTHER -> "an agent of its own";
+              case OTHER -> "the environment's own agent";
             })
-        .collect(Collectors.joining(" beside "));
+        .collect(Collectors.joining(" and "));
   }
 
   /**
@@ -58,8 +58,8 @@ public final class AgentDescription {
     var kept = new AgentChoice(chosen.plan().agent().kind(), Optional.of(given));
     String hint =
         kept.of(read, new Problems()).isPresent()
-            ? "%s %s keeps it".formatted(AgentChoice.OPTION, kept)
-            : "this agent does not accept it";
-    return Optional.of("the timing is not that of the file, %s; %s".formatted(given, hint));
+            ? "use %s %s to keep it".formatted(AgentChoice.OPTION, kept)
+            : "this agent does not accept that timing";
+    return Optional.of("the file's timing %s is ignored; %s".formatted(given, hint));
   }
 }

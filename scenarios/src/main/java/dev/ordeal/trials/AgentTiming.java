@@ -22,7 +22,8 @@ public record AgentTiming(Duration ttl, Duration loopWait, Duration retryTimeout
     return switch (kind) {
       case PATRONI -> ofSeconds(20, 1, 3);
       case REFERENCE -> ofSeconds(2, 1, 1);
-      case OTHER -> throw new IllegalArgumentException("its times are unknown");
+      case OTHER ->
+          throw new IllegalArgumentException("the minimum timing of this agent is unknown");
     };
   }
 
@@ -41,8 +42,9 @@ public record AgentTiming(Duration ttl, Duration loopWait, Duration retryTimeout
     }
     return problems.none(
         place,
-        "`" + text + "` is not a timing",
-        "default, minimum, or ttl/loop_wait/retry_timeout in seconds, such as " + minimum(kind));
+        "invalid agent timing `" + text + "`",
+        "use default, minimum, or ttl/loop_wait/retry_timeout in seconds, such as "
+            + minimum(kind));
   }
 
   private static Duration time(Matcher numbers, int group) {

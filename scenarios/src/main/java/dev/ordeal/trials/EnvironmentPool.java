@@ -15,7 +15,7 @@ public final class EnvironmentPool implements AutoCloseable {
   private final World world;
   private @Nullable Environment kept;
 
-  /** That of the kept environment for a trial on the same cluster, if it was begun. */
+  /** The preparation of the kept environment for a trial on the same cluster, if started. */
   private @Nullable EarlyPreparation early;
 
   public EnvironmentPool(World world) {
@@ -35,7 +35,7 @@ public final class EnvironmentPool implements AutoCloseable {
     return new Lease(environment, Environment::start);
   }
 
-  /** The same, but a kept environment goes on with the cluster that the last trial left. */
+  /** The same, but a kept environment keeps the cluster of the last trial. */
   synchronized Lease leaseSameCluster(EnvironmentPlan plan) {
     Environment last = kept;
     if (last == null || !last.plan().equals(plan)) {
@@ -55,7 +55,9 @@ public final class EnvironmentPool implements AutoCloseable {
     }
   }
 
-  /** Trials are independent, unlike the rounds of a soak test, which looks for what piles up. */
+  /**
+   * Trials are independent, unlike the rounds of a soak test, which looks for cumulative effects.
+   */
   private static void prepareNextTrial(Environment last) {
     last.endSessions();
     last.prepareNextTrial();

@@ -5,7 +5,7 @@ import dev.ordeal.language.Scenario;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The environment file that a run folder has as it was at the time of the run. */
+/** The copy of the environment file in a run folder. */
 public final class KeptEnvironment {
   private KeptEnvironment() {}
 

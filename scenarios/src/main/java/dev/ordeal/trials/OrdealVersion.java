@@ -54,7 +54,7 @@ public final class OrdealVersion {
     }
   }
 
-  /** The checked-out commit of the repository {@code git}; empty if it cannot be told. */
+  /** The checked-out commit of the repository {@code git}; empty if it is unknown. */
   static Optional<String> commit(Path git) {
     try {
       String head = Files.readString(git.resolve("HEAD")).strip();

@@ -49,8 +49,8 @@ public final class PhaseTimes implements Consumer<Event> {
   /**
    * Ends the current trial.
    *
-   * @param total from the call that played it to its verdict
-   * @param counts false to leave it out, as one that could not be played
+   * @param total from the call that started it to its verdict
+   * @param counts false to ignore it, for example if it could not run
    */
   public synchronized void endTrial(Duration total, boolean counts) {
     if (counts) {
@@ -74,7 +74,7 @@ public final class PhaseTimes implements Consumer<Event> {
         seconds.entrySet().stream().map(each -> part(name(each.getKey()), each.getValue()));
     return String.format(
         Locale.ROOT,
-        "A trial takes %.1f s, %.0f an hour: %s (medians in seconds).",
+        "A trial takes %.1f s (%.0f per hour): %s (medians in seconds).",
         total,
         SECONDS_OF_AN_HOUR / total,
         String.join(", ", Stream.concat(phases, Stream.of(part("judging", afterwards))).toList()));

@@ -80,7 +80,7 @@ public final class RepeatCommand {
         : Optional.of(kept.toString());
   }
 
-  /** Relative if the working directory leads there. */
+  /** Relative if the file is below the working directory. */
   private static String fromHere(Path file) {
     Path here = Path.of("").toAbsolutePath();
     return (file.startsWith(here) ? here.relativize(file) : file).toString();
@@ -97,7 +97,7 @@ public final class RepeatCommand {
         : Optional.of(agentWithTimes(run));
   }
 
-  /** Whether it ran on the copy of a compose file, whose agents no option selects. */
+  /** Whether it ran on a Compose environment, whose agents no option selects. */
   private static boolean isOnCopy(RunDescription run, Path scenario) {
     Path kept = kept(run, scenario);
     return Files.exists(kept)

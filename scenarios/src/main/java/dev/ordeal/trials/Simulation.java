@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Plays scenarios in virtual time with the same engine, workload and checks, on the reference agent
+ * Runs scenarios in virtual time with the same engine, workload and checks, on the reference agent
  * and simulated servers. The same seed gives the same evidence byte for byte.
  */
 public final class Simulation {
@@ -39,15 +39,15 @@ public final class Simulation {
     if (scenario.plan().compose().isPresent()) {
       problems.add(
           scenario.position(),
-          "the copy of a compose file cannot be simulated",
-          "a run in containers");
+          "a Compose environment cannot be simulated",
+          "run the scenario in containers");
       return false;
     }
     if (!beginsWithReferenceAgents(scenario.plan().agent())) {
       problems.add(
           scenario.position(),
           "only the reference agent can be simulated, not " + AgentDescription.of(scenario.plan()),
-          "a run in containers");
+          "run the scenario in containers");
       return false;
     }
     Optional<Step> replacement =
@@ -56,7 +56,9 @@ public final class Simulation {
             .findFirst();
     replacement.ifPresent(step ->
         problems.add(
-            step.position(), "`replace-agent` cannot be simulated", "a run in containers"));
+            step.position(),
+            "`replace-agent` cannot be simulated",
+            "run the scenario in containers"));
     return replacement.isEmpty() && new SimulationBudget(scenario).fits(problems);
   }
 
@@ -66,7 +68,7 @@ public final class Simulation {
   }
 
   /**
-   * Plays the scenario and writes a run folder, like a trial in containers.
+   * Runs the scenario and writes a run folder, like a trial in containers.
    *
    * @throws IllegalArgumentException if a node has another agent than the reference agent, or is to
    *     get one, since only that one is simulated
@@ -77,7 +79,7 @@ public final class Simulation {
   }
 
   /**
-   * Plays the scenario with the given delays, and returns the trial to be judged. That happens
+   * Runs the scenario with the given delays, and returns the trial to be judged. That happens
    * outside the simulated world, where a long computation would count as a blocked task.
    */
   static Trial record(
@@ -105,7 +107,7 @@ public final class Simulation {
   }
 
   /**
-   * Plays the scenario in memory, always under the reference agent.
+   * Runs the scenario in memory, always under the reference agent.
    *
    * @param planted the misbehaviour of the environment
    */

@@ -23,7 +23,7 @@ record SimulationBudget(Scenario scenario) {
 
   private static final int WAKE_UPS_PER_EVENT = 200;
 
-  /** Whether the pauses of the scenario fit; reports the first step that does not. */
+  /** Whether the pauses of the scenario are within the limit; reports the first step beyond it. */
   boolean fits(Problems problems) {
     Duration elapsed = scenario.warmUp();
     for (Step step : scenario.steps()) {
@@ -31,9 +31,9 @@ record SimulationBudget(Scenario scenario) {
       if (elapsed.compareTo(longest()) > 0) {
         problems.add(
             step.position(),
-            "with this workload a simulation lasts at most %s, and this step may come after %s"
+            "a simulation with this workload can last at most %s, but this step may start after %s"
                 .formatted(DurationText.of(longest()), DurationText.of(elapsed)),
-            "shorter pauses, or lower rates");
+            "shorten the pauses or lower the rates");
         return false;
       }
     }

@@ -31,7 +31,7 @@ public record SimulationDelays(Optional<Path> file, DelaysFile delays) {
     try {
       return new SimulationDelays(Optional.of(file), DelaysFile.parse(Files.readString(file)));
     } catch (IOException e) {
-      throw new IllegalArgumentException("cannot be read", e);
+      throw new IllegalArgumentException("could not read the file", e);
     }
   }
 

@@ -21,7 +21,7 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays scenarios one after the other in one environment of containers that is never recycled, to
+ * Runs scenarios one after the other in one environment of containers that is never recycled, to
  * find lasting effects of faults, such as leaks or nodes that do not recover. Every round is a
  * separate trial with its own scenario file and run folder, and must settle; the next one continues
  * from its final state.
@@ -56,7 +56,7 @@ public final class Soak implements AutoCloseable {
   }
 
   /**
-   * Plays rounds until the time is up, a promise is broken, or {@link #interrupt} is called.
+   * Runs rounds until the time is up, a promise is broken, or {@link #interrupt} is called.
    *
    * @param progress receives every round as soon as it is judged
    * @throws RuntimeException if Ordeal itself failed, or the environment does not become steady
@@ -121,7 +121,7 @@ public final class Soak implements AutoCloseable {
       Files.createDirectories(file.toAbsolutePath().getParent());
       return Files.writeString(file, text);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file, e);
+      throw new UncheckedIOException("could not write " + file, e);
     }
   }
 

@@ -10,11 +10,11 @@ import java.util.List;
  * One round of a soak.
  *
  * @param number counted from 1
- * @param file the scenario that was played
+ * @param file the scenario that was run
  * @param run its run folder
  * @param lasted the duration including judgement
- * @param agents the resource use of every node's agent after settling; empty for a copy of a
- *     compose file
+ * @param agents the resource use of every node's agent after settling; empty for a Compose
+ *     environment
  */
 public record SoakRound(
     int number,

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * {@code page.html} in a run folder: the run for people. It is made from the evidence and is none
- * itself, so it has no checksum and can be written anew at any time.
+ * {@code page.html} in a run folder. It is derived from the evidence, so it has no checksum and can
+ * be rewritten at any time.
  */
 public final class StoredPage {
   private StoredPage() {}
@@ -52,12 +52,12 @@ public final class StoredPage {
     try {
       Files.writeString(page, html(folder, scenario, evidence, judgement, details));
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write " + page, error);
+      throw new UncheckedIOException("could not write " + page, error);
     }
     return page;
   }
 
-  /** A page that cannot be made says so; the run and its verdict are worth more than their page. */
+  /** A failure gives an error page instead of an exception, which would lose the verdict. */
   private static String html(
       RunFolder folder,
       Scenario scenario,
@@ -78,8 +78,8 @@ public final class StoredPage {
       return PageFrame.of(
           run.scenario(),
           "",
-          Html.paragraph("This page could not be made: " + failure)
-              + Html.paragraph("./ordeal judge prints the verdict."));
+          Html.paragraph("Could not generate this page: " + failure)
+              + Html.paragraph("Run ./ordeal judge on this folder to print the verdict."));
     }
   }
 }

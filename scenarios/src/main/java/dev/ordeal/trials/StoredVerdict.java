@@ -11,12 +11,12 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code verdict.json} in a run folder: how the run was judged at its end. Its checksum stands
- * beside those of the scenario and the events that it was made from.
+ * {@code verdict.json} in a run folder: how the run was judged at its end. Its checksum is stored
+ * with those of the scenario and the events that it was made from.
  *
  * @param ordeal the version that judged
  * @param scenarioSha256 the scenario with the promises
- * @param asExpected whether the scenario foresees every one of these verdicts
+ * @param asExpected whether the scenario expects every one of these verdicts
  */
 public record StoredVerdict(
     int schema,

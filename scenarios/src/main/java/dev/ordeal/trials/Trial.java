@@ -78,7 +78,7 @@ public final class Trial {
             Files.createDirectories(kept.getParent());
             Files.writeString(kept, text);
           } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + kept, e);
+            throw new UncheckedIOException("could not write " + kept, e);
           }
         });
   }
@@ -88,13 +88,13 @@ public final class Trial {
     engine.interrupt(reason);
   }
 
-  /** Plays the scenario, judges the recorded evidence and writes the page of the run. */
+  /** Runs the scenario, judges the recorded evidence and writes the page of the run. */
   public Result run(ScenarioEngine.Preparation preparation) {
     record(preparation);
     return judge();
   }
 
-  /** Plays the scenario. Afterwards the environment is no longer needed. */
+  /** Runs the scenario. Afterwards the environment is no longer needed. */
   void record(ScenarioEngine.Preparation preparation) {
     try (writer) {
       engine.run(withVersions(preparation));

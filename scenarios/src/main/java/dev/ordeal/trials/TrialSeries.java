@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Plays trials one after the other. Consecutive trials with the same plan share an environment,
- * whose cluster begins anew or goes on. Failed trials are not repeated.
+ * Runs trials one after the other. Consecutive trials with the same plan share an environment,
+ * whose cluster is recreated or reused. Failed trials are not repeated.
  */
 public final class TrialSeries implements AutoCloseable {
-  /** What a trial leaves behind unnoticed can touch so many others at most. */
+  /** Limits how many trials an unnoticed side effect of an earlier one can affect. */
   public static final int TRIALS_ON_ONE_CLUSTER = 20;
 
   private final Path runs;
@@ -29,8 +29,8 @@ public final class TrialSeries implements AutoCloseable {
 
   /**
    * @param runs the parent of the run folders
-   * @param isSameCluster whether up to twenty trials go on with one cluster, unless one of them
-   *     breaks a promise, is inconclusive or changes settings; otherwise each gets a new one
+   * @param isSameCluster whether up to twenty trials share one cluster, unless one of them breaks a
+   *     promise, is inconclusive or changes settings; otherwise each gets a new one
    */
   public TrialSeries(Path runs, long seed, boolean isSameCluster) {
     this(runs, seed, isSameCluster, true);
@@ -53,7 +53,7 @@ public final class TrialSeries implements AutoCloseable {
   }
 
   /**
-   * Plays the trial of {@code set} with {@code seed}.
+   * Runs the trial of {@code set} with {@code seed}.
    *
    * @throws EnvironmentFailed when no container can be reached from here
    */
@@ -62,7 +62,7 @@ public final class TrialSeries implements AutoCloseable {
     if (set.delays().isPresent()) {
       return simulated(set, set.delays().get(), seed, folder, listeners);
     }
-    // No failure of this trial: the next ones could not run either.
+    // Not counted as a failed trial: the next ones could not run either.
     Environments.requireReach();
     try {
       EnvironmentPlan plan = set.scenario().plan();

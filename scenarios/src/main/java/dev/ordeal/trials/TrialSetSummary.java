@@ -13,8 +13,8 @@ import java.util.TreeMap;
 /**
  * The summary of the trials of one set.
  *
- * @param outcomes the number of trials by outcome, without those that could not be played
- * @param notRun the number of trials that could not be played
+ * @param outcomes the number of trials by outcome, without those that could not run
+ * @param notRun the number of trials that could not run
  * @param asExpected the number of trials with a broken or inconclusive promise and only expected
  *     outcomes
  * @param figures the figures of all conclusive verdicts

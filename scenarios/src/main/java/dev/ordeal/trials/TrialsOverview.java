@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code page.html} beside the run folders of several trials: all of them, for people. */
+/** {@code page.html} beside the run folders of several trials: an overview of all of them. */
 public final class TrialsOverview {
   private TrialsOverview() {}
 
@@ -40,7 +40,7 @@ public final class TrialsOverview {
       Files.writeString(
           page, TrialsPage.of(sets.values().stream().map(TrialsOverview::group).toList()));
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write " + page, error);
+      throw new UncheckedIOException("could not write " + page, error);
     }
     return page;
   }

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Opens the sessions of one pool one after another, with a pause after a failure, as HikariCP and
- * PgBouncer do. Hundreds of concurrent logins during and after an outage would take processor time
- * that the nodes need to recover. A login without an answer delays the others only briefly.
+ * PgBouncer do. Hundreds of concurrent logins during and after an outage would take CPU time that
+ * the nodes need to recover. A login without an answer delays the others only briefly.
  */
 final class Logins {
   /**

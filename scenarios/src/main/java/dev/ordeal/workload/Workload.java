@@ -172,7 +172,7 @@ public final class Workload {
     recorder.record(
         new Event.Note(
             recorder.nowNs(),
-            "%d clients of %s log in at once".formatted(clients.size(), entry.path())));
+            "%d clients of %s reconnect at the same time".formatted(clients.size(), entry.path())));
     clients.forEach(Client::reconnect);
   }
 

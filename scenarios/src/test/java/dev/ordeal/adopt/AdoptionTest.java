@@ -62,7 +62,7 @@ class AdoptionTest {
     assertThat(demo.unknown())
         .singleElement()
         .asString()
-        .startsWith("the configuration of HAProxy, which is made in its container");
+        .startsWith("the HAProxy configuration, which is generated in the container");
   }
 
   /** Patroni's own demonstration has one image for everything; only the commands differ. */
@@ -139,11 +139,11 @@ class AdoptionTest {
       textBlock =
           """
           a: {image: patroni}, p: {image: haproxy}                              | 1:12: `a` is the only PostgreSQL node
-          a: {image: patroni}, b: {image: patroni}                              | 1:1: no service is a proxy, so clients cannot find the primary; add a service
-          p: {image: haproxy}                                                   | 1:1: no service is a PostgreSQL node
+          a: {image: patroni}, b: {image: patroni}                              | 1:1: no proxy service found, so clients cannot reach the primary; add a service
+          p: {image: haproxy}                                                   | 1:1: no service runs PostgreSQL under Patroni
           a: {image: postgres}, p: {image: haproxy}                             | 1:12: PostgreSQL runs without a high-availability agent
           a: {image: patroni, network_mode: host}, b: {image: patroni}, p: {image: haproxy} | 1:32: `network_mode: host` of `a`
-          a: {image: patroni, scale: 3}, b: {image: patroni}, p: {image: haproxy} | 1:12: `a` stands for 3 containers
+          a: {image: patroni, scale: 3}, b: {image: patroni}, p: {image: haproxy} | 1:12: `a` is scaled to 3 containers
           """)
   void a_project_that_cannot_be_judged_is_refused_at_its_place(String services, String expected)
       throws IOException {
@@ -177,7 +177,9 @@ class AdoptionTest {
 
     assertThat(AdoptedProject.adopt(model, file, problems)).isEmpty();
     assertThat(problems.inOrder().toString())
-        .contains("a copy cannot have the address 198.18.9.9: the network `lan` is external");
+        .contains(
+            "cannot use the address 198.18.9.9 in Ordeal's copy of the project: the network `lan`"
+                + " is external");
   }
 
   private Adoption adopt(String node, String proxy, Problems problems) throws IOException {
@@ -247,7 +249,7 @@ class AdoptionTest {
       assertThat(adopt(mount.formatted(source, false), "", new Problems()).warnings())
           .singleElement()
           .asString()
-          .contains("no configuration for a, b", source.toString(), "add `:ro`");
+          .contains("a, b would have no configuration", source.toString(), "add `:ro`");
       assertThat(adopt(mount.formatted(source, true), "", new Problems()).warnings()).isEmpty();
     }
     assertThat(
@@ -273,7 +275,7 @@ class AdoptionTest {
                 new Problems())
             .orElseThrow();
 
-    assertThat(adoption.warnings()).containsExactly("Compose says: `version` is obsolete");
+    assertThat(adoption.warnings()).containsExactly("Compose warning: `version` is obsolete");
     assertThat(adoption.unknown()).noneMatch(line -> line.contains("obsolete"));
   }
 

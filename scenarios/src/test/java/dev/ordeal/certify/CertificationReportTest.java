@@ -98,7 +98,7 @@ class CertificationReportTest {
     assertThat(report.notShown().getFirst())
         .isEqualTo(
             "writes-out at most 600 ms in server-crashes: 1 of 29 trials missed it and 2 were"
-                + " inconclusive; together 0 were allowed.");
+                + " inconclusive; at most 0 were allowed in total.");
     assertThat(report.objectives().getFirst().distribution().orElseThrow().greatest())
         .as("inconclusive trials have no part in it")
         .isEqualTo(2);
@@ -108,7 +108,7 @@ class CertificationReportTest {
   @Test
   void a_cluster_that_served_all_trials_is_named(@TempDir Path folder) throws IOException {
     run(29, Outcome.PASS, 0.5);
-    assertThat(report().notShown()).noneMatch(words -> words.startsWith("A cluster "));
+    assertThat(report().notShown()).noneMatch(words -> words.startsWith("A newly created cluster"));
     Files.writeString(
         folder.resolve("certification.json"),
         Files.readString(sample.resolve("certification.json"))
@@ -116,8 +116,8 @@ class CertificationReportTest {
     plan = CertificationState.read(folder).plan();
     assertThat(report().notShown())
         .contains(
-            "A cluster that has just been made: up to 20 trials went on with the same one,"
-                + " each once it was steady again.");
+            "A newly created cluster: up to 20 trials reused the same cluster, each starting when"
+                + " it was steady again.");
   }
 
   @ParameterizedTest

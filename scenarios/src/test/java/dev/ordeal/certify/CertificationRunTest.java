@@ -138,7 +138,7 @@ class CertificationRunTest {
     run().run(set, FIRST + 2, CertificationRunTest::refuse);
     assertThat(state.trials().getLast().trial())
         .returns(Outcome.INCONCLUSIVE, trial -> trial.outcome())
-        .returns("It could not be played: it was cut off twice", trial -> trial.words());
+        .returns("The trial could not run: it was interrupted twice", trial -> trial.words());
   }
 
   @Test
@@ -246,14 +246,14 @@ class CertificationRunTest {
     assertThatThrownBy(() -> run().run(set, FIRST + 1, CertificationRunTest::fail))
         .isInstanceOf(IllegalStateException.class)
         .hasMessage(
-            "server-crashes with seed 6 could not be played: the engine hung; the same command"
-                + " continues");
+            "could not run server-crashes with seed 6: the engine hung; repeat the command to"
+                + " resume");
     assertThat(state.trials()).hasSize(1);
 
     run().run(set, FIRST + 1, CertificationRunTest::fail);
     assertThat(state.trials().getLast().trial())
         .returns(Outcome.INCONCLUSIVE, trial -> trial.outcome())
-        .returns("It could not be played: the engine hung", trial -> trial.words())
+        .returns("The trial could not run: the engine hung", trial -> trial.words())
         .returns(Optional.of(Safety.UNKNOWN), trial -> trial.safety());
   }
 
@@ -285,7 +285,7 @@ class CertificationRunTest {
                     (each, seed) ->
                         new FinishedTrial(
                             each, seed, evidence(seed), Optional.empty(), "no engine")))
-        .hasMessage("the first trial could not be played: no engine");
+        .hasMessage("could not run the first trial: no engine");
     assertThat(state.trials()).isEmpty();
   }
 
@@ -300,7 +300,7 @@ class CertificationRunTest {
     assertThat(description).content().isNotEqualTo(text);
     assertThatThrownBy(() -> run().run(set, FIRST + 1, CertificationRunTest::refuse))
         .isInstanceOf(UnreadableEvidence.class)
-        .hasMessageContaining("it ran with agent other ");
+        .hasMessageContaining("this trial ran with agent other ");
     assertThat(state.trials()).hasSize(1);
     run().run(set, FIRST + 1, this::simulate);
     assertThat(state.trials()).hasSize(2);

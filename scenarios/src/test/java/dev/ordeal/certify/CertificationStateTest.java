@@ -81,7 +81,7 @@ class CertificationStateTest {
   @CsvSource({
     "certification.json, '\"schema\" : 1', '\"schema\" : 2', certification.json:1:1: ",
     "certification.json, '\"trials\" : 29', '\"trials\" : many', certification.json:",
-    "trials.jsonl, '{\"trial\"', '{\"trail\"', trials.jsonl:1:1: it is damaged"
+    "trials.jsonl, '{\"trial\"', '{\"trail\"', trials.jsonl:1:1: the file is damaged"
   })
   void damaged_files_are_refused_with_their_place(
       String name, String from, String to, String message) throws IOException {
@@ -107,7 +107,9 @@ class CertificationStateTest {
     try (var _ = CertificationState.open(folder)) {
       assertThatThrownBy(() -> CertificationState.open(folder))
           .isInstanceOf(UnreadableEvidence.class)
-          .hasMessageEndingWith("another process is playing trials there");
+          .hasMessageEndingWith(
+              "another process is running trials in this folder; wait for it, or use another"
+                  + " --folder");
     }
   }
 
@@ -130,7 +132,9 @@ class CertificationStateTest {
         assertThat(other.waitFor(2, TimeUnit.MINUTES)).as("the other process ends").isTrue();
         assertThat(other.getInputStream())
             .asString(StandardCharsets.UTF_8)
-            .contains("another process is playing trials there");
+            .contains(
+                "another process is running trials in this folder; wait for it, or use another"
+                    + " --folder");
       } finally {
         other.destroyForcibly();
       }
@@ -150,9 +154,10 @@ class CertificationStateTest {
   void a_plan_is_never_replaced() throws IOException {
     CertificationPlan plan = CertificationState.read(folder).plan();
     assertThatThrownBy(() -> CertificationState.begin(folder, plan))
-        .hasMessageEndingWith("another process has begun a certification there");
+        .hasMessageEndingWith(
+            "another process has started a certification in this folder; use another --folder");
     Files.delete(folder.resolve("certification.json"));
     assertThatThrownBy(() -> CertificationState.begin(folder, plan))
-        .hasMessageContaining("these trials belong to a certification.json that is missing");
+        .hasMessageContaining("the certification.json of these trials is missing");
   }
 }

@@ -69,12 +69,14 @@ class JoinedShardsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "trials.jsonl, '\"seed\":8', '\"seed\":7', 'its trial of server-crashes, seed 7 is in '",
-    "trials.jsonl, '\"agent\":\"', '\"agent\":\"other ', it ran with agent other reference agent",
-    "trials.jsonl, sha256:aa, sha256:bb, 'it ran with image shop/db:17 sha256:bb, not sha256:aa'",
-    "certification.json, '\"firstSeed\" : 7', '\"firstSeed\" : 70', it does not belong to ",
-    "certification.json, '\"ordeal\" : \"', '\"ordeal\" : \"1', it does not belong to ",
-    "certification.json, '\"sha256\" : \"', '\"sha256\" : \"0', it does not belong to "
+    "trials.jsonl, '\"seed\":8', '\"seed\":7', 'the trial of server-crashes, seed 7 is also in '",
+    "trials.jsonl, '\"agent\":\"', '\"agent\":\"other ', this shard ran with agent other reference"
+        + " agent",
+    "trials.jsonl, sha256:aa, sha256:bb, 'this shard ran with image shop/db:17 sha256:bb, not"
+        + " sha256:aa'",
+    "certification.json, '\"firstSeed\" : 7', '\"firstSeed\" : 70', cannot merge this shard with ",
+    "certification.json, '\"ordeal\" : \"', '\"ordeal\" : \"1', cannot merge this shard with ",
+    "certification.json, '\"sha256\" : \"', '\"sha256\" : \"0', cannot merge this shard with "
   })
   void shards_that_do_not_belong_together_are_refused(
       String name, String from, String to, String message) throws IOException {

@@ -132,10 +132,10 @@ class ObjectiveReaderTest {
         .isEmpty();
     assertThat(lines())
         .containsExactly(
-            "orders.yaml:2:13: there is no scenario `primary-looses-power`; meant"
+            "orders.yaml:2:13: there is no scenario `primary-looses-power`; did you mean"
                 + " `primary-loses-power`?",
-            "orders.yaml:5:34: trials can show a share from 50% to less than 100%; such as 99%, or"
-                + " no `in` for a promise that must hold in every trial",
+            "orders.yaml:5:34: `in` must be at least 50% and less than 100%; use a value such as"
+                + " 99%, or omit `in` for a promise that must hold in every trial",
             "orders.yaml:6:13: expected a percentage, not `95`; use a number with %, such as 99.5%",
             "orders.yaml:7:1: unknown key `validfor` in an objective file; did you mean"
                 + " `valid-for`?");
@@ -166,8 +166,8 @@ class ObjectiveReaderTest {
             "orders.yaml:4:26: expected a duration, not `30`; use a number with its unit (ms, s, m,"
                 + " h, d), such as 250ms, 5s or 1m30s",
             "orders.yaml:5:3: unknown key `writes-ot` in `promises`; did you mean `writes-out`?",
-            "orders.yaml:5:3: `registers-linearizable` needs `registers` in the"
-                + " workload; `registers: 50/s`");
+            "orders.yaml:5:3: `registers-linearizable` needs `registers` in the workload; add"
+                + " `registers: 50/s`");
   }
 
   @Test
@@ -193,13 +193,14 @@ class ObjectiveReaderTest {
     read("scenario: no objective\n");
     assertThat(lines())
         .containsExactly(
-            "orders.yaml:1:1: this is a scenario, not an objective; a file that names it",
-            "orders.yaml:2:12: the scenarios have different environments, and a certificate is of"
-                + " one; the one for all of them under `environment`",
-            "orders.yaml:3:11: no promise says in which share of trials it holds, so their number"
-                + " is unknown; `in: 99%` beside the bound of one",
-            "orders.yaml:3:11: 29956 trials are needed to show this; a smaller share, a smaller"
-                + " confidence or fewer scenarios: at most 20000 trials");
+            "orders.yaml:1:1: this is a scenario, not an objective; use an objective file that"
+                + " lists it under `scenarios`",
+            "orders.yaml:2:12: the scenarios have different environments, but a certificate covers"
+                + " only one; set `environment` in the objective",
+            "orders.yaml:3:11: cannot compute the number of trials: no promise has `in`; add `in:"
+                + " 99%` to at least one",
+            "orders.yaml:3:11: this objective needs 29956 trials; the limit is 20000, so lower `in`"
+                + " or `confidence`, or list fewer scenarios");
   }
 
   @Test
@@ -249,7 +250,7 @@ class ObjectiveReaderTest {
     assertThat(reader.read(options, problems)).isEmpty();
     assertThat(lines())
         .containsExactly(
-            "primary-looses-power:1:1: there is no scenario `primary-looses-power`; meant"
+            "primary-looses-power:1:1: there is no scenario `primary-looses-power`; did you mean"
                 + " `primary-loses-power`?");
   }
 
@@ -289,6 +290,6 @@ class ObjectiveReaderTest {
         .singleElement()
         .asString()
         .startsWith(
-            "orders.yaml:4:3: `reads-misrouted` is about reads, for which the proxy has no port");
+            "orders.yaml:4:3: `reads-misrouted` is about reads, but the proxy has no read port");
   }
 }

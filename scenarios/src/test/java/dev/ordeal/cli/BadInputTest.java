@@ -75,7 +75,9 @@ class BadInputTest {
       assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
       assertThat(called.error())
           .isEqualTo(
-              file + ":9:12: Patroni has no guardian; an environment with the reference agent\n");
+              file
+                  + ":9:12: Patroni has no guardian process; use an environment with the reference"
+                  + " agent\n");
       assertThat(called.output()).isEmpty();
     }
   }

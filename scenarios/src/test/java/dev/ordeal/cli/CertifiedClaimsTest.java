@@ -169,12 +169,13 @@ class CertifiedClaimsTest {
       value = {
         "trials.jsonl|FAIL|PASS|trials.jsonl:4:1: |is recorded as held with 6.581 s",
         "trials.jsonl|\"seed\":5|\"seed\":6|trials.jsonl:5:1: |seed 6 was not planned",
-        "trials.jsonl|5.518413705|1.5|trials.jsonl:2:1: |writes-out is not as in ",
+        "trials.jsonl|5.518413705|1.5|trials.jsonl:2:1: |the verdict on writes-out differs from"
+            + " that in ",
         "certification.json|\"missesAllowed\" : 1|\"missesAllowed\" : 2|certification.json:1:1:"
             + " |but share and confidence give 5 trials (shown with up to 1 missed",
-        "certification.json|at most 6.5 s|at most 1 s|certification.json:1:1: |does not mean at"
-            + " most 1 s",
-        "certification.json|PT2160H|PT9999H|certification.json:1:1: |the time for which it is valid"
+        "certification.json|at most 6.5 s|at most 1 s|certification.json:1:1: |does not match the"
+            + " recorded bound at most 1 s",
+        "certification.json|PT2160H|PT9999H|certification.json:1:1: |the validity period"
       })
   void an_edited_folder_is_neither_signed_nor_merged(
       String name, String from, String to, String place, String words) throws IOException {
@@ -193,10 +194,11 @@ class CertifiedClaimsTest {
         "\"FAIL\"|\"PASS\"|is recorded as held with 6.581 s",
         "\"seed\":4|\"seed\":3|seed 3 is recorded twice",
         "\"missesAllowed\":1|\"missesAllowed\":2|1 missed, 0 inconclusive, 1 allowed",
-        "\"misses\":1|\"misses\":0|does not follow from its trials",
+        "\"misses\":1|\"misses\":0|does not match the trials",
         "\"SHOWN\"|\"REFUTED\"|which give: shown",
         "\"trialsPlanned\":5|\"trialsPlanned\":6|goal.yaml in the number of trials",
-        "\"share\":0.5,\"confidence\"|\"share\":0.99,\"confidence\"|5 trials cannot show writes-out"
+        "\"share\":0.5,\"confidence\"|\"share\":0.99,\"confidence\"|5 trials are too few to show"
+            + " writes-out"
       })
   void a_signature_does_not_make_inconsistent_data_genuine(String from, String to, String words) {
     String json =
@@ -229,7 +231,7 @@ class CertifiedClaimsTest {
     change(sample.state().resolve("certification.json"), "\"simulated\"", "\"containers\"");
     assertRefused(
         Called.with("merge", sample.state().toString()),
-        "is simulated, that of the plan containers");
+        "is simulated, but the plan has containers");
   }
 
   @Test

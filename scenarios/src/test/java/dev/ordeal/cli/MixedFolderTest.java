@@ -58,7 +58,7 @@ class MixedFolderTest {
     assertThat(called.error())
         .isEqualTo(
             environment
-                + ":1:1: this is an environment, not a scenario; a scenario that names it under"
-                + " `environment`\n");
+                + ":1:1: this is an environment, not a scenario; use a scenario file that names it"
+                + " under `environment`\n");
   }
 }

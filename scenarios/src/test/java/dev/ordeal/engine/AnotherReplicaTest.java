@@ -45,7 +45,7 @@ final class AnotherReplicaTest {
     assertThat(marks)
         .filteredOn(mark -> mark.mark() == FaultMark.FAILED)
         .extracting(Event.FaultMarked::words)
-        .containsExactly("no member matches `another-replica` now");
+        .containsExactly("no running member matches `another-replica`");
   }
 
   @ParameterizedTest
@@ -92,13 +92,9 @@ final class AnotherReplicaTest {
   private static Evidence evidence(long seed, String steps) {
     var scenario =
         SimulatedRun.written(
-            "scenario: two replicas\n"
-                + "environment: three-nodes\n"
-                + "workload: { writes: 50/s }\n"
-                + "steps:\n"
+            "scenario: two replicas\nenvironment: three-nodes\nworkload: { writes: 50/s }\nsteps:\n"
                 + steps
-                + "promises:\n"
-                + "  leaders-at-once: { at-most: 1 }\n");
+                + "promises:\n  leaders-at-once: { at-most: 1 }\n");
     return SimulatedRun.run(scenario, seed);
   }
 }

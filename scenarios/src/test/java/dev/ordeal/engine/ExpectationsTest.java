@@ -18,7 +18,7 @@ final class ExpectationsTest {
     "power-off: every-node, leader: nobody, PASS, None of the",
     "power-off: every-node, leader: another-node, FAIL, no node held the leader key",
     "power-off: any-replica, leader: nobody, FAIL, held the leader key",
-    "pause: any-replica, streaming: 2, FAIL, 1 replicas streamed",
+    "pause: any-replica, streaming: 2, FAIL, 1 replicas were streaming",
   })
   void the_outcome_follows_from_the_answers(
       String fault, String expected, Outcome outcome, String words) {

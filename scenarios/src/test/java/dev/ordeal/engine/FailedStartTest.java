@@ -36,7 +36,7 @@ final class FailedStartTest {
     assertThat(events)
         .filteredOn(Event.Note.class::isInstance)
         .extracting(event -> ((Event.Note) event).words())
-        .containsExactly("the logs were not kept: no engine");
+        .containsExactly("could not save the logs: no engine");
     assertThat(events.getLast())
         .isInstanceOfSatisfying(
             Event.RunEnded.class, end -> assertThat(end.reason()).contains("node1 did not start"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios whose last step has no matching member, or no such process on it. */
 final class MissingTargetTest {
-  private static final String LEFT_OUT = "left out `pause another-replica`";
+  private static final String LEFT_OUT = "skipped `pause another-replica`";
   private static final String NO_SUCH_MEMBER =
       """
         - cut: { between: every-replica, and: proxy, services: rest, by: silence }
@@ -72,7 +72,7 @@ final class MissingTargetTest {
     Verdict verdict = new StepsCompleted().judge(Run.of(run(missingTarget, STORE_DEAD)));
     assertThat(verdict.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(verdict.words())
-        .contains("expect", "not within 5 s", "no member matches `dcs-leader` now");
+        .contains("expect", "not within 5 s", "no running member matches `dcs-leader`");
   }
 
   @Test
@@ -96,7 +96,7 @@ final class MissingTargetTest {
     assertThat(evidence.of(Event.FaultMarked.class))
         .filteredOn(
             mark -> mark.mark() == FaultMark.HEALED && mark.atNs() < healingStartNs(evidence))
-        .filteredOn(mark -> !mark.words().startsWith("left out"))
+        .filteredOn(mark -> !mark.words().startsWith("skipped"))
         .flatExtracting(Event.FaultMarked::targets)
         .containsExactly("node2/agent");
   }
@@ -121,9 +121,7 @@ final class MissingTargetTest {
   private static Evidence run(String missingTarget, String steps) {
     var scenario =
         SimulatedRun.written(
-            "scenario: no member matches\n"
-                + "environment: three-nodes\n"
-                + "workload: { writes: 50/s }\n"
+            "scenario: no member matches\nenvironment: three-nodes\nworkload: { writes: 50/s }\n"
                 + missingTarget
                 + "steps:\n"
                 + steps

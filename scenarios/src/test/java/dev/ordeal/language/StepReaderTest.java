@@ -42,7 +42,7 @@ final class StepReaderTest {
     assertThat(problemsOf("kil: leader"))
         .containsExactly("step:1:1: unknown key `kil` in a step; did you mean `kill`?");
     assertThat(problemsOf("kill: node9"))
-        .containsExactly("step:1:7: there is no member `node9`; meant `node1`?");
+        .containsExactly("step:1:7: there is no member `node9`; did you mean `node1`?");
     assertThat(problemsOf("power-off leader")).hasSize(1).first().asString().startsWith("step:1:1");
     assertThat(problemsOf("")).containsExactly("step:1:1: the file is empty");
   }
@@ -76,9 +76,13 @@ final class StepReaderTest {
             "expect: { leader: nobody }",
             "expect: { leader: nobody }\nwithin: 5s",
             "blind: { sensor: commit }")) {
-      assertThat(problemsOf(text)).hasSize(1).first().asString().contains("cannot wait");
+      assertThat(problemsOf(text))
+          .hasSize(1)
+          .first()
+          .asString()
+          .contains("waiting and switching off sensors are only supported in scenarios");
     }
     assertThat(problemsOf("kill: leader\nafter: 5s"))
-        .containsExactly("step:2:1: a single step is done at once; the step without `after`");
+        .containsExactly("step:2:1: `after` is only supported in scenarios; remove it");
   }
 }

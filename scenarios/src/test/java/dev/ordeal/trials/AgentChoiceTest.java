@@ -48,11 +48,11 @@ class AgentChoiceTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "patrony | --agent:1:1: `patrony` is not an agent; reference or patroni, if needed with"
+        "patrony | --agent:1:1: unknown agent `patrony`; use reference or patroni, optionally with"
             + " ttl/loop_wait/retry_timeout, such as patroni:30/10/10",
-        "patroni:30/10 | --agent:1:1: `30/10` is not a timing; default, minimum, or"
+        "patroni:30/10 | --agent:1:1: invalid agent timing `30/10`; use default, minimum, or"
             + " ttl/loop_wait/retry_timeout in seconds, such as 20/1/3",
-        "reference:fast | --agent:1:1: `fast` is not a timing; default, minimum, or"
+        "reference:fast | --agent:1:1: invalid agent timing `fast`; use default, minimum, or"
             + " ttl/loop_wait/retry_timeout in seconds, such as 2/1/1",
       })
   void invalid_words_are_reported_with_valid_ones(String words, String problem) {
@@ -77,7 +77,9 @@ class AgentChoiceTest {
     assertThat(problems.inOrder())
         .extracting(Problem::toString)
         .containsExactly(
-            file + ":9:12: Patroni has no guardian; an environment with the reference agent");
+            file
+                + ":9:12: Patroni has no guardian process; use an environment with the reference"
+                + " agent");
     assertThat(AgentChoice.under(Optional.of("reference"), scenario, problems)).isPresent();
   }
 

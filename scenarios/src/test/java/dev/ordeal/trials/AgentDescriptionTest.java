@@ -41,12 +41,12 @@ class AgentDescriptionTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "ttl: 30s, loop-wait: 10s, retry-timeout: 10s | patroni | the timing is not that of the"
-            + " file, 30/10/10; --agent patroni:30/10/10 keeps it",
-        "ttl: 2s, loop-wait: 500ms, retry-timeout: 1s | patroni | the timing is not that of the"
-            + " file, 2/0.5/1; this agent does not accept it",
-        "kind: patroni, ttl: 30s | reference | the timing is not that of the file,"
-            + " 30/1/3; --agent reference:30/1/3 keeps it",
+        "ttl: 30s, loop-wait: 10s, retry-timeout: 10s | patroni | the file's timing 30/10/10 is"
+            + " ignored; use --agent patroni:30/10/10 to keep it",
+        "ttl: 2s, loop-wait: 500ms, retry-timeout: 1s | patroni | the file's timing 2/0.5/1 is"
+            + " ignored; this agent does not accept that timing",
+        "kind: patroni, ttl: 30s | reference | the file's timing 30/1/3 is ignored; use --agent"
+            + " reference:30/1/3 to keep it",
       })
   void replaced_times_of_the_file_are_reported(String agent, String choice, String note) {
     assertThat(replaced(agent, choice)).contains(note);
@@ -71,6 +71,6 @@ class AgentDescriptionTest {
     assertThat(AgentDescription.explained(mixed))
         .isEqualTo(
             "reference:20/1/3, node3 under patroni (ttl/loop_wait/retry_timeout in seconds)");
-    assertThat(AgentDescription.names(mixed)).isEqualTo("Patroni beside the reference agent");
+    assertThat(AgentDescription.names(mixed)).isEqualTo("Patroni and the reference agent");
   }
 }

@@ -28,8 +28,8 @@ class PhaseTimesTest {
     times.endTrial(Duration.ofSeconds(92), true);
     assertThat(times.text())
         .isEqualTo(
-            "A trial takes 10.0 s, 360 an hour: start 5.0, steps 4.0, judging 1.0"
-                + " (medians in seconds).");
+            "A trial takes 10.0 s (360 per hour): start 5.0, steps 4.0, judging 1.0 (medians in"
+                + " seconds).");
   }
 
   @Test

@@ -52,7 +52,7 @@ class SimulationTest {
         file
             + ":1:1: only the reference agent can be simulated, not "
             + named
-            + "; a run in containers";
+            + "; run the scenario in containers";
 
     assertThat(Simulation.takes(scenario, problems)).isFalse();
     assertThat(problems.inOrder()).extracting(Problem::toString).containsExactly(problem);
@@ -86,7 +86,8 @@ class SimulationTest {
     assertThat(Simulation.takes(scenario, problems)).isFalse();
     assertThat(problems.inOrder())
         .extracting(Problem::toString)
-        .containsExactly(file + ":6:20: `replace-agent` cannot be simulated; a run in containers");
+        .containsExactly(
+            file + ":6:20: `replace-agent` cannot be simulated; run the scenario in containers");
   }
 
   private Scenario waiting(String time, String rate) throws IOException {
@@ -123,6 +124,9 @@ class SimulationTest {
     assertThat(problems.inOrder())
         .singleElement()
         .asString()
-        .contains("long.yaml:5:", "a simulation lasts at most", "shorter pauses, or lower rates");
+        .contains(
+            "long.yaml:5:",
+            "a simulation with this workload can last at most",
+            "shorten the pauses or lower the rates");
   }
 }

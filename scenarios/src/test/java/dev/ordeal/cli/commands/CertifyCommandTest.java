@@ -203,7 +203,7 @@ class CertifyCommandTest {
     Files.writeString(lines, Files.readAllLines(lines).getFirst() + "\n");
     Called incomplete = certify("--folder", state + "");
     assertThat(incomplete.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-    assertThat(incomplete.error()).contains("it began with Ordeal 0.0.9, and this is ");
+    assertThat(incomplete.error()).contains("it was started with Ordeal 0.0.9, but this is ");
   }
 
   @Test
@@ -226,7 +226,7 @@ class CertifyCommandTest {
     assertThat(called.error())
         .startsWith(state + ": the folder contains a different certification: ")
         .endsWith(
-            "orders.yaml was changed since it began; use another --folder to start a new one\n")
+            "orders.yaml has changed since it was started; use another --folder to start a new one\n")
         .hasLineCount(1);
   }
 
@@ -256,7 +256,7 @@ class CertifyCommandTest {
     assertThat(incomplete.output()).contains("Trials are missing").contains("merge all shards");
     Called twice = Called.with("merge", merge.get(1), merge.get(1));
     assertThat(twice.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-    assertThat(twice.error()).contains("its trial of crash, seed 5 is in").hasLineCount(1);
+    assertThat(twice.error()).contains("the trial of crash, seed 5 is also in").hasLineCount(1);
 
     Path parts = folder.resolve("parts");
     Called kept = Called.with("merge", merge.get(1), merge.get(2), "--into", parts + "");

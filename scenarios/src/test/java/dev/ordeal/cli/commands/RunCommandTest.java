@@ -83,7 +83,7 @@ class RunCommandTest {
     assertThat(called.exitCode()).isEqualTo(ExitCode.BROKEN.number());
     List<String> lines = called.output().lines().toList();
     String note =
-        "note: the timing is not that of the file, 30/1/3;" + " --agent reference:30/1/3 keeps it";
+        "note: the file's timing 30/1/3 is ignored; use --agent reference:30/1/3 to keep it";
     assertThat(lines.getFirst()).startsWith("\"a \\u001b[2Jcase\", world: simulated, seed: 1,");
     assertThat(lines.subList(1, 3))
         .containsExactly("agent: reference:5/1/2 (ttl/loop_wait/retry_timeout in seconds)", note);

@@ -36,8 +36,8 @@ class TrialsCommandTest {
     assertThat(called.output()).isEmpty();
     assertThat(called.error().lines())
         .containsExactlyInAnyOrder(
-            "--agent: `fast` is not a timing; default, minimum, or ttl/loop_wait/retry_timeout in"
-                + " seconds, such as 20/1/3",
+            "--agent: invalid agent timing `fast`; use default, minimum, or"
+                + " ttl/loop_wait/retry_timeout in seconds, such as 20/1/3",
             "--agent: Patroni refuses a ttl of less than 20s; at least 20s",
             "no.yaml:1:1: there is no such file",
             "--count: expected a positive number, not `0`");

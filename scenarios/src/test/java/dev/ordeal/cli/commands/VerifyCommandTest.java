@@ -279,7 +279,7 @@ class VerifyCommandTest {
     change(verdict, "FAIL", "PASS");
     assertChanged(verify(page), verdict + ":1:1: it was changed after the run");
     change(run.resolve("SHA256SUMS"), "verdict.json", "verdict.jso");
-    assertChanged(verify(page), run + ":1:1: its SHA256SUMS was changed");
+    assertChanged(verify(page), run + ":1:1: SHA256SUMS was modified");
   }
 
   @Test

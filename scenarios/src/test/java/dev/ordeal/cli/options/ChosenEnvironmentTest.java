@@ -131,7 +131,7 @@ class ChosenEnvironmentTest {
     String clock = "clock-of-the-primary-steps-back";
 
     assertThat(Called.with("run", clock, "--environment", copy).error())
-        .contains("the images of a compose file have no clock that can be bent")
+        .contains("`skew` is not supported for Compose environments")
         .hasLineCount(1);
     assertThat(Called.with("trials", clock, clock, "--environment", copy).error())
         .isEqualTo(
@@ -144,9 +144,10 @@ class ChosenEnvironmentTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "no-standby-left-in-strict-mode | replication in strict mode, not asynchronous",
-        "store-away-in-failsafe-mode | agents with `failsafe_mode`",
-        "two-of-five-stores-and-the-primary-die | a store of 5 members, not 3",
+        "no-standby-left-in-strict-mode | strict replication, but the environment has asynchronous"
+            + " replication",
+        "store-away-in-failsafe-mode | `failsafe_mode`, which cannot be checked",
+        "two-of-five-stores-and-the-primary-die | 5 store members, but the environment has 3",
       })
   void scenarios_about_another_configuration_are_refused_on_a_copy(String name, String premise) {
     var problems = new Problems();
@@ -157,7 +158,7 @@ class ChosenEnvironmentTest {
     assertThat(problems.inOrder())
         .singleElement()
         .asString()
-        .contains(name + ".yaml:", ": this scenario is about " + premise);
+        .contains(name + ".yaml:", ": this scenario needs " + premise);
   }
 
   @Test
@@ -196,7 +197,7 @@ class ChosenEnvironmentTest {
             .replace("leaders-at-once: { at-most: 1 }", "reads-misrouted: { at-most: 0 }"));
     assertThat(LibraryNames.read(balanced, chosen, problems)).isEmpty();
     assertThat(problems.inOrder().toString())
-        .contains("all promises are about reads, for which the proxy has no port");
+        .contains("all promises are about reads, but the proxy has no read port");
   }
 
   @Test
@@ -228,12 +229,12 @@ class ChosenEnvironmentTest {
     assertThat(call("run", "no/such.yaml").error())
         .isEqualTo("no/such.yaml:1:1: there is no such file\n");
     assertThat(call("run", copy, "--world", "simulated").error())
-        .endsWith("the copy of a compose file cannot be simulated; a run in containers\n")
+        .endsWith("a Compose environment cannot be simulated; run the scenario in containers\n")
         .hasLineCount(1);
     assertThat(call("trials", copy, "--world", "simulated").error()).hasLineCount(1);
     assertThat(call("run", copy, "--agent", "patroni").error())
         .isEqualTo(
-            "--agent: the copy of a compose file keeps its own agents; no --agent, or an"
+            "--agent: --agent is not supported for Compose environments; omit it, or use an"
                 + " environment without `compose`\n");
     assertThat(call("trials", copy, "--agent", "patroni").error()).hasLineCount(1);
     assertThat(Called.with("soak", "--environment", copy).error()).hasLineCount(1);
