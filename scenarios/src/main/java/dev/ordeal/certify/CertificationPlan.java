@@ -174,10 +174,7 @@ public record CertificationPlan(
       if (before.isEmpty()) {
         return Optional.of(file.path() + " was not part of it");
       }
-      // Another version writes other fields; the files that they come from are compared.
-      boolean isComparable =
-          ordeal.equals(other.ordeal) || !file.path().endsWith(TestedSetup.CONFIGURATION);
-      if (isComparable && before.stream().noneMatch(each -> each.sha256().equals(file.sha256()))) {
+      if (before.stream().noneMatch(each -> isUnchanged(file, each, other))) {
         return Optional.of(
             file.kind() == FileKind.CONFIGURATION
                 ? "the environment was configured differently when it was started"
@@ -195,6 +192,15 @@ public record CertificationPlan(
     return now.equals(before)
         ? Optional.empty()
         : Optional.of("it was started with %s, but this is %s".formatted(before, now));
+  }
+
+  private boolean isUnchanged(TestedFile now, TestedFile before, CertificationPlan other) {
+    if (now.sha256().equals(before.sha256())) {
+      return true;
+    }
+    // Another version writes other fields into a configuration; its source files are compared.
+    return !ordeal.equals(other.ordeal)
+        && (now.path().endsWith(TestedSetup.CONFIGURATION) || TestedFiles.isReworded(now, before));
   }
 
   private static boolean isSameFile(TestedFile one, TestedFile other) {

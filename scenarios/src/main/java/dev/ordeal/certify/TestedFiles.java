@@ -7,6 +7,7 @@ import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
@@ -14,9 +15,15 @@ import dev.ordeal.yaml.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -116,13 +123,13 @@ final class TestedFiles {
    * longer there, has its name alone.
    */
   static List<TestedFile> from(Path folder, List<TestedFile> files) {
-    Path home = Path.of(System.getProperty("ordeal.home", "/nowhere")).toAbsolutePath();
+
     return files.stream()
         .map(file -> {
           Path now = Path.of(file.path()).toAbsolutePath().normalize();
           boolean isPartOfOrdeal =
-              now.startsWith(home.resolve("scenarios/library"))
-                  || now.startsWith(home.resolve("topology/environments"));
+              now.startsWith(home().resolve("scenarios/library"))
+                  || now.startsWith(home().resolve("topology/environments"));
           boolean isThere =
               Files.isRegularFile(
                   ProjectHashes.areIn(file)
@@ -135,6 +142,38 @@ final class TestedFiles {
           return new TestedFile(file.kind(), path, file.sha256(), file.text());
         })
         .toList();
+  }
+
+  /**
+   * Whether {@code now} is a scenario or environment shipped with Ordeal that differs from {@code
+   * before} only in comments, descriptions and expected outcomes. No trial depends on those, and a
+   * release may reword them.
+   */
+  static boolean isReworded(TestedFile now, TestedFile before) {
+    Path file = Path.of(now.path()).toAbsolutePath().normalize();
+    boolean isShipped =
+        now.kind() == FileKind.ENVIRONMENT
+            ? EnvironmentLibrary.shipped()
+                .source(EnvironmentReader.nameOf(file))
+                .equals(Optional.of(now.text()))
+            : Stream.of("library", "found", "endurance")
+                .anyMatch(folder -> file.startsWith(home().resolve("scenarios").resolve(folder)));
+    try {
+      return isShipped && withoutDescriptions(now).equals(withoutDescriptions(before));
+    } catch (YamlEngineException damaged) {
+      return false;
+    }
+  }
+
+  private static Map<?, ?> withoutDescriptions(TestedFile file) {
+    Object root = new Load(LoadSettings.builder().build()).loadFromString(file.text());
+    Map<?, ?> keys = root instanceof Map<?, ?> mapping ? mapping : new HashMap<>();
+    keys.keySet().removeAll(Set.of("scenario", "about", "expected"));
+    return keys;
+  }
+
+  private static Path home() {
+    return Path.of(System.getProperty("ordeal.home", "/nowhere")).toAbsolutePath();
   }
 
   private static String slashes(Path path) {

@@ -226,7 +226,8 @@ class CertifyCommandTest {
     assertThat(called.error())
         .startsWith(state + ": the folder contains a different certification: ")
         .endsWith(
-            "orders.yaml has changed since it was started; use another --folder to start a new one\n")
+            "orders.yaml has changed since it was started; use another --folder to start a new"
+                + " one\n")
         .hasLineCount(1);
   }
 
