@@ -2,11 +2,16 @@ package dev.ordeal.containers;
 
 import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.configuration.DynamicConfiguration;
+import dev.ordeal.containers.configuration.PatroniConfiguration;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.containers.faults.NetworkPlug;
+import dev.ordeal.containers.faults.NodeProcesses;
+import dev.ordeal.containers.faults.Processes;
 import dev.ordeal.containers.measures.AgentStart;
 import dev.ordeal.containers.measures.AgentUse;
 import dev.ordeal.containers.measures.AgentUses;
@@ -17,31 +22,34 @@ import dev.ordeal.containers.measures.PartUses;
 import dev.ordeal.containers.measures.ProcessStates;
 import dev.ordeal.containers.measures.ProxyStop;
 import dev.ordeal.containers.measures.ServerTimes;
+import dev.ordeal.containers.probes.RuntimeSocket;
+import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
+import dev.ordeal.containers.runtime.Logins;
+import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.containers.sessions.JdbcSessions;
 import dev.ordeal.environment.Access;
-import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.FaultUnavailable;
-import dev.ordeal.environment.Faults;
-import dev.ordeal.environment.Link;
-import dev.ordeal.environment.Operations;
-import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Sessions;
+import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.World;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.lifecycle.Startables;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * An environment of containers on one engine, started through Testcontainers: one container for
@@ -52,146 +60,195 @@ import org.jspecify.annotations.Nullable;
  * disk that ignores fsync, and no loss of unsynced writes at a power failure; all nodes share one
  * kernel and one clock; there is no network but that of the links.
  */
-public final class ContainerEnvironment implements Environment {
+public final class ContainerEnvironment
+    extends AbstractContainerEnvironment<EnvironmentContainers> {
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
+  private static final String STORE_NOT_WRITABLE =
+      "timed out waiting for the store to accept writes; see the logs of its members";
 
-  private final EnvironmentPlan plan;
-  private final World world;
-  private final Images images;
-  private volatile @Nullable RunningContainers running;
-  private volatile Instant preparedAt = Instant.EPOCH;
-  private volatile boolean closed;
-  private volatile boolean abandoned;
+  /** The first start of the store and the proxies, which overlaps with opening the links. */
+  private CompletableFuture<Void> othersStarted = new CompletableFuture<>();
 
   public ContainerEnvironment(EnvironmentPlan plan, World world) {
-    this.plan = plan;
-    this.images = plan.images();
-    this.world = world;
-  }
-
-  @Override
-  public EnvironmentPlan plan() {
-    return plan;
+    super(plan, world, START_LIMIT);
   }
 
   @Override
   public void start() {
-    if (running != null || closed) {
-      throw new IllegalStateException("an environment is started once");
-    }
-    MemberReach.require(images.toxiproxy());
-    ContainerEngine engine = ContainerEngine.connect();
+    MemberReach.require(plan.images().toxiproxy());
     ReferenceImage.buildIfNeeded(
-        plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet()), images);
-    versions(engine);
-    String id = ContainerNames.unique(plan.name());
-    RunningContainers current =
-        new RunningContainers(
-            plan,
-            world,
-            engine,
-            new EnvironmentContainers(engine, plan, id),
-            () -> abandoned || closed);
-    running = current;
-    MemberReach.confirm(current.containers().network(), images.toxiproxy());
-    current.start(START_LIMIT);
+        plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet()),
+        plan.images());
+    super.start();
   }
 
   @Override
-  public void abandonStart() {
-    abandoned = true;
+  protected EnvironmentContainers createContainerSet(ContainerEngine engine) {
+    // Fails if an image is missing.
+    versions();
+    return new EnvironmentContainers(engine, plan, ContainerNames.unique(plan.name()));
   }
 
   @Override
-  public void recycle() {
-    preparedAt = world.wallClock();
-    running().recycle(START_LIMIT);
+  protected void startInfrastructure() {
+    MemberReach.confirm(containers().network(), plan.images().toxiproxy());
+    CompletableFuture<Void> toxiproxyStarted = starting(List.of(containers().toxiproxy()));
+    othersStarted = starting(others());
+    join(toxiproxyStarted);
+  }
+
+  @Override
+  protected void createMembers() {
+    join(othersStarted);
   }
 
   /**
-   * Waits until the environment is steady, as after {@link #start}.
-   *
-   * @throws EnvironmentFailed when it is not steady within {@code limit}
+   * Starts the nodes last: an agent that cannot reach the store waits five seconds before it
+   * retries, and one that finds no dynamic configuration starts its server without it.
    */
-  public void awaitSteady(Duration limit) {
-    running().awaitSteady(limit);
+  @Override
+  protected void startMembers(Wait wait, boolean recycled) {
+    if (recycled) {
+      resetOthers(wait);
+    }
+    String key = PatroniConfiguration.prefix(plan) + "config";
+    String value = JsonMapper.shared().writeValueAsString(DynamicConfiguration.of(plan));
+    wait.until(() -> store().put(key, value, CALL_LIMIT), STORE_NOT_WRITABLE);
+    checkAbandoned();
+    if (recycled) {
+      Parallel.forEach(nodes(), MemberContainer::start);
+      toxiproxyLinks().up(plan.members());
+    } else {
+      join(starting(nodes()));
+    }
   }
 
-  /** Without a restart; ends the watches of the previous trial too. */
+  @Override
+  protected void clearMembers() {
+    toxiproxyLinks().down(plan.nodes());
+    Parallel.forEach(
+        nodes(),
+        node -> {
+          node.markFresh();
+          node.kill();
+        });
+  }
+
+  /** Starts store members and proxies that are down, empties the store and resets the counters. */
+  private void resetOthers(Wait wait) {
+    Parallel.forEach(others(), MemberContainer::start);
+    for (String prefix : List.of(PatroniConfiguration.prefix(plan), "/ordeal/")) {
+      wait.until(() -> store().deleteBelow(prefix, CALL_LIMIT).isPresent(), STORE_NOT_WRITABLE);
+    }
+    for (NodeName proxy : plan.proxyNames()) {
+      var socket = new RuntimeSocket(containers().addresses().of(proxy));
+      wait.until(
+          () -> socket.clearCounters(CALL_LIMIT),
+          "timed out waiting for " + proxy + " to start; see its log");
+    }
+  }
+
+  private List<MemberContainer> nodes() {
+    return plan.nodes().stream().map(containers()::member).toList();
+  }
+
+  private List<MemberContainer> others() {
+    return containers().members().stream()
+        .filter(member -> !plan.nodes().contains(member.name()))
+        .toList();
+  }
+
+  private static CompletableFuture<Void> starting(List<MemberContainer> containers) {
+    return Startables.deepStart(
+        containers.stream().<GenericContainer<?>>map(MemberContainer::container).toList());
+  }
+
+  private static void join(CompletableFuture<Void> started) {
+    try {
+      started.join();
+    } catch (CompletionException e) {
+      throw new EnvironmentFailed("could not start a container: " + e.getCause(), e);
+    }
+  }
+
   @Override
   public void prepareNextTrial() {
-    preparedAt = world.wallClock();
-    running().prepareNextTrial(START_LIMIT);
-  }
-
-  /** Freezes all containers until {@link #thaw}. */
-  void freeze(Duration limit) {
-    freezing().freeze(limit);
-  }
-
-  /** Thaws all containers; the environment may still have to become steady. */
-  void thaw(Duration limit) {
-    freezing().thaw(limit);
-  }
-
-  private Freezing freezing() {
-    RunningContainers current = running();
-    return new Freezing(plan, world, current.containers().all(), current.clients());
+    super.prepareNextTrial();
+    Login superuser = clients().logins().superuser().orElseThrow();
+    probes()
+        .cluster(CALL_LIMIT)
+        .leader()
+        .ifPresent(
+            leader -> OldWal.remove(leader, plan.nodes(), containers().addresses(), superuser));
   }
 
   @Override
-  public Faults faults() {
-    return running().clients().faults();
+  protected Logins readLogins() {
+    return Passwords.readFrom(nodes().getFirst()).logins(plan.security());
   }
 
   @Override
-  public Operations operations() {
-    return running().clients().operations();
+  protected List<Access.Login> users() {
+    return Passwords.USERS;
   }
 
   @Override
-  public Sessions sessions() {
-    return running().clients().sessions();
+  protected Optional<String> keyPrefix() {
+    return Optional.of(PatroniConfiguration.prefix(plan));
   }
 
   @Override
-  public Probes probes() {
-    return running().clients().probes();
+  protected Processes processes(NodeName node) {
+    return new NodeProcesses(containers().member(node));
   }
 
   @Override
-  public List<Link> links() {
-    return running().containers().addresses().links();
+  protected NetworkPlug plug(NodeName member) {
+    return NetworkPlug.ENDS_WITH_CONTAINER;
   }
 
   @Override
-  public Access access() {
-    EnvironmentContainers containers = running().containers();
-    return Endpoints.of(containers.id(), plan, containers.addresses());
+  protected String volumeFolder(NodeName node) {
+    return EnvironmentContainers.volumeFolder(node);
   }
 
   @Override
   public SortedMap<String, String> versions() {
-    return versions(running().engine());
-  }
-
-  private SortedMap<String, String> versions(ContainerEngine engine) {
-    SortedMap<String, String> versions = new TreeMap<>();
+    Images images = plan.images();
     List<String> names =
         new ArrayList<>(
             List.of(images.toxiproxy(), images.store(plan.store().kind()), images.haproxy()));
     plan.agent().kinds().forEach(kind -> names.add(images.node(kind)));
+    ContainerEngine engine = ContainerEngine.connect();
+    SortedMap<String, String> versions = new TreeMap<>();
     names.forEach(image -> versions.putAll(engine.versions(image)));
     return versions;
   }
 
+  @Override
+  protected void writeLogs(Path folder, Instant since) {
+    ContainerEngine engine = ContainerEngine.connect();
+    Parallel.forEach(
+        created(),
+        container -> engine.log(container.id(), since, folder.resolve(container.name() + ".log")));
+  }
+
+  @Override
+  public void collectStates(Path folder) {
+    Parallel.forEach(created(), container -> ProcessStates.write(container, folder));
+  }
+
+  private List<MemberContainer> created() {
+    return containers().all().stream().filter(MemberContainer::wasCreated).toList();
+  }
+
   /**
-   * Suspends the proxy's process for {@code time} and returns after it was resumed.
+   * Suspends the first proxy's process for {@code time} and returns after it was resumed.
    *
    * @throws FaultUnavailable when it could not be stopped
    */
   public ProxyStop.Stop stopProxy(Duration time) throws FaultUnavailable {
-    return ProxyStop.of(running().containers().member(plan.proxy().name()), time);
+    return ProxyStop.of(containers().member(plan.proxyNames().getFirst()), time);
   }
 
   /**
@@ -201,7 +258,7 @@ public final class ContainerEnvironment implements Environment {
    * @throws EnvironmentFailed when it cannot be measured within {@code limit}
    */
   public SortedMap<String, List<Long>> serverTimes(Duration limit) {
-    return ServerTimes.on(running().containers().member(plan.nodes().getLast()), limit);
+    return ServerTimes.on(nodes().getLast(), limit);
   }
 
   /**
@@ -216,8 +273,7 @@ public final class ContainerEnvironment implements Environment {
 
   /** What every container uses now. */
   public List<PartUse> uses() {
-    RunningContainers current = running();
-    return PartUses.now(current.engine(), current.containers().all());
+    return PartUses.now(ContainerEngine.connect(), containers().all());
   }
 
   /**
@@ -225,14 +281,12 @@ public final class ContainerEnvironment implements Environment {
    * order of the nodes.
    */
   public List<Duration> agentStarts() {
-    EnvironmentContainers containers = running().containers();
-    return plan.nodes().stream().map(containers::member).map(AgentStart::on).toList();
+    return nodes().stream().map(AgentStart::on).toList();
   }
 
   /** What the agents' own processes use now, in the order of the nodes. */
   public List<AgentUse> agentUses() {
-    RunningContainers current = running();
-    return AgentUses.now(plan.nodes().stream().map(current.containers()::member).toList());
+    return AgentUses.now(nodes());
   }
 
   /**
@@ -240,10 +294,9 @@ public final class ContainerEnvironment implements Environment {
    * proxy, which needs a moment to find the leader.
    */
   public Sessions sessionsWithoutLinks() {
-    RunningContainers current = running();
-    AddressPlan addresses = current.containers().addresses();
-    NodeName proxy = plan.proxy().name();
-    DirectProxy.start(current.containers().member(proxy), plan, addresses);
+    AddressPlan addresses = containers().addresses();
+    NodeName proxy = plan.proxyNames().getFirst();
+    DirectProxy.start(containers().member(proxy), plan, addresses);
     var endpoint = new Endpoint(addresses.of(proxy), DirectProxy.primaryPort());
     return new JdbcSessions(
         addresses,
@@ -253,53 +306,6 @@ public final class ContainerEnvironment implements Environment {
           }
           throw new IllegalArgumentException("without links only to the leader: " + entry.path());
         },
-        current.clients().workload());
-  }
-
-  /**
-   * Only lines since the environment was last prepared: earlier ones are in the logs of the
-   * previous trials.
-   */
-  @Override
-  public void collectLogs(Path folder) {
-    collectLogs(folder, preparedAt);
-  }
-
-  private void collectLogs(Path folder, Instant since) {
-    RunningContainers current = running();
-    try {
-      Files.createDirectories(folder);
-    } catch (IOException e) {
-      throw new EnvironmentFailed("cannot make " + folder, e);
-    }
-    Parallel.forEach(
-        current.containers().all().stream().filter(MemberContainer::wasCreated).toList(),
-        container ->
-            current.engine().log(container.id(), since, folder.resolve(container.name() + ".log")));
-  }
-
-  @Override
-  public void collectStates(Path folder) {
-    Parallel.forEach(
-        running().containers().all().stream().filter(MemberContainer::wasCreated).toList(),
-        container -> ProcessStates.write(container, folder));
-  }
-
-  @Override
-  public void close() {
-    closed = true;
-    RunningContainers current = running;
-    running = null;
-    if (current != null) {
-      current.close();
-    }
-  }
-
-  RunningContainers running() {
-    RunningContainers current = running;
-    if (current == null) {
-      throw new IllegalStateException("the environment does not run");
-    }
-    return current;
+        clients().logins().workload());
   }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.containers.runtime.ContainerSet;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The containers of one environment with their network and volumes. */
-final class EnvironmentContainers {
+final class EnvironmentContainers implements ContainerSet {
   private static final NodeName TOXIPROXY = new NodeName("toxiproxy");
   private static final String DATA = "/var/lib/postgresql/data";
 
@@ -125,8 +126,8 @@ final class EnvironmentContainers {
         false);
   }
 
-  /** The value of the containers' label and the prefix of their names. */
-  String id() {
+  @Override
+  public String id() {
     return network.name();
   }
 
@@ -135,16 +136,18 @@ final class EnvironmentContainers {
     return network.getId();
   }
 
-  AddressPlan addresses() {
+  @Override
+  public AddressPlan addresses() {
     return addresses;
   }
 
-  MemberContainer toxiproxy() {
+  @Override
+  public MemberContainer toxiproxy() {
     return toxiproxy;
   }
 
-  /** The container of a node, a member of the store or a proxy. */
-  MemberContainer member(NodeName name) {
+  @Override
+  public MemberContainer member(NodeName name) {
     MemberContainer container = members.get(name);
     if (container == null) {
       throw new IllegalArgumentException("no member '" + name + "' in this environment");
@@ -167,7 +170,8 @@ final class EnvironmentContainers {
    * Removes containers, volumes and network; the containers in parallel, as far as their network
    * allows.
    */
-  void remove() {
+  @Override
+  public void remove() {
     Parallel.forEach(all(), MemberContainer::remove);
     Parallel.forEach(List.copyOf(volumes.values()), DataVolume::remove);
     network.close();

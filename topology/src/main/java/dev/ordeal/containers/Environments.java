@@ -20,7 +20,7 @@ public final class Environments {
   public static Environment of(EnvironmentPlan plan, World world) {
     MemberReach.require(plan.images().toxiproxy());
     return plan.compose().isPresent()
-        ? new ComposeEnvironment(plan, world, plan.images().toxiproxy())
+        ? new ComposeEnvironment(plan, world)
         : new ContainerEnvironment(plan, world);
   }
 

@@ -28,8 +28,9 @@ final class OldWal {
    * @throws EnvironmentFailed when a server does not answer
    */
   static void remove(
-      NodeName leader, List<NodeName> standbys, AddressPlan addresses, Login superuser) {
+      NodeName leader, List<NodeName> nodes, AddressPlan addresses, Login superuser) {
     execute(leader, addresses, superuser, "select pg_switch_wal(); checkpoint");
+    List<NodeName> standbys = nodes.stream().filter(node -> !node.equals(leader)).toList();
     Parallel.forEach(standbys, node -> execute(node, addresses, superuser, "checkpoint"));
   }
 

@@ -2,15 +2,28 @@ package dev.ordeal.containers;
 
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.runtime.Logins;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
+import dev.ordeal.environment.Access;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
+import dev.ordeal.environment.plan.ConnectionSecurity;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The passwords that were generated when the images were built; only the image holds them. */
 final class Passwords {
   private static final String FILE = "/etc/ordeal/passwords";
+
+  /** The users, with the names of their passwords. */
+  static final List<Access.Login> USERS =
+      List.of(
+          new Access.Login("ordeal", "PostgreSQL, owner of database ordeal", "ORDEAL"),
+          new Access.Login("postgres", "PostgreSQL, superuser", "POSTGRES"),
+          new Access.Login("ordeal", "REST API, for changes", "RESTAPI"));
 
   private final Map<String, String> byName;
 
@@ -24,38 +37,28 @@ final class Passwords {
         node.container()
             .copyFileFromContainer(
                 FILE, stream -> new String(stream.readAllBytes(), StandardCharsets.UTF_8));
-    return parse(text);
+    return new Passwords(
+        text.lines()
+            .map(line -> line.split("=", 2))
+            .filter(pair -> pair.length == 2)
+            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (_, last) -> last)));
   }
 
-  static Passwords parse(String text) {
-    Map<String, String> byName = new LinkedHashMap<>();
-    text.lines()
-        .filter(line -> line.indexOf('=') > 0)
-        .forEach(line ->
-            byName.put(
-                line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
-    return new Passwords(byName);
-  }
-
-  /** The login of the workload and the probes. */
-  Login workload() {
-    return new Login("ordeal", "ordeal", of("ORDEAL"));
-  }
-
-  Login superuser() {
-    return new Login("ordeal", "postgres", of("POSTGRES"));
-  }
-
-  /** The password of the user {@code ordeal} for the agents' REST API. */
-  String restApi() {
-    return of("RESTAPI");
+  Logins logins(ConnectionSecurity security) {
+    Login workload = new Login("ordeal", "ordeal", of("ORDEAL"), security.jdbcProperties());
+    Login superuser = new Login("ordeal", "postgres", of("POSTGRES"), security.jdbcProperties());
+    return new Logins(
+        workload,
+        workload,
+        Optional.of(superuser),
+        Optional.of(new ApiLogin("ordeal", of("RESTAPI"))));
   }
 
   private String of(String name) {
     String password = byName.get(name);
     if (password == null) {
       throw new EnvironmentFailed(
-          "no password '%s' in the image; run %s"
+          "the node image has no password '%s'; run %s to rebuild it"
               .formatted(name, Home.folder().resolve("docker/setup")));
     }
     return password;

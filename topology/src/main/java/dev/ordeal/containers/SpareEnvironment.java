@@ -2,6 +2,7 @@ package dev.ordeal.containers;
 
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.world.World;
 import java.time.Duration;
@@ -33,7 +34,7 @@ public final class SpareEnvironment implements AutoCloseable {
       ContainerEnvironment environment = new ContainerEnvironment(plan, world);
       try {
         environment.start();
-        environment.freeze(LIMIT);
+        freezing(environment).freeze();
       } catch (RuntimeException | Error e) {
         environment.close();
         throw e;
@@ -54,13 +55,17 @@ public final class SpareEnvironment implements AutoCloseable {
     }
     ready = null;
     try {
-      environment.thaw(LIMIT);
+      freezing(environment).thaw();
       environment.awaitSteady(LIMIT);
       return environment;
     } catch (RuntimeException e) {
       environment.close();
       throw e;
     }
+  }
+
+  private Freezing freezing(ContainerEnvironment environment) {
+    return new Freezing(environment, new Wait(world, world.monotonic().plus(LIMIT)));
   }
 
   @Override

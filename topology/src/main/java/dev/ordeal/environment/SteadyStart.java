@@ -1,5 +1,6 @@
 package dev.ordeal.environment;
 
+import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.Probes.ServerView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.Lsn;
@@ -21,7 +22,6 @@ import java.util.Optional;
  */
 public record SteadyStart(
     EnvironmentPlan plan, World world, Probes probes, Tables tables, boolean writesGoAnywhere) {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(30);
   private static final Duration PROBE_LIMIT = Duration.ofMillis(600);
   private static final Duration CREATE_LIMIT = Duration.ofSeconds(5);
 
@@ -41,31 +41,24 @@ public record SteadyStart(
    * @throws EnvironmentFailed when the environment is not steady by {@code deadline}
    */
   public void await(Moment deadline) {
-    await(deadline, () -> {});
+    await(new Wait(world, deadline));
   }
 
   /**
-   * The same with {@code check} before every look at the environment: what it throws ends the wait.
-   *
-   * @throws EnvironmentFailed when the environment is not steady by {@code deadline}
+   * @throws EnvironmentFailed when {@code wait} ends before the environment is steady
    */
-  public void await(Moment deadline, Runnable check) {
-    Optional<Lsn> made = Optional.empty();
+  public void await(Wait wait) {
+    Optional<Lsn> created = Optional.empty();
     while (true) {
-      check.run();
       List<String> missing = missing();
-      if (missing.isEmpty() && made.isEmpty()) {
-        made = make(missing);
+      if (missing.isEmpty() && created.isEmpty()) {
+        created = make(missing);
       }
-      made.ifPresent(since -> missing.addAll(withoutTables(since)));
+      created.ifPresent(since -> missing.addAll(withoutTables(since)));
       if (missing.isEmpty()) {
         return;
       }
-      if (world.monotonic().isAfter(deadline)) {
-        throw new EnvironmentFailed(
-            "not steady within the time limit: " + String.join("; ", missing));
-      }
-      world.sleep(POLL_INTERVAL);
+      wait.retry("not steady within the time limit: " + String.join("; ", missing));
     }
   }
 
@@ -74,8 +67,10 @@ public record SteadyStart(
     if (cluster.leader().isEmpty()) {
       return new ArrayList<>(List.of(SteadyState.noLeader(cluster)));
     }
-    var proxy = probes.proxy(plan.proxy().name(), PROBE_LIMIT);
-    return new ArrayList<>(SteadyState.missing(plan, cluster, servers(), proxy, writesGoAnywhere));
+    Map<NodeName, ProxyView> proxies = new LinkedHashMap<>();
+    plan.proxyNames().forEach(proxy -> proxies.put(proxy, probes.proxy(proxy, PROBE_LIMIT)));
+    return new ArrayList<>(
+        SteadyState.missing(plan, cluster, servers(), proxies, writesGoAnywhere));
   }
 
   private Map<NodeName, ServerView> servers() {

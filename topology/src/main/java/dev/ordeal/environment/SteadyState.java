@@ -10,6 +10,7 @@ import dev.ordeal.names.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -22,13 +23,14 @@ final class SteadyState {
    * Descriptions of what is still missing, most basic first; empty if the environment is steady.
    *
    * @param servers the view of every node
-   * @param writesGoAnywhere whether the proxy may route writes to every server
+   * @param proxies the view of every proxy
+   * @param writesGoAnywhere whether a proxy may route writes to every server
    */
   static List<String> missing(
       EnvironmentPlan plan,
       ClusterView cluster,
       Map<NodeName, ServerView> servers,
-      ProxyView proxy,
+      Map<NodeName, ProxyView> proxies,
       boolean writesGoAnywhere) {
     if (cluster.leader().isEmpty()) {
       return List.of(noLeader(cluster));
@@ -53,16 +55,19 @@ final class SteadyState {
           "synchronous standbys: " + cluster.synchronousStandbys().size() + " of " + synchronous);
     }
     Set<NodeName> all = new TreeSet<>(plan.nodes());
-    boolean checksPortOnly = plan.proxy().check() == ProxyPlan.Check.TCP;
-    Set<NodeName> writes = proxy.up("primary");
-    Set<NodeName> reads = proxy.up("replicas");
     Set<NodeName> readable =
         replicas.stream()
             .filter(plan.agent()::takesReads)
             .collect(Collectors.toCollection(TreeSet::new));
-    if (!writes.equals(checksPortOnly || writesGoAnywhere ? all : Set.of(leader))
-        || (plan.takesReads() && !reads.equals(checksPortOnly ? all : readable))) {
-      missing.add("the proxy sends writes to " + writes + " and reads to " + reads);
+    for (ProxyPlan proxy : plan.route().proxies()) {
+      ProxyView view = Objects.requireNonNull(proxies.get(proxy.name()));
+      boolean checksPortOnly = proxy.check() == ProxyPlan.Check.TCP;
+      Set<NodeName> writes = view.up("primary");
+      Set<NodeName> reads = view.up("replicas");
+      if (!writes.equals(checksPortOnly || writesGoAnywhere ? all : Set.of(leader))
+          || (plan.takesReads() && !reads.equals(checksPortOnly ? all : readable))) {
+        missing.add(proxy.name() + " routes writes to " + writes + " and reads to " + reads);
+      }
     }
     return missing;
   }

@@ -75,7 +75,7 @@ class MemberFaultsIT {
   /** How long the proxy took for its last check whether {@code node} is the primary. */
   private static long lastCheckMillis(NodeName node) throws IOException {
     NodeName proxy = started.environment.plan().proxyNames().getFirst();
-    String address = started.environment.running().containers().addresses().of(proxy);
+    String address = started.environment.containers().addresses().of(proxy);
     try (Socket socket = new Socket(address, RUNTIME_SOCKET)) {
       socket.getOutputStream().write("show stat\n".getBytes(StandardCharsets.US_ASCII));
       List<String> rows =

@@ -165,7 +165,7 @@ class ReturnIT {
   }
 
   private static Socket connected(Link link) throws IOException {
-    Endpoint endpoint = started.environment.running().containers().addresses().listen(link);
+    Endpoint endpoint = started.environment.containers().addresses().listen(link);
     Socket socket = new Socket();
     socket.setSoTimeout(10_000);
     socket.connect(endpoint.socketAddress(), 10_000);

@@ -24,9 +24,8 @@ final class RoundTrips implements AutoCloseable {
   }
 
   static RoundTrips over(ContainerEnvironment environment, Link link) throws SQLException {
-    RunningContainers running = environment.running();
-    Login login = running.clients().workload();
-    Endpoint endpoint = running.containers().addresses().listen(link);
+    Login login = environment.clients().logins().workload();
+    Endpoint endpoint = environment.containers().addresses().listen(link);
     return new RoundTrips(JdbcConnector.open(endpoint, login, new Properties(), LIMIT));
   }
 

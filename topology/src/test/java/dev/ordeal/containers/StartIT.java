@@ -33,7 +33,7 @@ final class StartIT implements StartContract {
               .atMost(Started.PATIENCE)
               .ignoreException(IllegalStateException.class)
               .until(
-                  () -> environment.running().containers().id(),
+                  () -> environment.containers().id(),
                   id -> !ContainerEngine.connect().labelled(id).isEmpty());
 
       environment.abandonStart();

@@ -84,10 +84,10 @@ final class Started implements AutoCloseable {
 
   /** The answer of the server of {@code node} to a statement, not through a link. */
   String ask(NodeName node, String statement) throws SQLException {
-    RunningContainers running = environment.running();
-    Endpoint endpoint = running.containers().addresses().of(node, ServicePorts.POSTGRESQL);
+    Endpoint endpoint = environment.containers().addresses().of(node, ServicePorts.POSTGRESQL);
     try (Connection connection =
-            JdbcConnector.open(endpoint, running.clients().workload(), new Properties(), LIMIT);
+            JdbcConnector.open(
+                endpoint, environment.clients().logins().workload(), new Properties(), LIMIT);
         ResultSet row = connection.createStatement().executeQuery(statement)) {
       assertThat(row.next()).isTrue();
       return row.getString(1);
@@ -103,7 +103,7 @@ final class Started implements AutoCloseable {
 
   /** The container of a node, a store member or the proxy. */
   MemberContainer member(NodeName name) {
-    return environment.running().containers().member(name);
+    return environment.containers().member(name);
   }
 
   /**

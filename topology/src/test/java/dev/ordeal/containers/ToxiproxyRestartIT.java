@@ -53,7 +53,6 @@ class ToxiproxyRestartIT {
     ExecAnswer stopped =
         started
             .environment
-            .running()
             .containers()
             .toxiproxy()
             .exec("root", Started.LIMIT, "bash", "-c", "kill -STOP $(</run/ordeal/toxiproxy-pid)");

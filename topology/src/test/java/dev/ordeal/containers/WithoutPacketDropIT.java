@@ -35,7 +35,6 @@ class WithoutPacketDropIT {
     ExecAnswer gone =
         started
             .environment
-            .running()
             .containers()
             .toxiproxy()
             .exec(

@@ -52,7 +52,11 @@ class SteadyStateTest {
 
   private List<String> missing(boolean writesGoAnywhere) {
     return SteadyState.missing(
-        plan, cluster, servers, new ProxyView(Reach.ANSWERED, lines), writesGoAnywhere);
+        plan,
+        cluster,
+        servers,
+        Map.of(new NodeName("proxy1"), new ProxyView(Reach.ANSWERED, lines)),
+        writesGoAnywhere);
   }
 
   @Test
@@ -88,7 +92,7 @@ class SteadyStateTest {
   void a_proxy_with_http_checks_routes_writes_to_the_leader_alone() {
     lines.add(up("primary", NODE2));
     assertThat(missing(false))
-        .containsExactly("the proxy sends writes to [node1, node2] and reads to [node2, node3]");
+        .containsExactly("proxy1 routes writes to [node1, node2] and reads to [node2, node3]");
     lines.add(up("primary", NODE3));
     assertThat(missing(true)).isEmpty();
   }

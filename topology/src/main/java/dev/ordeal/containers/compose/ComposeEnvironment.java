@@ -2,217 +2,239 @@ package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
+import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.measures.ProcessStates;
+import dev.ordeal.containers.probes.AgentNames;
+import dev.ordeal.containers.probes.ContainerProbes;
+import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
+import dev.ordeal.containers.runtime.Logins;
+import dev.ordeal.containers.sessions.JdbcConnector.Login;
+import dev.ordeal.containers.sessions.SingleStatement;
+import dev.ordeal.containers.sessions.WorkloadTables;
 import dev.ordeal.environment.Access;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.Faults;
-import dev.ordeal.environment.Link;
-import dev.ordeal.environment.Operations;
-import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Sessions;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.environment.plan.ComposePlan.DatabaseLogin;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.names.Role;
+import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
- * A copy of a user's compose project: the same services, images and configuration under a name of
+ * A copy of a user's Compose project: the same services, images and configuration under a name of
  * Ordeal's own, as far as the allow-list permits, and behind a firewall.
  *
  * <p>Limits beyond those of {@link dev.ordeal.containers.ContainerEnvironment}: connections to
  * ports that the plan does not name, and to services that are no members, bypass the links; IPv6
  * addresses are dropped.
  */
-public final class ComposeEnvironment implements Environment {
-  /** Users' agents keep their own, often long times, and their images may initialise databases. */
+public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyContainers> {
+  /** Users' agents often have long timeouts, and their images may initialize databases. */
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
-  /** How long {@link #close} waits for a start to end that it has abandoned. */
-  private static final Duration ABANDON_LIMIT = Duration.ofSeconds(20);
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(2);
 
-  private final EnvironmentPlan plan;
-  private final World world;
-  private final String toxiproxyImage;
-  private volatile @Nullable RunningCopy running;
-  private volatile Instant preparedAt = Instant.EPOCH;
-  private volatile boolean closed;
-  private volatile boolean abandoned;
+  /** The workload's tables get a schema of their own; TLS is used if the server requires it. */
+  private static final Map<String, String> CONNECTIONS =
+      Map.of(WorkloadTables.SCHEMA, "ordeal", "sslmode", "allow");
 
-  /** Held while containers are created, so that none appears after the others were removed. */
-  private final ReentrantLock creating = new ReentrantLock();
+  private final ComposePlan compose;
 
   /**
-   * @param plan names a compose file
-   * @param toxiproxyImage the image of everything that is not the user's
+   * @param plan names a Compose file
    */
-  public ComposeEnvironment(EnvironmentPlan plan, World world, String toxiproxyImage) {
-    this.plan = plan;
-    this.world = world;
-    this.toxiproxyImage = toxiproxyImage;
+  public ComposeEnvironment(EnvironmentPlan plan, World world) {
+    super(plan, world, START_LIMIT);
+    this.compose = plan.compose().orElseThrow();
   }
 
   @Override
-  public EnvironmentPlan plan() {
-    return plan;
-  }
-
-  @Override
-  public void start() {
-    creating.lock();
-    try {
-      startLocked();
-    } finally {
-      creating.unlock();
-    }
-  }
-
-  private void startLocked() {
-    if (running != null || closed) {
-      throw new IllegalStateException("an environment is started once");
-    }
-    ContainerEngine engine = ContainerEngine.connect();
-    engine.versions(toxiproxyImage);
+  protected CopyContainers createContainerSet(ContainerEngine engine) {
+    // Fails if the image is missing.
+    engine.versions(plan.images().toxiproxy());
     // Compose allows fewer characters in a project's name than the engine in a container's.
     String name = plan.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]+", "-");
-    String id = ContainerNames.unique(name);
-    RunningCopy copy =
-        new RunningCopy(
-            plan,
-            world,
-            new CopyContainers(engine, plan, id, toxiproxyImage, () -> abandoned || closed));
-    running = copy;
-    copy.start(START_LIMIT);
+    return new CopyContainers(engine, plan, ContainerNames.unique(name), this::checkAbandoned);
   }
 
   @Override
-  public void recycle() {
-    preparedAt = world.wallClock();
-    creating.lock();
-    try {
-      running().recycle(START_LIMIT);
-    } finally {
-      creating.unlock();
+  protected void startInfrastructure() {
+    containers().startFoundation(START_LIMIT);
+  }
+
+  @Override
+  protected void createMembers() {
+    containers().redirect();
+    containers().createMembers();
+  }
+
+  @Override
+  protected void startMembers(Wait wait, boolean recycled) {
+    containers().startMembers(wait.deadline().since(world.monotonic()));
+  }
+
+  @Override
+  protected void clearMembers() {
+    containers().removeMembers();
+  }
+
+  /** A base backup waits minutes for a spread checkpoint, unless a fast one is requested. */
+  @Override
+  protected void assistStart(TaskGroup tasks) {
+    ContainerProbes probes = clients().probes();
+    clients()
+        .logins()
+        .superuser()
+        .ifPresent(superuser ->
+            tasks.spawn(
+                "checkpoint",
+                () -> {
+                  while (true) {
+                    plan.nodes().stream()
+                        .filter(node ->
+                            probes
+                                .server(node, CHECKPOINT_INTERVAL)
+                                .role()
+                                .equals(Optional.of(Role.PRIMARY)))
+                        .forEach(node -> tryQuery(node, superuser, "checkpoint"));
+                    world.sleep(CHECKPOINT_INTERVAL);
+                  }
+                }));
+  }
+
+  /**
+   * Restarts the proxies. After a power loss they may keep sessions with the dead server until
+   * their timeouts expire, and reach their connection limit after a few such trials.
+   */
+  @Override
+  public void endSessions() {
+    clients().faults().healAll();
+    for (NodeName name : plan.route().members()) {
+      MemberContainer proxy = containers().member(name);
+      proxy.kill();
+      proxy.start();
     }
   }
 
   @Override
-  public void abandonStart() {
-    abandoned = true;
-  }
-
-  /** Without a restart. */
-  @Override
-  public void prepareNextTrial() {
-    preparedAt = world.wallClock();
-    running().prepareNextTrial(START_LIMIT);
-  }
-
-  @Override
-  public void endSessions() {
-    running().endSessions();
+  protected Logins readLogins() {
+    DatabaseLogin clients = compose.logins().clients();
+    Function<DatabaseLogin, Login> login =
+        each -> new Login(clients.database(), each.user(), each.password(), CONNECTIONS);
+    Login workload = login.apply(clients);
+    Optional<Login> superuser = compose.logins().superuser().map(login);
+    return new Logins(workload, superuser.orElse(workload), superuser, compose.logins().restApi());
   }
 
   @Override
-  public Faults faults() {
-    return running().faults();
+  protected List<Access.Login> users() {
+    String stored = "of the environment file";
+    ComposePlan.Logins logins = compose.logins();
+    List<Access.Login> users = new ArrayList<>();
+    users.add(new Access.Login(logins.clients().user(), "PostgreSQL", stored));
+    logins
+        .superuser()
+        .ifPresent(
+            each -> users.add(new Access.Login(each.user(), "PostgreSQL, superuser", stored)));
+    logins
+        .restApi()
+        .ifPresent(
+            each -> users.add(new Access.Login(each.user(), "REST API, for changes", stored)));
+    return users;
   }
 
   @Override
-  public Operations operations() {
-    return running().operations();
+  protected Optional<String> keyPrefix() {
+    return compose.keyPrefix().filter(_ -> !plan.store().members().isEmpty());
   }
 
   @Override
-  public Sessions sessions() {
-    return running().sessions();
+  protected SharedProcesses processes(NodeName node) {
+    return containers().processes(node);
   }
 
   @Override
-  public Probes probes() {
-    return running().probes();
+  protected NetworkPlug plug(NodeName member) {
+    return containers().plug(member);
   }
 
   @Override
-  public List<Link> links() {
-    return running().containers().addresses().links();
+  protected String volumeFolder(NodeName node) {
+    Login superuser =
+        clients()
+            .logins()
+            .superuser()
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "cannot find the data directory without a superuser login; add one to the"
+                        + " environment file"));
+    try {
+      String folder = query(node, superuser, "show data_directory").orElseThrow();
+      return containers()
+          .volumeFolder(node, Path.of(folder))
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "data directory %s of %s is not on a volume; mount one there in the Compose file"
+                      .formatted(folder, node)));
+    } catch (SQLException e) {
+      throw new IllegalArgumentException(
+          "could not query the data directory of %s: %s".formatted(node, e.getMessage()), e);
+    }
   }
 
-  @Override
-  public Access access() {
-    return CopyAccess.of(running().containers().id(), plan, running().containers().addresses());
-  }
-
+  /** Those in the images' labels, or else those that a server and an agent report. */
   @Override
   public SortedMap<String, String> versions() {
     ContainerEngine engine = ContainerEngine.connect();
-    SortedMap<String, String> versions = new TreeMap<>(engine.versions(toxiproxyImage));
-    running().containers().images().forEach(image -> versions.putAll(engine.versions(image)));
-    running().versions().forEach(versions::putIfAbsent);
+    SortedMap<String, String> versions = new TreeMap<>(engine.versions(plan.images().toxiproxy()));
+    containers().images().forEach(image -> versions.putAll(engine.versions(image)));
+    NodeName node = plan.nodes().getFirst();
+    new AgentNames(plan, containers().addresses())
+        .version(node)
+        .ifPresent(version -> versions.putIfAbsent("patroni", version));
+    tryQuery(node, readLogins().workload(), "show server_version")
+        .ifPresent(version -> versions.putIfAbsent("postgresql", version));
     return versions;
   }
 
-  /** Only lines since the environment was last prepared, as for Ordeal's own. */
-  @Override
-  public void collectLogs(Path folder) {
+  private Optional<String> query(NodeName node, Login login, String sql) throws SQLException {
+    return SingleStatement.execute(
+        containers().addresses().of(node, ServicePorts.POSTGRESQL), login, sql, CALL_LIMIT);
+  }
+
+  /** Empty also if the server is not available. */
+  private Optional<String> tryQuery(NodeName node, Login login, String sql) {
     try {
-      Files.createDirectories(folder);
-    } catch (IOException e) {
-      throw new EnvironmentFailed("cannot make " + folder, e);
+      return query(node, login, sql);
+    } catch (SQLException e) {
+      return Optional.empty();
     }
-    running().containers().collectLogs(preparedAt, folder);
+  }
+
+  @Override
+  protected void writeLogs(Path folder, Instant since) {
+    containers().collectLogs(since, folder);
   }
 
   @Override
   public void collectStates(Path folder) {
-    CopyContainers containers = running().containers();
     Parallel.forEach(
-        plan.nodes(),
-        node -> ProcessStates.write(node, containers.processes(node).helper(), folder));
-  }
-
-  @Override
-  public void close() {
-    closed = true;
-    boolean locked = awaitCreating();
-    try {
-      RunningCopy copy = running;
-      running = null;
-      if (copy != null) {
-        copy.close();
-      }
-    } finally {
-      if (locked) {
-        creating.unlock();
-      }
-    }
-  }
-
-  private boolean awaitCreating() {
-    try {
-      return creating.tryLock(ABANDON_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
-  private RunningCopy running() {
-    RunningCopy copy = running;
-    if (copy == null) {
-      throw new IllegalStateException("the environment does not run");
-    }
-    return copy;
+        plan.nodes(), node -> ProcessStates.write(node, processes(node).helper(), folder));
   }
 }

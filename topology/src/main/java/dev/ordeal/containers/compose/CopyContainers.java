@@ -8,6 +8,7 @@ import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.containers.runtime.ContainerSet;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
@@ -29,12 +30,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** The containers of a copy with its networks and volumes. */
-final class CopyContainers {
+final class CopyContainers implements ContainerSet {
   private static final Duration CALL_LIMIT = Duration.ofSeconds(30);
   private static final Duration IMAGE_LIMIT = Duration.ofMinutes(30);
   private static final int REMOVALS = 5;
@@ -55,16 +55,10 @@ final class CopyContainers {
   /**
    * Creates networks and volumes; the containers are created when they start.
    *
-   * @param image Toxiproxy's
-   * @param unwanted whether the start was given up
+   * @param checkAbandoned throws if the start was abandoned
    * @throws EnvironmentFailed when the file cannot be copied, with the reason; nothing is left
    */
-  CopyContainers(
-      ContainerEngine engine,
-      EnvironmentPlan plan,
-      String id,
-      String image,
-      BooleanSupplier unwanted) {
+  CopyContainers(ContainerEngine engine, EnvironmentPlan plan, String id, Runnable checkAbandoned) {
     this.engine = engine;
     this.compose = plan.compose().orElseThrow();
     this.id = id;
@@ -73,15 +67,27 @@ final class CopyContainers {
     JsonNode model = allowed.model();
     var resources = new CopyResources(engine, compose, model);
     mask = new PasswordMask(compose, model);
-    watch = new StartWatch(engine, id, new EndedServices(compose, model), mask, unwanted);
+    watch = new StartWatch(engine, id, new EndedServices(compose, model), mask);
     Map<String, String> labels = ContainerEngine.labels(id);
     try {
       addresses = new CopyAddresses(plan, model, createNetworks(model, labels));
       var settings =
           new CopiedProject.Settings(
-              id, labels, image, resources::declaredVolumes, resources::hasImage);
+              id,
+              labels,
+              plan.images().toxiproxy(),
+              resources::declaredVolumes,
+              resources::hasImage);
       project = new CopiedProject(plan, allowed, settings, addresses);
-      up = ComposeUp.of(compose, id, project.model(), watch::check);
+      up =
+          ComposeUp.of(
+              compose,
+              id,
+              project.model(),
+              () -> {
+                checkAbandoned.run();
+                watch.check();
+              });
       for (String volume : project.ownVolumes()) {
         volumes.add(DataVolume.createForAnyImage(engine, id + "-" + volume, diskMegabytes, labels));
       }
@@ -140,20 +146,23 @@ final class CopyContainers {
     return range;
   }
 
-  String id() {
+  @Override
+  public String id() {
     return id;
   }
 
-  CopyAddresses addresses() {
+  @Override
+  public CopyAddresses addresses() {
     return addresses;
   }
 
-  MemberContainer toxiproxy() {
+  @Override
+  public MemberContainer toxiproxy() {
     return container(TOXIPROXY);
   }
 
-  /** The container of a node, a member of the store or a proxy. */
-  MemberContainer member(NodeName name) {
+  @Override
+  public MemberContainer member(NodeName name) {
     if (!compose.members().containsKey(name.value())) {
       throw new IllegalArgumentException("no member '" + name + "' in this environment");
     }
@@ -185,15 +194,13 @@ final class CopyContainers {
         .map(path -> "/volumes/" + path.getName(0));
   }
 
-  /**
-   * @throws EnvironmentFailed when there is no point in going on with the start
-   */
-  void checkStart() {
+  @Override
+  public void checkStart() {
     watch.check();
   }
 
-  /** {@code failure} of a start, with the services that may have caused it. */
-  EnvironmentFailed explained(EnvironmentFailed failure) {
+  @Override
+  public EnvironmentFailed explained(EnvironmentFailed failure) {
     return watch.explained(failure);
   }
 
@@ -327,7 +334,8 @@ final class CopyContainers {
   }
 
   /** Removes everything. Members go first: they use the networks and processes of others. */
-  void remove() {
+  @Override
+  public void remove() {
     // The engine may still create what an interrupted start has asked for.
     for (int attempt = 0; attempt < REMOVALS && !networks.isEmpty(); attempt++) {
       List<Container> all = all();

@@ -16,10 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Ends the start of a copy as soon as it is no longer wanted, or is known to be in vain. */
+/** Detects and describes the services whose exit prevents the start of a copy. */
 final class StartWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration LOG_LIMIT = Duration.ofSeconds(5);
@@ -31,24 +30,16 @@ final class StartWatch {
   private final String id;
   private final EndedServices services;
   private final PasswordMask mask;
-  private final BooleanSupplier unwanted;
   private long last = System.nanoTime();
 
   /**
    * @param id the name of the copy
-   * @param unwanted whether the start was given up
    */
-  StartWatch(
-      ContainerEngine engine,
-      String id,
-      EndedServices services,
-      PasswordMask mask,
-      BooleanSupplier unwanted) {
+  StartWatch(ContainerEngine engine, String id, EndedServices services, PasswordMask mask) {
     this.engine = engine;
     this.id = id;
     this.services = services;
     this.mask = mask;
-    this.unwanted = unwanted;
   }
 
   /**
@@ -57,9 +48,6 @@ final class StartWatch {
    * @throws EnvironmentFailed when there is no point in going on
    */
   void check() {
-    if (unwanted.getAsBoolean()) {
-      throw new EnvironmentFailed("the start was interrupted");
-    }
     long now = System.nanoTime();
     if (now - last >= INTERVAL.toNanos()) {
       last = now;
@@ -71,9 +59,6 @@ final class StartWatch {
 
   /** {@code failure} of a start, with the services that may have caused it. */
   EnvironmentFailed explained(EnvironmentFailed failure) {
-    if (unwanted.getAsBoolean()) {
-      return failure;
-    }
     return new EnvironmentFailed(
         "the copy did not start: "
             + mask.apply(String.valueOf(failure.getMessage()))

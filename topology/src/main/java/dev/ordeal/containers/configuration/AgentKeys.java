@@ -1,6 +1,5 @@
 package dev.ordeal.containers.configuration;
 
-import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.util.function.Function;
 
@@ -11,11 +10,6 @@ import java.util.function.Function;
  * @param agentName the name by which the agent of a node calls itself
  */
 public record AgentKeys(String prefix, Function<NodeName, String> agentName) {
-  /** Those of an environment that Ordeal builds: agents are named after their nodes. */
-  public static AgentKeys of(EnvironmentPlan plan) {
-    return new AgentKeys(PatroniConfiguration.prefix(plan), NodeName::value);
-  }
-
   /** Its value is the name of the leader's agent. */
   public String leader() {
     return prefix + "leader";

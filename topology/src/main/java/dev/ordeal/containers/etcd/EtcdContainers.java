@@ -1,7 +1,11 @@
 package dev.ordeal.containers.etcd;
 
+import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.containers.store.ContainerStore.Fsyncs;
 import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
@@ -37,6 +41,15 @@ public final class EtcdContainers implements ContainerStore {
         "--election-timeout=" + store.electionTimeout().toMillis(),
         "--pre-vote=" + store.preVote(),
         "--log-level=warn");
+  }
+
+  @Override
+  public StoreProbes probes(EnvironmentPlan plan, Addresses addresses) {
+    return new EtcdProbes(
+        plan.store().members().stream()
+            .map(member ->
+                new MemberClient(member, addresses.of(member, CLIENT_PORT), plan.security()))
+            .toList());
   }
 
   @Override

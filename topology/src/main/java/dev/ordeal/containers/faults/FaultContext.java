@@ -4,7 +4,7 @@ import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.configuration.AgentKeys;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.links.Links;
-import dev.ordeal.containers.probes.StoreClient;
+import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Probes;
@@ -30,7 +30,7 @@ public record FaultContext(
     Addresses addresses,
     Links links,
     Probes probes,
-    StoreClient store,
+    StoreProbes store,
     Optional<AgentKeys> keys,
     Function<NodeName, MemberContainer> member,
     Function<NodeName, Processes> nodeProcesses,

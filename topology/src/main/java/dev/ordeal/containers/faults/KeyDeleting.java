@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Deletes keys by {@code DeleteRange}, directly at the store and not through a link. */
+/** Deletes keys directly at the store and not through a link. */
 final class KeyDeleting {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -19,7 +19,7 @@ final class KeyDeleting {
     long deleted =
         context
             .store()
-            .throughAny(LIMIT, (member, share) -> member.deleteBelow(keys, share))
+            .deleteBelow(keys, LIMIT)
             .orElseThrow(() -> new FaultUnavailable("the store does not answer"));
     if (deleted == 0) {
       throw new NoFaultTarget("there is no key " + keys);

@@ -1,8 +1,8 @@
 package dev.ordeal.containers.operations;
 
 import dev.ordeal.containers.addresses.Addresses;
-import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.faults.AgentReplacing;
+import dev.ordeal.containers.probes.HttpService;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Operation;
 import dev.ordeal.environment.Operations;
@@ -13,7 +13,6 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -175,17 +174,15 @@ public final class RestOperations implements Operations, AutoCloseable {
   }
 
   private Answer send(Request request, Duration limit) {
-    try {
-      return sendTo(addresses.of(request.node(), ServicePorts.REST), request, limit);
-    } catch (IllegalArgumentException noPort) {
+    Optional<HttpService> api =
+        Optional.of(request.node())
+            .filter(plan.nodes()::contains)
+            .flatMap(node -> HttpService.of(plan, addresses, node, ServicePorts.REST));
+    if (api.isEmpty()) {
       return new Answer(0, request.node() + " has no agent with a REST API");
     }
-  }
-
-  private Answer sendTo(Endpoint endpoint, Request request, Duration limit) {
-    URI uri = URI.create("http://" + endpoint + request.path());
     HttpRequest.Builder httpRequest =
-        HttpRequest.newBuilder(uri)
+        HttpRequest.newBuilder(api.get().uri(request.path()))
             .timeout(limit)
             .header("Content-Type", "application/json")
             .method(request.method(), HttpRequest.BodyPublishers.ofString(request.body()));

@@ -1,6 +1,5 @@
 package dev.ordeal.containers.probes;
 
-import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.environment.Probes.AgentView;
 import dev.ordeal.evidence.Reach;
 import java.time.Duration;
@@ -19,22 +18,22 @@ import tools.jackson.databind.json.JsonMapper;
  * body of {@code /patroni}, whatever its status, so that a request for it is not needed: each one
  * costs the agent a thread and a query.
  */
-public final class AgentProbe {
+final class AgentProbe {
   private static final ObjectMapper JSON = JsonMapper.shared();
 
-  private final Endpoint endpoint;
+  private final HttpService api;
 
-  public AgentProbe(Endpoint endpoint) {
-    this.endpoint = endpoint;
+  AgentProbe(HttpService api) {
+    this.api = api;
   }
 
-  public AgentView view(Duration limit) {
+  AgentView view(Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
-    FutureTask<HttpAnswer> primary = request("/primary", limit);
-    FutureTask<HttpAnswer> replica = request("/replica", limit);
+    FutureTask<HttpService.Response> primary = request("/primary", limit);
+    FutureTask<HttpService.Response> replica = request("/replica", limit);
     try {
-      HttpAnswer first = primary.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-      HttpAnswer second = replica.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      HttpService.Response first = primary.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      HttpService.Response second = replica.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       return answered(second.body(), first.status(), second.status());
     } catch (ExecutionException | TimeoutException e) {
       return unanswered(ReachRules.of(e));
@@ -48,9 +47,9 @@ public final class AgentProbe {
     }
   }
 
-  private FutureTask<HttpAnswer> request(String path, Duration limit) {
-    FutureTask<HttpAnswer> task = new FutureTask<>(() -> HttpAnswer.get(endpoint, path, limit));
-    Thread.ofVirtual().name("ask " + endpoint + path).start(task);
+  private FutureTask<HttpService.Response> request(String path, Duration limit) {
+    FutureTask<HttpService.Response> task = new FutureTask<>(() -> api.get(path, limit));
+    Thread.ofVirtual().name("GET " + api.endpoint() + path).start(task);
     return task;
   }
 
@@ -77,7 +76,7 @@ public final class AgentProbe {
     }
   }
 
-  private static AgentView unanswered(Reach reach) {
+  static AgentView unanswered(Reach reach) {
     return new AgentView(
         reach,
         Optional.empty(),

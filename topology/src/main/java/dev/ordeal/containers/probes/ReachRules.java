@@ -1,9 +1,6 @@
 package dev.ordeal.containers.probes;
 
 import dev.ordeal.evidence.Reach;
-import io.grpc.Status;
-import io.grpc.StatusException;
-import io.grpc.StatusRuntimeException;
 import java.io.EOFException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -12,6 +9,7 @@ import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.sql.SQLTimeoutException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Derives from an error how far a request got; the innermost cause that shows it decides. */
@@ -19,9 +17,16 @@ public final class ReachRules {
   private ReachRules() {}
 
   public static Reach of(Throwable error) {
+    return of(error, _ -> false);
+  }
+
+  /**
+   * @param isTimeout recognizes the timeouts of a client library
+   */
+  public static Reach of(Throwable error, Predicate<Throwable> isTimeout) {
     Reach found = Reach.FAILED;
     for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-      Reach reach = classify(cause);
+      Reach reach = isTimeout.test(cause) ? Reach.SILENT : classify(cause);
       if (reach != null) {
         found = reach;
       }
@@ -42,18 +47,12 @@ public final class ReachRules {
       case ClosedChannelException _ -> Reach.REFUSED;
       case SocketException e when messageContains(e, "No route to host") -> Reach.SILENT;
       case SocketException _ -> Reach.REFUSED;
-      case StatusRuntimeException e -> ofStatus(e.getStatus());
-      case StatusException e -> ofStatus(e.getStatus());
       default -> null;
     };
   }
 
-  private static @Nullable Reach ofStatus(Status status) {
-    return status.getCode() == Status.Code.DEADLINE_EXCEEDED ? Reach.SILENT : null;
-  }
-
-  private static boolean messageContains(Throwable error, String words) {
+  private static boolean messageContains(Throwable error, String text) {
     String message = error.getMessage();
-    return message != null && message.contains(words);
+    return message != null && message.contains(text);
   }
 }

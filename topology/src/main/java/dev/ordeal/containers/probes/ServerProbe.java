@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /** Queries one server, past the links. */
-public final class ServerProbe implements AutoCloseable {
+final class ServerProbe implements AutoCloseable {
   /**
    * Counts WAL that was written, not only what was flushed: a WAL receiver flushes only when more
    * arrives, which takes up to 15 s in an idle cluster.
@@ -49,13 +49,13 @@ public final class ServerProbe implements AutoCloseable {
   private final KeptConnection commits;
   private final KeptConnection queries;
 
-  public ServerProbe(Endpoint endpoint, Login login) {
+  ServerProbe(Endpoint endpoint, Login login) {
     this.views = new KeptConnection(endpoint, login);
     this.commits = new KeptConnection(endpoint, login);
     this.queries = new KeptConnection(endpoint, login);
   }
 
-  public ServerView view(Duration limit) {
+  ServerView view(Duration limit) {
     try {
       return views.askWithRetry(limit, ServerProbe::readView);
     } catch (SQLException | TimeoutException e) {
@@ -81,7 +81,7 @@ public final class ServerProbe implements AutoCloseable {
     }
   }
 
-  public CommitView commit(Duration limit) {
+  CommitView commit(Duration limit) {
     try {
       Optional<Integer> timeline = commits.ask(limit, ServerProbe::writeTimeline);
       return new CommitView(
@@ -138,7 +138,7 @@ public final class ServerProbe implements AutoCloseable {
     return List.copyOf(names);
   }
 
-  public Optional<Rows> rows(String writer, Duration limit) {
+  Optional<Rows> rows(String writer, Duration limit) {
     String sql = "select number from append where writer = ? order by id";
     try {
       return Optional.of(

@@ -1,6 +1,7 @@
 package dev.ordeal.containers.sessions;
 
 import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.world.DurationText;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -30,7 +31,7 @@ public final class JdbcConnector {
     }
 
     public Login(String database, String user, String password) {
-      this(database, user, password, Map.of());
+      this(database, user, password, ConnectionSecurity.NONE.jdbcProperties());
     }
 
     @Override
@@ -91,7 +92,6 @@ public final class JdbcConnector {
     all.setProperty("user", login.user());
     all.setProperty("password", login.password());
     all.setProperty("assumeMinServerVersion", "17");
-    all.setProperty("sslmode", "disable");
     all.setProperty("gssEncMode", "disable");
     all.setProperty("tcpKeepAlive", "true");
     all.setProperty("loginTimeout", "0");

@@ -3,12 +3,11 @@ package dev.ordeal.containers.sessions;
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
-import dev.ordeal.environment.Link;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.Session;
 import dev.ordeal.environment.SessionFailure;
 import dev.ordeal.environment.Sessions;
-import dev.ordeal.names.NodeName;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.world.DurationText;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -31,9 +30,18 @@ public final class JdbcSessions implements Sessions {
     this.login = login;
   }
 
-  /** Sessions through the clients' links. */
-  public static JdbcSessions throughLinks(Addresses addresses, NodeName proxy, Login login) {
-    return new JdbcSessions(addresses, entry -> addresses.listen(link(entry, proxy)), login);
+  /** Sessions through the clients' links. Those for a port that the route lacks are refused. */
+  public static Sessions throughLinks(EnvironmentPlan plan, Addresses addresses, Login login) {
+    Sessions sessions =
+        new JdbcSessions(addresses, entry -> addresses.listen(entry.link(plan)), login);
+    boolean takesReads = plan.takesReads();
+    return (entry, limit) -> {
+      if (entry instanceof Entry.Replicas && !takesReads) {
+        throw new SessionFailure(
+            ClientOutcome.DEFINITE, "no-port", "the proxy has no port for reads", null);
+      }
+      return sessions.open(entry, limit);
+    };
   }
 
   @Override
@@ -53,14 +61,5 @@ public final class JdbcSessions implements Sessions {
       throw new SessionFailure(
           ClientErrors.ofOpening(), ClientErrors.name(e), String.valueOf(e.getMessage()), e);
     }
-  }
-
-  private static Link link(Entry entry, NodeName proxy) {
-    return switch (entry) {
-      case Entry.Primary() -> new Link(Link.CLIENTS, proxy.value(), ServicePorts.PROXY_PRIMARY);
-      case Entry.Replicas() -> new Link(Link.CLIENTS, proxy.value(), ServicePorts.PROXY_REPLICAS);
-      case Entry.Beside(NodeName node) ->
-          new Link(Link.CLIENTS, node.value(), ServicePorts.POSTGRESQL);
-    };
   }
 }

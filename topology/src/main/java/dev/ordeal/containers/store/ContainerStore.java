@@ -1,7 +1,10 @@
 package dev.ordeal.containers.store;
 
+import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.etcd.EtcdContainers;
+import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
@@ -19,6 +22,9 @@ public interface ContainerStore {
 
   /** The command line of the server of {@code member}. */
   List<String> arguments(StorePlan store, NodeName member, ConnectionSecurity security);
+
+  /** Connects to the store of {@code plan}; the members need not run yet. */
+  StoreProbes probes(EnvironmentPlan plan, Addresses addresses);
 
   /** The operating system user that runs the server in Ordeal's image. */
   String user();

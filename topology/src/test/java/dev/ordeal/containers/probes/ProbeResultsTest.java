@@ -28,11 +28,11 @@ class ProbeResultsTest {
         primary,node2,0,0,DOWN 1/2
         primary,BACKEND,3,40,UP
         """;
-    assertThat(ProxyProbe.lines(csv))
+    assertThat(ProxyStatistics.lines(csv))
         .containsExactly(
             new ProxyLine("primary", new NodeName("node1"), true, 3, 40),
             new ProxyLine("primary", new NodeName("node2"), false, 0, 0));
-    assertThatThrownBy(() -> ProxyProbe.lines("# pxname,svname\n"))
+    assertThatThrownBy(() -> ProxyStatistics.lines("# pxname,svname\n"))
         .hasMessageContaining("no column 'status'");
   }
 
@@ -75,14 +75,16 @@ class ProbeResultsTest {
 
   @Test
   void a_server_without_a_health_check_is_up() {
-    assertThat(ProxyProbe.lines("# pxname,svname,status,scur,stot\nprimary,node1,no check,0,0\n"))
+    assertThat(
+            ProxyStatistics.lines("# pxname,svname,status,scur,stot\nprimary,node1,no check,0,0\n"))
         .singleElement()
         .matches(line -> line.up());
   }
 
   @Test
   void statistics_that_were_cut_off_are_unreadable() {
-    assertThatThrownBy(() -> ProxyProbe.lines("# pxname,svname,status,scur,stot\nprimary,node1"))
+    assertThatThrownBy(
+            () -> ProxyStatistics.lines("# pxname,svname,status,scur,stot\nprimary,node1"))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.compose;
+package dev.ordeal.containers.probes;
 
 import dev.ordeal.environment.Probes.LeaderKey;
 import dev.ordeal.names.NodeName;

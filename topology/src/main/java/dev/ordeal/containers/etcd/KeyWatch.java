@@ -1,14 +1,11 @@
-package dev.ordeal.containers.probes;
+package dev.ordeal.containers.etcd;
 
-import dev.ordeal.environment.Probes.LeaderKey;
-import dev.ordeal.names.NodeName;
-import dev.ordeal.world.Mailbox;
+import dev.ordeal.containers.probes.StoreProbes;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.etcd.jetcd.watch.WatchResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,17 +13,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Watches the leader key through all store members at once. Each reports every change in order, and
- * the revision shows which ones are new, so that the failure or silence of one member delays
- * nothing.
+ * Watches a key through all etcd members at once. Each reports every change in order, and the
+ * revision shows which ones are new, so that the failure or silence of one member delays nothing.
  */
-public final class LeaderKeyWatch implements AutoCloseable {
+final class KeyWatch {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
   private static final long UNKNOWN = -1;
 
   // A watcher that is closed with its client still submits a retry to jetcd's terminated executor,
@@ -39,28 +36,22 @@ public final class LeaderKeyWatch implements AutoCloseable {
   }
 
   private final String key;
-  private final Function<String, NodeName> nodeOfAgent;
-  private final Mailbox<LeaderKey> changes;
+  private final Consumer<StoreProbes.Entry> changes;
   private volatile boolean closed;
   private long lastRevision = UNKNOWN;
 
-  /**
-   * @param nodeOfAgent the node whose agent calls itself so
-   */
-  public LeaderKeyWatch(
-      String key, Function<String, NodeName> nodeOfAgent, Mailbox<LeaderKey> changes) {
+  KeyWatch(String key, Consumer<StoreProbes.Entry> changes) {
     this.key = key;
-    this.nodeOfAgent = nodeOfAgent;
     this.changes = changes;
   }
 
-  public void start(List<StoreMemberClient> members) {
-    for (StoreMemberClient member : members) {
-      Thread.ofVirtual().name("leader key by " + member.name()).start(() -> follow(member));
+  void start(List<MemberClient> members) {
+    for (MemberClient member : members) {
+      Thread.ofVirtual().name("watch through " + member.name()).start(() -> follow(member));
     }
   }
 
-  private void follow(StoreMemberClient member) {
+  private void follow(MemberClient member) {
     try {
       while (!closed) {
         if (member.takesConnections(CHECK_INTERVAL)) {
@@ -70,18 +61,17 @@ public final class LeaderKeyWatch implements AutoCloseable {
             // The member does not serve now; the loop tries it again.
           }
         }
-        pause();
+        Thread.sleep(RETRY_INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void followOnce(StoreMemberClient member, Client client)
+  private void followOnce(MemberClient member, Client client)
       throws ExecutionException, TimeoutException, InterruptedException {
     if (revision() == UNKNOWN) {
-      StoreMemberClient.Entry now = member.get(key, Duration.ofSeconds(2));
-      begin(new LeaderKey(now.value().map(nodeOfAgent), now.revision()));
+      begin(member.await(etcd -> MemberClient.get(etcd, key), Duration.ofSeconds(2)));
     }
     WatchOption options =
         WatchOption.builder().withRevision(revision() + 1).withRequireLeader(true).build();
@@ -89,7 +79,7 @@ public final class LeaderKeyWatch implements AutoCloseable {
     Watch.Listener listener =
         Watch.listener(this::offerAll, error -> ended.release(), () -> ended.release());
     try (Watch.Watcher watcher =
-        client.getWatchClient().watch(StoreMemberClient.bytes(key), options, listener)) {
+        client.getWatchClient().watch(MemberClient.bytes(key), options, listener)) {
       // jetcd would retry by itself, but with growing pauses.
       while (!closed && !ended.tryAcquire(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
         if (!member.takesConnections(CHECK_INTERVAL)) {
@@ -99,15 +89,11 @@ public final class LeaderKeyWatch implements AutoCloseable {
     }
   }
 
-  private static void pause() throws InterruptedException {
-    Thread.sleep(100);
-  }
-
   private synchronized long revision() {
     return lastRevision;
   }
 
-  private synchronized void begin(LeaderKey now) {
+  private synchronized void begin(StoreProbes.Entry now) {
     if (lastRevision == UNKNOWN) {
       offer(now);
     }
@@ -115,25 +101,22 @@ public final class LeaderKeyWatch implements AutoCloseable {
 
   private void offerAll(WatchResponse response) {
     for (WatchEvent event : response.getEvents()) {
-      Optional<NodeName> leader =
+      Optional<String> value =
           event.getEventType() == WatchEvent.EventType.PUT
-              ? Optional.of(
-                  nodeOfAgent.apply(
-                      event.getKeyValue().getValue().toString(StandardCharsets.UTF_8)))
+              ? Optional.of(MemberClient.text(event.getKeyValue()))
               : Optional.empty();
-      offer(new LeaderKey(leader, event.getKeyValue().getModRevision()));
+      offer(new StoreProbes.Entry(value, event.getKeyValue().getModRevision()));
     }
   }
 
-  private synchronized void offer(LeaderKey change) {
+  private synchronized void offer(StoreProbes.Entry change) {
     if (!closed && change.revision() > lastRevision) {
       lastRevision = change.revision();
-      changes.put(change);
+      changes.accept(change);
     }
   }
 
-  @Override
-  public void close() {
+  void close() {
     closed = true;
   }
 }

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.compose;
+package dev.ordeal.containers.probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,8 @@
-package dev.ordeal.containers.compose;
+package dev.ordeal.containers.probes;
 
-import dev.ordeal.containers.addresses.Endpoint;
-import dev.ordeal.containers.probes.HttpAnswer;
-import dev.ordeal.containers.probes.ProxyProbe;
-import dev.ordeal.containers.probes.ReachRules;
 import dev.ordeal.environment.Probes.ProxyLine;
 import dev.ordeal.environment.Probes.ProxyView;
-import dev.ordeal.evidence.Reach;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -18,7 +14,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -26,52 +21,38 @@ import java.util.stream.Collectors;
  * leader up routes writes, the one that has every replica up routes reads, which is learned while
  * the environment is healthy.
  */
-final class StatisticsPage {
+final class StatisticsPage implements ProxyProbe {
   private static final List<String> PATHS =
       List.of("/", "/stats", "/haproxy?stats", "/haproxy/stats", "/haproxy_stats");
 
-  private final Endpoint endpoint;
-  private final Set<String> wanted;
-  private final Function<String, Optional<NodeName>> nodeOfServer;
+  private final HttpService page;
+  private final EnvironmentPlan plan;
+  private final AgentNames names;
   private volatile Optional<String> path = Optional.empty();
   private volatile Map<String, String> purposes = Map.of();
 
-  /**
-   * @param nodeOfServer the node behind a server's name in the configuration
-   * @param wanted what its backends are for: {@code primary}, {@code replicas}
-   */
-  StatisticsPage(
-      Endpoint endpoint, Function<String, Optional<NodeName>> nodeOfServer, Set<String> wanted) {
-    this.wanted = new TreeSet<>(wanted);
-    this.endpoint = endpoint;
-    this.nodeOfServer = nodeOfServer;
+  StatisticsPage(HttpService page, EnvironmentPlan plan, AgentNames names) {
+    this.page = page;
+    this.plan = plan;
+    this.names = names;
   }
 
-  ProxyView view(Duration limit) {
-    try {
-      List<ProxyLine> lines = ProxyProbe.lines(read(limit), nodeOfServer);
-      return new ProxyView(
-          Reach.ANSWERED,
-          lines.stream()
-              .map(line ->
-                  new ProxyLine(
-                      purposes.getOrDefault(line.backend(), line.backend()),
-                      line.node(),
-                      line.up(),
-                      line.sessions(),
-                      line.totalSessions()))
-              .toList());
-    } catch (IOException e) {
-      return new ProxyView(ReachRules.of(e), List.of());
-    } catch (IllegalArgumentException e) {
-      return new ProxyView(Reach.FAILED, List.of());
-    }
+  @Override
+  public ProxyView view(Duration limit) {
+    return ProxyStatistics.view(
+        () -> ProxyStatistics.lines(read(limit), names::node).stream().map(this::renamed).toList());
   }
 
-  /** Learns which backend is which, unless that is known. */
-  void learn(NodeName leader, List<NodeName> nodes, Duration limit) {
+  private ProxyLine renamed(ProxyLine line) {
+    String backend = purposes.getOrDefault(line.backend(), line.backend());
+    return new ProxyLine(backend, line.node(), line.up(), line.sessions(), line.totalSessions());
+  }
+
+  @Override
+  public void learn(NodeName leader, Duration limit) {
     if (purposes.isEmpty()) {
-      purposes = purposes(view(limit).lines(), leader, new TreeSet<>(nodes), wanted);
+      Set<String> wanted = plan.takesReads() ? Set.of("primary", "replicas") : Set.of("primary");
+      purposes = purposes(view(limit).lines(), leader, new TreeSet<>(plan.nodes()), wanted);
     }
   }
 
@@ -116,13 +97,13 @@ final class StatisticsPage {
         return answer;
       }
     }
-    throw new IOException("no statistics at " + endpoint);
+    throw new IOException("no statistics page at " + page.endpoint());
   }
 
   /** The answer; empty when it is an error, as for another page than that of the statistics. */
-  private String get(String page, Duration limit) throws IOException {
+  private String get(String location, Duration limit) throws IOException {
     // Kept connections would use up those that the proxy allows.
-    HttpAnswer answer = HttpAnswer.getAndClose(endpoint, page + ";csv", limit);
+    HttpService.Response answer = page.getAndClose(location + ";csv", limit);
     return answer.status() == HttpURLConnection.HTTP_OK ? answer.body() : "";
   }
 }

@@ -1,9 +1,8 @@
-package dev.ordeal.containers.compose;
+package dev.ordeal.containers.probes;
 
 import dev.ordeal.containers.addresses.Addresses;
-import dev.ordeal.containers.probes.ReachRules;
-import dev.ordeal.containers.sessions.JdbcConnector;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
+import dev.ordeal.containers.sessions.SingleStatement;
 import dev.ordeal.environment.Probes.ProxyLine;
 import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.ServicePorts;
@@ -12,26 +11,24 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 
 /**
  * Finds out where a proxy without a page of statistics routes clients: by connecting as they do. A
  * port for reads is tried as often as there are nodes, so that one that takes turns shows them all.
  * Too dear for a sensor; for the steady state it is enough.
  */
-final class LandingProbe {
+final class LandingProbe implements ProxyProbe {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final World world;
   private final Addresses addresses;
   private final EnvironmentPlan plan;
+  private final NodeName proxy;
   private final Login login;
   private Moment next;
   private ProxyView last = new ProxyView(Reach.SILENT, List.of());
@@ -39,16 +36,19 @@ final class LandingProbe {
   /**
    * @param login of any user
    */
-  LandingProbe(World world, Addresses addresses, EnvironmentPlan plan, Login login) {
+  LandingProbe(
+      World world, Addresses addresses, EnvironmentPlan plan, NodeName proxy, Login login) {
     this.world = world;
     this.addresses = addresses;
     this.plan = plan;
+    this.proxy = proxy;
     this.login = login;
     this.next = world.monotonic();
   }
 
   /** Looks at most once a second, and returns what it has seen last. */
-  synchronized ProxyView view(Duration limit) {
+  @Override
+  public synchronized ProxyView view(Duration limit) {
     if (!world.monotonic().isBefore(next)) {
       last = look(limit);
       next = world.monotonic().plus(PAUSE);
@@ -83,13 +83,9 @@ final class LandingProbe {
   }
 
   private Optional<NodeName> land(int port, Duration limit) throws SQLException {
-    try (Connection connection =
-            JdbcConnector.open(
-                addresses.of(plan.proxy().name(), port), login, new Properties(), limit);
-        ResultSet row =
-            connection.createStatement().executeQuery("select host(inet_server_addr())")) {
-      row.next();
-      return Optional.ofNullable(row.getString(1)).flatMap(addresses::memberAt).map(NodeName::new);
-    }
+    return SingleStatement.execute(
+            addresses.of(proxy, port), login, "select host(inet_server_addr())", limit)
+        .flatMap(addresses::memberAt)
+        .map(NodeName::new);
   }
 }

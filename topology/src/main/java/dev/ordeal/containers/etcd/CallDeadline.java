@@ -1,4 +1,4 @@
-package dev.ordeal.containers.probes;
+package dev.ordeal.containers.etcd;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;

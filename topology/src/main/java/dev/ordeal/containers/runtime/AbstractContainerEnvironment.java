@@ -1,0 +1,391 @@
+package dev.ordeal.containers.runtime;
+
+import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.configuration.AgentKeys;
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.faults.AgentReplacing;
+import dev.ordeal.containers.faults.ContainerFaults;
+import dev.ordeal.containers.faults.FaultContext;
+import dev.ordeal.containers.faults.NetworkPlug;
+import dev.ordeal.containers.faults.Processes;
+import dev.ordeal.containers.links.Links;
+import dev.ordeal.containers.operations.RestOperations;
+import dev.ordeal.containers.probes.AgentNames;
+import dev.ordeal.containers.probes.ContainerProbes;
+import dev.ordeal.containers.probes.StoreProbes;
+import dev.ordeal.containers.sessions.JdbcSessions;
+import dev.ordeal.containers.sessions.WorkloadTables;
+import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.environment.Access;
+import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.Faults;
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.Operations;
+import dev.ordeal.environment.Probes;
+import dev.ordeal.environment.Sessions;
+import dev.ordeal.environment.SteadyStart;
+import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.names.Lsn;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.World;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The life cycle of an environment in containers: start, steady state, recycling and removal, with
+ * the links, probes, sessions, faults and operations. Subclasses define how containers are created
+ * and reset.
+ */
+public abstract class AbstractContainerEnvironment<C extends ContainerSet> implements Environment {
+  protected static final Duration CALL_LIMIT = Duration.ofSeconds(5);
+
+  /** While links are created, other containers start and can use all CPU time. */
+  private static final Duration LINK_LIMIT = Duration.ofMinutes(1);
+
+  /** How long {@link #close} waits for the end of a start that it has abandoned. */
+  private static final Duration ABANDON_LIMIT = Duration.ofSeconds(20);
+
+  protected final EnvironmentPlan plan;
+  protected final World world;
+  private final Duration startLimit;
+
+  /** Held while containers are created, so that none appears after the others were removed. */
+  private final ReentrantLock creating = new ReentrantLock();
+
+  private volatile @Nullable Running<C> running;
+  private volatile @Nullable EnvironmentClients clients;
+  private volatile Instant preparedAt = Instant.EPOCH;
+  private volatile boolean closed;
+  private volatile boolean abandoned;
+
+  private record Running<C>(C containers, Links links, StoreProbes store) {}
+
+  /**
+   * @param startLimit the time in which the members must become steady
+   */
+  protected AbstractContainerEnvironment(EnvironmentPlan plan, World world, Duration startLimit) {
+    this.plan = plan;
+    this.world = world;
+    this.startLimit = startLimit;
+  }
+
+  /** Creates the networks and volumes; starts nothing. */
+  protected abstract C createContainerSet(ContainerEngine engine);
+
+  /** Starts Toxiproxy, and whatever else can start without links. */
+  protected abstract void startInfrastructure();
+
+  /** Called once when the links listen; its time does not count towards the start limit. */
+  protected abstract void createMembers();
+
+  /** Starts the members with empty data: after {@link #createMembers} or {@link #clearMembers}. */
+  protected abstract void startMembers(Wait wait, boolean recycled);
+
+  /** Stops the nodes and discards their data. */
+  protected abstract void clearMembers();
+
+  /** Spawns tasks that run from the start of the members until they are steady. */
+  protected void assistStart(TaskGroup tasks) {}
+
+  /** Called once, after the first start of the members. */
+  protected abstract Logins readLogins();
+
+  /** The users for {@link #access}. */
+  protected abstract List<Access.Login> users();
+
+  /** The prefix of the agents' keys in the store; empty if it is unknown. */
+  protected abstract Optional<String> keyPrefix();
+
+  protected abstract Processes processes(NodeName node);
+
+  protected abstract NetworkPlug plug(NodeName member);
+
+  /** See {@link FaultContext#volumeFolder}. */
+  protected abstract String volumeFolder(NodeName node);
+
+  /** Writes the members' logs since {@code since} into the existing {@code folder}. */
+  protected abstract void writeLogs(Path folder, Instant since);
+
+  @Override
+  public final EnvironmentPlan plan() {
+    return plan;
+  }
+
+  @Override
+  public void start() {
+    creating.lock();
+    try {
+      if (running != null || closed) {
+        throw new IllegalStateException("an environment can be started only once");
+      }
+      C containers = createContainerSet(ContainerEngine.connect());
+      Addresses addresses = containers.addresses();
+      running =
+          new Running<>(
+              containers,
+              new Links(addresses, containers.toxiproxy(), world),
+              ContainerStore.of(plan.store().kind()).probes(plan, addresses));
+      explaining(this::startAll);
+    } finally {
+      creating.unlock();
+    }
+  }
+
+  private void startAll() {
+    startInfrastructure();
+    within(startLimit)
+        .until(
+            () -> toxiproxyLinks().api().answers(CALL_LIMIT),
+            "timed out waiting for Toxiproxy to start; see its log");
+    toxiproxyLinks().open(LINK_LIMIT);
+    createMembers();
+    Wait wait = within(startLimit);
+    startMembers(wait, false);
+    clients = createClients();
+    awaitStart(wait);
+  }
+
+  private EnvironmentClients createClients() {
+    Addresses addresses = containers().addresses();
+    Logins logins = readLogins();
+    var names = new AgentNames(plan, addresses);
+    Optional<AgentKeys> keys = keyPrefix().map(prefix -> new AgentKeys(prefix, names::of));
+    var probes = new ContainerProbes(world, plan, addresses, store(), keys, names, logins.probes());
+    var context =
+        new FaultContext(
+            plan,
+            world,
+            addresses,
+            toxiproxyLinks(),
+            probes,
+            store(),
+            keys,
+            containers()::member,
+            this::processes,
+            this::plug,
+            this::volumeFolder,
+            logins.superuser());
+    var operations =
+        new RestOperations(
+            world,
+            plan,
+            addresses,
+            () -> probes.cluster(CALL_LIMIT).leader(),
+            new AgentReplacing(context),
+            names::of,
+            logins.restApi());
+    Sessions sessions = JdbcSessions.throughLinks(plan, addresses, logins.workload());
+    return new EnvironmentClients(
+        probes, sessions, new ContainerFaults(context), operations, logins, names);
+  }
+
+  @Override
+  public final void abandonStart() {
+    abandoned = true;
+  }
+
+  /** Throws if the start was abandoned. */
+  protected final void checkAbandoned() {
+    if (abandoned) {
+      throw new EnvironmentFailed("the start was interrupted");
+    }
+  }
+
+  @Override
+  public final void recycle() {
+    creating.lock();
+    try {
+      Wait wait = within(startLimit);
+      endTrial();
+      clearMembers();
+      toxiproxyLinks().reset();
+      explaining(() -> {
+        startMembers(wait, true);
+        awaitStart(wait);
+      });
+    } finally {
+      creating.unlock();
+    }
+  }
+
+  /** Keeps the members running. */
+  @Override
+  public void prepareNextTrial() {
+    endTrial();
+    awaitSteady(startLimit);
+  }
+
+  private void endTrial() {
+    preparedAt = world.wallClock();
+    clients().faults().healAll();
+    clients().probes().endWatches();
+  }
+
+  private void awaitStart(Wait wait) {
+    TaskGroup tasks = world.group("start");
+    try {
+      assistStart(tasks);
+      awaitSteady(wait);
+    } finally {
+      tasks.kill();
+    }
+  }
+
+  /**
+   * Waits until the environment is steady, as after {@link #start}.
+   *
+   * @throws EnvironmentFailed when it is not steady within {@code limit}
+   */
+  public final void awaitSteady(Duration limit) {
+    explaining(() -> awaitSteady(within(limit)));
+  }
+
+  private void awaitSteady(Wait wait) {
+    new SteadyStart(plan, world, probes(), this::createTables, false).await(wait);
+    // Query the names now, since an agent may be down when its name is needed.
+    plan.nodes().forEach(clients().names()::of);
+  }
+
+  private Lsn createTables(Duration limit) {
+    Endpoint writes = containers().addresses().listen(new Sessions.Entry.Primary().link(plan));
+    try {
+      return WorkloadTables.create(writes, clients().logins().workload(), limit);
+    } catch (SQLException e) {
+      throw new EnvironmentFailed(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private Wait within(Duration limit) {
+    return new Wait(
+        world,
+        world.monotonic().plus(limit),
+        () -> {
+          checkAbandoned();
+          containers().checkStart();
+        });
+  }
+
+  private void explaining(Runnable start) {
+    try {
+      start.run();
+    } catch (EnvironmentFailed e) {
+      throw abandoned ? e : containers().explained(e);
+    }
+  }
+
+  @Override
+  public final Faults faults() {
+    return clients().faults();
+  }
+
+  @Override
+  public final Operations operations() {
+    return clients().operations();
+  }
+
+  @Override
+  public final Sessions sessions() {
+    return clients().sessions();
+  }
+
+  @Override
+  public final Probes probes() {
+    return clients().probes();
+  }
+
+  @Override
+  public final List<Link> links() {
+    return containers().addresses().links();
+  }
+
+  @Override
+  public final Access access() {
+    return new Access(
+        containers().id(), new Endpoints(plan, containers().addresses()).all(), users());
+  }
+
+  /** Only lines since the environment was last prepared; earlier ones belong to earlier trials. */
+  @Override
+  public final void collectLogs(Path folder) {
+    collectLogs(folder, preparedAt);
+  }
+
+  protected final void collectLogs(Path folder, Instant since) {
+    try {
+      Files.createDirectories(folder);
+    } catch (IOException e) {
+      throw new EnvironmentFailed("could not create folder " + folder + ": " + e, e);
+    }
+    writeLogs(folder, since);
+  }
+
+  @Override
+  public final void close() {
+    closed = true;
+    abandoned = true;
+    boolean locked = awaitCreating();
+    try {
+      EnvironmentClients open = clients;
+      Running<C> current = running;
+      clients = null;
+      running = null;
+      if (open != null) {
+        open.close();
+      }
+      if (current != null) {
+        current.links().close();
+        current.store().close();
+        current.containers().remove();
+      }
+    } finally {
+      if (locked) {
+        creating.unlock();
+      }
+    }
+  }
+
+  private boolean awaitCreating() {
+    try {
+      return creating.tryLock(ABANDON_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  public final C containers() {
+    return present(running).containers();
+  }
+
+  public final EnvironmentClients clients() {
+    return present(clients);
+  }
+
+  protected final Links toxiproxyLinks() {
+    return present(running).links();
+  }
+
+  protected final StoreProbes store() {
+    return present(running).store();
+  }
+
+  private static <T> T present(@Nullable T part) {
+    if (part == null) {
+      throw new IllegalStateException("the environment is not running");
+    }
+    return part;
+  }
+}

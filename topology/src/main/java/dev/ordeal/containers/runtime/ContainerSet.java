@@ -1,0 +1,34 @@
+package dev.ordeal.containers.runtime;
+
+import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.names.NodeName;
+
+/** The containers of one environment, with their networks and volumes. */
+public interface ContainerSet {
+  /** The value of the containers' label and the prefix of their names. */
+  String id();
+
+  Addresses addresses();
+
+  MemberContainer toxiproxy();
+
+  /** The container of a node, a store member or a proxy. */
+  MemberContainer member(NodeName name);
+
+  /**
+   * Called repeatedly while waiting for the members.
+   *
+   * @throws EnvironmentFailed if they are known to never become steady
+   */
+  default void checkStart() {}
+
+  /** Adds the state of the containers to the {@code failure} of a start. */
+  default EnvironmentFailed explained(EnvironmentFailed failure) {
+    return failure;
+  }
+
+  /** Removes containers, volumes and networks. */
+  void remove();
+}

@@ -1,0 +1,49 @@
+package dev.ordeal.containers.runtime;
+
+import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.probes.HttpService;
+import dev.ordeal.environment.Access.Endpoint;
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.names.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The addresses at which an environment can be reached. Clients connect through their links, so
+ * that link faults affect them; every other address is the container's own, which bypasses the
+ * links.
+ */
+record Endpoints(EnvironmentPlan plan, Addresses addresses) {
+  List<Endpoint> all() {
+    List<Endpoint> all = new ArrayList<>();
+    plan.writeLinks().forEach(link -> all.add(client("writes, through the proxy", link)));
+    plan.readLinks().forEach(link -> all.add(client("reads, through the proxy", link)));
+    for (NodeName node : plan.nodes()) {
+      all.add(
+          new Endpoint(
+              node.value(), "PostgreSQL", addresses.of(node, ServicePorts.POSTGRESQL).toString()));
+      http(node, "REST API", ServicePorts.REST).ifPresent(all::add);
+    }
+    StoreKind store = plan.store().kind();
+    for (NodeName member : plan.store().members()) {
+      http(member, store.product(), store.clientPort()).ifPresent(all::add);
+    }
+    for (NodeName proxy : plan.proxyNames()) {
+      http(proxy, "HAProxy statistics", ServicePorts.PROXY_STATISTICS).ifPresent(all::add);
+    }
+    return all;
+  }
+
+  private Endpoint client(String service, Link link) {
+    return new Endpoint(Link.CLIENTS, service, addresses.listen(link).toString());
+  }
+
+  private Optional<Endpoint> http(NodeName member, String service, int port) {
+    return HttpService.of(plan, addresses, member, port)
+        .map(http -> new Endpoint(member.value(), service, http.uri("").toString()));
+  }
+}

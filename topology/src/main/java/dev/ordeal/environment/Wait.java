@@ -1,0 +1,40 @@
+package dev.ordeal.environment;
+
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.World;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A wait for an environment to reach some state.
+ *
+ * @param check runs between two polls; an exception from it ends the wait
+ */
+public record Wait(World world, Moment deadline, Runnable check) {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(30);
+
+  /** A wait that only its deadline ends. */
+  public Wait(World world, Moment deadline) {
+    this(world, deadline, () -> {});
+  }
+
+  /**
+   * Polls {@code condition} until it is true.
+   *
+   * @throws EnvironmentFailed with the message {@code failure} after the deadline
+   */
+  public void until(BooleanSupplier condition, String failure) {
+    while (!condition.getAsBoolean()) {
+      retry(failure);
+    }
+  }
+
+  /** Sleeps until the next poll, or fails with the message {@code failure} after the deadline. */
+  void retry(String failure) {
+    check.run();
+    if (world.monotonic().isAfter(deadline)) {
+      throw new EnvironmentFailed(failure);
+    }
+    world.sleep(POLL_INTERVAL);
+  }
+}
