@@ -13,6 +13,7 @@ import dev.ordeal.sensors.Sensors;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
+import io.qameta.allure.model.StepResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -79,7 +80,7 @@ final class ScenarioRunner {
   private void runPhases() {
     sensors.start();
     for (Blindfold off : scenario.sensorsOff()) {
-      sensors.blind(off.sensor(), off.target());
+      sensors.switchOff(off.sensor(), off.target());
     }
     if (!isClusterWarm) {
       awaitSensors();

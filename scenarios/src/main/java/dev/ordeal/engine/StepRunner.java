@@ -8,6 +8,7 @@ import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.sensors.Sensors;
 import dev.ordeal.world.DurationText;
+import io.qameta.allure.model.StepResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class StepRunner implements AutoCloseable {
     this.sensors = sensors;
     this.skipsMissingTargets = skipsMissingTargets;
     List<Consumer<Event>> listeners = new ArrayList<>();
-    sensors.ifPresent(watching -> listeners.add(watching::hear));
+    sensors.ifPresent(watching -> listeners.add(watching::onEvent));
     marks = new FaultMarks(new EventBroadcast(run.recorder(), listeners));
     injector = new FaultInjector(run, marks, skipsMissingTargets);
     resolver = new TargetResolver(run, injector);
@@ -148,7 +149,7 @@ final class StepRunner implements AutoCloseable {
 
   private StepResult switchOff(Scenario.Blindfold off) {
     boolean found =
-        sensors.filter(watching -> watching.blind(off.sensor(), off.target())).isPresent();
+        sensors.filter(watching -> watching.switchOff(off.sensor(), off.target())).isPresent();
     if (!found) {
       run.note("there is no sensor " + off.sensor() + " on " + off.target() + " to switch off");
     }

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Ordeal's command line in a container beside the engine: for processes from which members cannot
- * be reached.
+ * Runs Ordeal's command line in a container on the engine's host, for processes that cannot reach
+ * the containers of an environment.
  *
  * @param script absolute, or relative to the installation folder
  * @param variables the environment variables that decide whether it is needed
@@ -25,7 +25,7 @@ public record BesideEngine(String script, Map<String, String> variables) {
     variables = Map.copyOf(variables);
   }
 
-  /** By the script of the installation. */
+  /** Uses the script of the installation. */
   public static BesideEngine ofThisProcess() {
     return new BesideEngine("docker/ordeal/run-beside-engine", System.getenv());
   }
@@ -45,14 +45,14 @@ public record BesideEngine(String script, Map<String, String> variables) {
   private static boolean isReachable() {
     return switch (MemberReach.findSurely(Images.configured().toxiproxy())) {
       case LIKELY, GIVEN -> true;
-      // Without an image nothing could be tried out; the engine is in another place all the same.
+      // Without an image nothing could be tested, but the engine is known to be remote.
       case MISSING, UNKNOWN -> false;
     };
   }
 
   /**
-   * Whether {@link ImageSetup} has yet to start an engine. Testcontainers must not be asked before,
-   * because it asks only once.
+   * Whether {@link ImageSetup} has yet to start an engine. Testcontainers must not be used before,
+   * because it searches for one only once.
    */
   private boolean awaitsSetup() {
     return !variables.containsKey("DOCKER_HOST")
@@ -95,16 +95,19 @@ public record BesideEngine(String script, Map<String, String> variables) {
       Process process = new InstallationScript(script).start(output, arguments, jars);
       process.getOutputStream().close();
       InstallationScript.report(
-          "members cannot be reached from here, so this runs beside the engine; progress: "
+          "containers are not reachable from this process, so Ordeal runs in a container on the"
+              + " engine's host; see its progress in "
               + output);
       int code = await(process);
       String lastLines = InstallationScript.lastLines(output);
       Files.delete(output);
       if (!isVerdict(code)) {
-        throw new EnvironmentFailed("could not run beside the engine:\n" + lastLines);
+        throw new EnvironmentFailed(
+            "could not run Ordeal in a container on the engine's host; last lines of its output:\n"
+                + lastLines);
       }
     } catch (IOException e) {
-      throw new EnvironmentFailed("cannot run " + script, e);
+      throw new EnvironmentFailed("could not run " + script + ": " + e.getMessage(), e);
     }
   }
 
@@ -124,7 +127,7 @@ public record BesideEngine(String script, Map<String, String> variables) {
     } catch (InterruptedException e) {
       process.destroy();
       Thread.currentThread().interrupt();
-      throw new EnvironmentFailed("interrupted", e);
+      throw new EnvironmentFailed("interrupted while waiting for the run on the engine's host", e);
     }
   }
 }

@@ -46,24 +46,26 @@ record InstallationScript(String path) {
       Process process = start(output, List.of(), Map.of());
       process.getOutputStream().close();
       if (!process.waitFor(QUIET_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
-        report("building " + what + ", which may take some minutes; progress: " + output);
+        report("building " + what + ", which may take some minutes; see the progress in " + output);
         process.waitFor();
         report(
-            "%s after %d s"
+            "%s %s after %d s"
                 .formatted(
-                    process.exitValue() == 0 ? "built" : "failed",
+                    process.exitValue() == 0 ? "built" : "could not build",
+                    what,
                     Duration.ofNanos(System.nanoTime() - begin).toSeconds()));
       }
       String lastLines = lastLines(output);
       Files.delete(output);
       if (process.exitValue() != 0) {
-        throw new EnvironmentFailed("could not build " + what + ":\n" + lastLines);
+        throw new EnvironmentFailed(
+            "could not build " + what + "; last lines of the output:\n" + lastLines);
       }
     } catch (IOException e) {
-      throw new EnvironmentFailed("cannot run " + file(), e);
+      throw new EnvironmentFailed("could not run " + file() + ": " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new EnvironmentFailed("interrupted", e);
+      throw new EnvironmentFailed("interrupted while building " + what, e);
     }
   }
 

@@ -22,8 +22,8 @@ final class OldWal {
   private OldWal() {}
 
   /**
-   * Begins a new segment on {@code leader}; then every node removes what lies before it, a standby
-   * perhaps only by the next call.
+   * Begins a new segment on {@code leader}; then every node removes the older segments, a standby
+   * possibly only at the next call.
    *
    * @throws EnvironmentFailed when a server does not answer
    */
@@ -38,7 +38,8 @@ final class OldWal {
     try {
       SingleStatement.execute(addresses.of(node, ServicePorts.POSTGRESQL), superuser, sql, LIMIT);
     } catch (SQLException e) {
-      throw new EnvironmentFailed("%s keeps old WAL: %s".formatted(node, e.getMessage()), e);
+      throw new EnvironmentFailed(
+          "could not remove old WAL on %s: %s".formatted(node, e.getMessage()), e);
     }
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A second environment of the same plan, started and frozen: until it is taken it costs memory, but
- * no processor time.
+ * no CPU time.
  */
 public final class SpareEnvironment implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -51,7 +51,7 @@ public final class SpareEnvironment implements AutoCloseable {
   public synchronized Environment take() {
     ContainerEnvironment environment = ready;
     if (environment == null) {
-      throw new EnvironmentFailed("no spare environment is ready");
+      throw new EnvironmentFailed("the spare environment is not ready yet; try again later");
     }
     ready = null;
     try {

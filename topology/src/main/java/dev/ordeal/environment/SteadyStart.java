@@ -34,7 +34,7 @@ public record SteadyStart(
      * @return the WAL position at which this is done
      * @throws EnvironmentFailed when that fails or exceeds {@code limit}
      */
-    Lsn make(Duration limit);
+    Lsn create(Duration limit);
   }
 
   /**
@@ -52,13 +52,14 @@ public record SteadyStart(
     while (true) {
       List<String> missing = missing();
       if (missing.isEmpty() && created.isEmpty()) {
-        created = make(missing);
+        created = createTables(missing);
       }
       created.ifPresent(since -> missing.addAll(withoutTables(since)));
       if (missing.isEmpty()) {
         return;
       }
-      wait.retry("not steady within the time limit: " + String.join("; ", missing));
+      wait.retry(
+          "timed out waiting for the cluster to become healthy: " + String.join("; ", missing));
     }
   }
 
@@ -81,11 +82,11 @@ public record SteadyStart(
     return views;
   }
 
-  private Optional<Lsn> make(List<String> missing) {
+  private Optional<Lsn> createTables(List<String> missing) {
     try {
-      return Optional.of(tables.make(CREATE_LIMIT));
+      return Optional.of(tables.create(CREATE_LIMIT));
     } catch (EnvironmentFailed e) {
-      missing.add("the tables cannot be created through the proxy: " + e.getMessage());
+      missing.add("could not create the workload's tables through the proxy: " + e.getMessage());
       return Optional.empty();
     }
   }
@@ -95,7 +96,7 @@ public record SteadyStart(
     servers()
         .forEach((node, view) -> {
           if (view.lsn().filter(lsn -> lsn.compareTo(since) >= 0).isEmpty()) {
-            without.add(node + " does not have the tables yet");
+            without.add(node + " has not replayed the creation of the workload's tables yet");
           }
         });
     return without;

@@ -52,7 +52,8 @@ final class SteadyState {
                     .count());
     if (cluster.synchronousStandbys().size() < synchronous) {
       missing.add(
-          "synchronous standbys: " + cluster.synchronousStandbys().size() + " of " + synchronous);
+          "only %d of %d synchronous standbys are active"
+              .formatted(cluster.synchronousStandbys().size(), synchronous));
     }
     Set<NodeName> all = new TreeSet<>(plan.nodes());
     Set<NodeName> readable =
@@ -75,8 +76,8 @@ final class SteadyState {
   /** Why {@code cluster} names no leader. */
   static String noLeader(ClusterView cluster) {
     return cluster.unknown().leader()
-        ? "the leader key cannot be read from the store"
-        : "no leader key in the store";
+        ? "could not read the leader key from the store"
+        : "no node holds the leader key";
   }
 
   /** Whether the node streams from another replica, so that commits cannot wait for it. */
@@ -106,9 +107,9 @@ final class SteadyState {
         || view.role().filter(Role.REPLICA::equals).isEmpty()
         || !view.streaming()
         || !cluster.streaming().contains(replica)) {
-      missing.add(replica + " does not stream");
+      missing.add(replica + " is not streaming from the leader");
     } else if (primary != null && !view.timeline().equals(primary.timeline())) {
-      missing.add(replica + " follows another timeline");
+      missing.add(replica + " is not on the leader's timeline");
     }
   }
 }

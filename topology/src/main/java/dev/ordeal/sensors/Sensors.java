@@ -52,7 +52,7 @@ public final class Sensors {
     sensorTasks.add(new LeaderKeySensorTask(world, recorder, STORE, probes, this::raise));
     schedule(Sensor.SERVER, plan.nodes(), intervals.server(), sensorProbes::server);
     schedule(Sensor.COMMIT, plan.nodes(), intervals.commit(), sensorProbes::commit);
-    // A sensor without anything to look at takes no samples: promises that need them are then
+    // A sensor without a target takes no samples: promises that need them are then
     // inconclusive.
     schedule(
         Sensor.AGENT,
@@ -94,7 +94,7 @@ public final class Sensors {
   }
 
   /** Raises the sampling rate if the event is one of those that {@link SamplingRate} names. */
-  public void hear(Event event) {
+  public void onEvent(Event event) {
     if (event instanceof Event.FaultMarked) {
       raise();
     }
@@ -119,7 +119,7 @@ public final class Sensors {
    *
    * @return whether there was such a sensor
    */
-  public boolean blind(Sensor sensor, String target) {
+  public boolean switchOff(Sensor sensor, String target) {
     boolean found = false;
     for (SensorTask sensorTask : sensorTasks) {
       if (sensorTask.sensor() == sensor

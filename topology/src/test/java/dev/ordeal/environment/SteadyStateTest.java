@@ -7,7 +7,9 @@ import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.Probes.ProxyLine;
 import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.Probes.ServerView;
+import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
@@ -55,7 +57,7 @@ class SteadyStateTest {
         plan,
         cluster,
         servers,
-        Map.of(new NodeName("proxy1"), new ProxyView(Reach.ANSWERED, lines)),
+        Map.of(plan.proxyNames().getFirst(), new ProxyView(Reach.ANSWERED, lines)),
         writesGoAnywhere);
   }
 
@@ -67,7 +69,7 @@ class SteadyStateTest {
   @Test
   void there_is_no_leader() {
     cluster = new ClusterView(Optional.empty(), List.of(), false, List.of());
-    assertThat(missing(false)).containsExactly("no leader key in the store");
+    assertThat(missing(false)).containsExactly("no node holds the leader key");
   }
 
   @Test
@@ -78,14 +80,14 @@ class SteadyStateTest {
     assertThat(missing(false))
         .containsExactly(
             "node1 holds the leader key, but is not a primary",
-            "node2 follows another timeline",
-            "node3 does not stream");
+            "node2 is not on the leader's timeline",
+            "node3 is not streaming from the leader");
   }
 
   @Test
   void there_is_no_synchronous_standby() {
     cluster = new ClusterView(Optional.of(NODE1), List.of(), true, List.of(NODE2, NODE3));
-    assertThat(missing(false)).containsExactly("synchronous standbys: 0 of 1");
+    assertThat(missing(false)).containsExactly("only 0 of 1 synchronous standbys are active");
   }
 
   @Test
@@ -95,6 +97,30 @@ class SteadyStateTest {
         .containsExactly("proxy1 routes writes to [node1, node2] and reads to [node2, node3]");
     lines.add(up("primary", NODE3));
     assertThat(missing(true)).isEmpty();
+  }
+
+  @Test
+  void every_proxy_of_the_route_must_route_correctly() {
+    ProxyPlan first = plan.route().proxies().getFirst();
+    var second =
+        new ProxyPlan(
+            new NodeName("proxy2"),
+            first.balance(),
+            first.check(),
+            first.checkInterval(),
+            1,
+            1,
+            true,
+            0);
+    plan = plan.withRoute(ClientRoute.through(List.of(first, second)));
+    var views =
+        Map.of(
+            first.name(),
+            new ProxyView(Reach.ANSWERED, lines),
+            second.name(),
+            new ProxyView(Reach.REFUSED, List.of()));
+    assertThat(SteadyState.missing(plan, cluster, servers, views, false))
+        .containsExactly("proxy2 routes writes to [] and reads to []");
   }
 
   @Test

@@ -88,7 +88,7 @@ final class SensorSamplingTest {
   void a_fault_raises_the_sampling_rate_at_once_and_for_a_while() {
     List<Long> longest =
         longest((_, sensors, nowNs) ->
-            sensors.hear(
+            sensors.onEvent(
                 new Event.FaultMarked(
                     nowNs, 1, "pause", List.of("node1"), FaultMark.ASKED, "", "")));
     assertThat(longest.get(0)).isBetween(75_000_000L, 85_000_000L);
@@ -112,7 +112,8 @@ final class SensorSamplingTest {
   @Test
   void other_events_do_not_raise_the_sampling_rate() {
     List<Long> longest =
-        longest((_, sensors, nowNs) -> sensors.hear(new Event.StepStarted(nowNs, 0, "wait: 1s")));
+        longest(
+            (_, sensors, nowNs) -> sensors.onEvent(new Event.StepStarted(nowNs, 0, "wait: 1s")));
     assertThat(longest.get(1)).isBetween(75_000_000L, 85_000_000L);
   }
 }

@@ -18,21 +18,21 @@ import org.testcontainers.DockerClientFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Starts services by {@code docker compose up}, which keeps what their file says about order,
- * health, builds, secrets and the rest. The project is passed through a pipe: it holds passwords.
+ * Starts services by {@code docker compose up}, which honors their dependencies, health checks,
+ * builds and secrets. The project is passed through a pipe: it holds passwords.
  *
  * @param id the project's name
  * @param folder the folder of the user's compose file
  * @param model the project as JSON
- * @param check called again and again while Compose works; what it throws ends Compose
+ * @param check called repeatedly while Compose runs; an exception from it terminates Compose
  */
 record ComposeUp(String id, Path folder, String model, Runnable check) {
   private static final long CHECK_INTERVAL_MILLIS = 100;
 
-  /** It gives up its calls to the engine first. */
+  /** The time for Compose to cancel its calls to the engine before it is killed. */
   private static final long END_LIMIT_MILLIS = 2_000;
 
-  /** For {@code model}, which Compose made of the file itself. */
+  /** For {@code model}, the normalized form of the file. */
   static ComposeUp of(ComposePlan compose, String id, JsonNode model, Runnable check) {
     Path folder = compose.file().toAbsolutePath().resolveSibling("");
     return new ComposeUp(id, folder, model.toString(), check);
@@ -86,10 +86,10 @@ record ComposeUp(String id, Path folder, String model, Runnable check) {
     try {
       await(builder.start(), limit);
     } catch (IOException e) {
-      throw new EnvironmentFailed("Compose cannot be run: " + e.getMessage(), e);
+      throw new EnvironmentFailed("could not run Docker Compose: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new EnvironmentFailed("interrupted", e);
+      throw new EnvironmentFailed("interrupted while waiting for Docker Compose", e);
     }
   }
 
@@ -112,7 +112,10 @@ record ComposeUp(String id, Path folder, String model, Runnable check) {
       while (!process.waitFor(CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
         check.run();
         if (System.nanoTime() - start > limit.toNanos()) {
-          throw new EnvironmentFailed("Compose was not done within " + DurationText.of(limit));
+          throw new EnvironmentFailed(
+              "Docker Compose did not finish within "
+                  + DurationText.of(limit)
+                  + "; check that `docker compose up` works for the project");
         }
       }
     } finally {
@@ -145,6 +148,6 @@ record ComposeUp(String id, Path folder, String model, Runnable check) {
         .map(String::strip)
         .filter(line -> !line.isEmpty() && !line.contains("level=warning"))
         .reduce((_, last) -> last)
-        .orElse("Compose gave no reason");
+        .orElse("Docker Compose failed without an error message");
   }
 }

@@ -30,12 +30,12 @@ final class CopiedProject {
   /** The helper that takes the snapshots of {@link CopyInputs}. */
   static final String INPUTS = "ordeal-inputs";
 
-  /** The label of containers that are no service of the user's; its value says what they do. */
+  /** The label of containers that are not the user's services; its value is their purpose. */
   static final String HELPER = "dev.ordeal.helper";
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-  /** What belongs to the owner of the network namespace. */
+  /** The settings that belong to the owner of the network namespace. */
   private static final List<String> OF_NETWORK =
       List.of("hostname", "domainname", "dns", "dns_opt", "dns_search", "extra_hosts");
 
@@ -343,7 +343,7 @@ final class CopiedProject {
   private ObjectNode toxiproxy() {
     ObjectNode toxiproxy = helper("toxiproxy", "network");
     toxiproxy.putArray("cap_add").add("NET_ADMIN");
-    // Links have ports of their own here, not addresses, so that the range is one it has anyway.
+    // Links are told apart by port here, not by address, so no extra range is needed.
     toxiproxy.putObject("environment").put("ORDEAL_LINK_RANGE", "127.0.0.0/8");
     toxiproxy.set("networks", networks(addresses.ofToxiproxy(), Map.of()));
     if (!volumes.names().isEmpty()) {

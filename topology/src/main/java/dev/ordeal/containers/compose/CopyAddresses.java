@@ -40,7 +40,7 @@ final class CopyAddresses implements Addresses {
   private final Map<Link, Endpoint> links = new LinkedHashMap<>();
 
   /**
-   * @param model what Compose says that the file means
+   * @param model the project in Compose's normalized form
    * @param ranges by network of the file
    */
   CopyAddresses(EnvironmentPlan plan, JsonNode model, SortedMap<String, Ipv4Range> ranges) {
@@ -156,7 +156,8 @@ final class CopyAddresses implements Addresses {
   public Endpoint of(NodeName name, int purpose) {
     Integer port = member(name.value()).ports().get(purpose);
     if (port == null) {
-      throw new IllegalArgumentException(name + " serves nothing of the kind of port " + purpose);
+      throw new IllegalArgumentException(
+          name + " has no port for the service that normally uses port " + purpose);
     }
     return new Endpoint(of(name), port);
   }
@@ -192,8 +193,9 @@ final class CopyAddresses implements Addresses {
   }
 
   /**
-   * What sends every new connection of {@code source} to a peer through the peer's link, whether
-   * the source uses the peer's name or its address: a table for its network namespace.
+   * The nftables rules that send every new connection of {@code source} to a peer through the
+   * peer's link, whether the source uses the peer's name or its address: a table for its network
+   * namespace.
    */
   String redirects(String source) {
     StringBuilder rules = new StringBuilder();
@@ -220,9 +222,9 @@ final class CopyAddresses implements Addresses {
   }
 
   /**
-   * What makes connections through links arrive at the ports and from the addresses that {@code
-   * destination} expects, as its {@code pg_hba.conf} may name its peers: a table for its network
-   * namespace.
+   * The nftables rules that make connections through links arrive at the ports and from the
+   * addresses that {@code destination} expects, as its {@code pg_hba.conf} may name its peers: a
+   * table for its network namespace.
    */
   String arrivals(String destination) {
     StringBuilder ports = new StringBuilder();
@@ -252,8 +254,8 @@ final class CopyAddresses implements Addresses {
   }
 
   /**
-   * What lets each link listen in every network although it has one address: a table for
-   * Toxiproxy's network namespace.
+   * The nftables rules that let each link listen in every network although it has one address: a
+   * table for Toxiproxy's network namespace.
    */
   String linksInEveryNetwork() {
     StringBuilder rules = new StringBuilder();

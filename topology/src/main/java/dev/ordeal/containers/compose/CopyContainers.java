@@ -12,7 +12,6 @@ import dev.ordeal.containers.runtime.ContainerSet;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
-import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
@@ -99,15 +98,13 @@ final class CopyContainers implements ContainerSet {
 
   private static JsonNode read(ComposePlan compose) {
     try {
-      return new ComposeProject(compose.file(), compose.profiles(), compose.variables())
-          .read()
-          .root();
+      return CopyRequirements.read(compose);
     } catch (ComposeFailed e) {
       throw new EnvironmentFailed(compose.file() + ": " + e.getMessage(), e);
     }
   }
 
-  /** Again, as tests and scenarios without {@code --environment} come here directly. */
+  /** Repeats the check: tests and scenarios without {@code --environment} have not run it. */
   private AllowedProject allowed(JsonNode original) {
     var problems = new Problems();
     AllowedProject allowed = CopyRequirements.check(engine, compose, original, problems);
@@ -128,7 +125,7 @@ final class CopyContainers implements ContainerSet {
     return ranges;
   }
 
-  /** Addresses that the file fixes may be in other files too, so that their network is kept. */
+  /** Addresses that the file fixes may be in other files too, so their network keeps its subnet. */
   private Ipv4Range create(JsonNode model, String network, Map<String, String> labels) {
     String name = CopiedProject.networkName(id, network);
     if (!CopyRequirements.hasFixedAddresses(model, network)) {
@@ -205,8 +202,8 @@ final class CopyContainers implements ContainerSet {
   }
 
   /**
-   * Starts Toxiproxy and the owners of the network namespaces, closes those, and takes the
-   * snapshots of what is only read. No service of the user's may run yet.
+   * Starts Toxiproxy and the owners of the network namespaces, loads their firewall, and takes the
+   * snapshots of read-only mounts. None of the user's services may be running yet.
    */
   void startFoundation(Duration limit) {
     up.start(limit, project.foundation());
@@ -219,9 +216,7 @@ final class CopyContainers implements ContainerSet {
         .fill(
             container(new NodeName(CopiedProject.INPUTS)),
             diskMegabytes,
-            compose.members().values().stream()
-                .map(ComposePlan.Member::service)
-                .collect(Collectors.toSet()));
+            CopyRequirements.memberServices(compose));
   }
 
   /** Sends the members' connections through the links, which have to listen. */
@@ -239,7 +234,7 @@ final class CopyContainers implements ContainerSet {
     ExecAnswer answer = engine.exec(owner, "root", CALL_LIMIT, "nft", table);
     if (!answer.ok()) {
       throw new EnvironmentFailed(
-          "the packet filter cannot be set up in %s: %s"
+          "could not load nftables rules in container %s: %s; check that the kernel supports nftables"
               .formatted(owner, answer.words().lines().findFirst().orElse("")));
     }
   }
@@ -249,7 +244,7 @@ final class CopyContainers implements ContainerSet {
     up.create(IMAGE_LIMIT);
   }
 
-  /** Starts the user's services, in the order that their file wants. */
+  /** Starts the user's services, in the order of their dependencies. */
   void startMembers(Duration limit) {
     up.start(limit, List.of());
   }
@@ -263,7 +258,7 @@ final class CopyContainers implements ContainerSet {
       ExecAnswer emptied =
           toxiproxy().exec("root", CALL_LIMIT, "find", "/volumes", "-mindepth", "2", "-delete");
       if (!emptied.ok()) {
-        throw new EnvironmentFailed("the volumes cannot be emptied: " + emptied.words());
+        throw new EnvironmentFailed("could not empty the volumes of the copy: " + emptied.words());
       }
     }
   }
@@ -277,8 +272,8 @@ final class CopyContainers implements ContainerSet {
   /** Writes the logs of the user's services since {@code since}, without passwords. */
   void collectLogs(Instant since, Path folder) {
     Parallel.forEach(
-        List.copyOf(userContainers().entrySet()),
-        each -> collectLog(each.getValue(), since, folder.resolve(each.getKey() + ".log")));
+        all().stream().filter(each -> !each.getLabels().containsKey(CopiedProject.HELPER)).toList(),
+        each -> collectLog(each.getId(), since, folder.resolve(name(each) + ".log")));
   }
 
   private void collectLog(String container, Instant since, Path file) {
@@ -291,19 +286,8 @@ final class CopyContainers implements ContainerSet {
         Files.delete(unmasked);
       }
     } catch (IOException e) {
-      throw new EnvironmentFailed("cannot write " + file, e);
+      throw new EnvironmentFailed("could not write " + file + ": " + e, e);
     }
-  }
-
-  /** The containers of the user's services, by the names of their logs. */
-  private Map<String, String> userContainers() {
-    Map<String, String> containers = new TreeMap<>();
-    for (Container container : all()) {
-      if (!container.getLabels().containsKey(CopiedProject.HELPER)) {
-        containers.put(name(container), container.getId());
-      }
-    }
-    return containers;
   }
 
   List<String> images() {
@@ -311,6 +295,11 @@ final class CopyContainers implements ContainerSet {
   }
 
   private List<Container> all() {
+    return list(engine, id);
+  }
+
+  /** All containers of the copy {@code id}, running or not. */
+  static List<Container> list(ContainerEngine engine, String id) {
     return engine
         .client()
         .listContainersCmd()
@@ -336,7 +325,7 @@ final class CopyContainers implements ContainerSet {
   /** Removes everything. Members go first: they use the networks and processes of others. */
   @Override
   public void remove() {
-    // The engine may still create what an interrupted start has asked for.
+    // The engine may still create what an interrupted start has requested.
     for (int attempt = 0; attempt < REMOVALS && !networks.isEmpty(); attempt++) {
       List<Container> all = all();
       if (all.isEmpty()) {

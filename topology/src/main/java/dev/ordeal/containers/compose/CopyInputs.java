@@ -65,7 +65,7 @@ final class CopyInputs {
     return add(service, new Source(Kind.VOLUME, volume));
   }
 
-  /** Demands that {@code path}, at which this user may not look, is a regular file. */
+  /** Requires that {@code path}, which this user cannot access, is a regular file. */
   void requireFile(String service, String path) {
     add(service, new Source(Kind.SUPPOSED_FILE, path));
   }
@@ -136,14 +136,14 @@ final class CopyInputs {
    * @param members the services of the members
    * @throws EnvironmentFailed when a source cannot be copied
    */
-  void fill(MemberContainer helper, int megabytes, Set<String> members) {
+  void fill(MemberContainer helper, int megabytes, List<String> members) {
     inputs.forEach((source, input) -> {
       String path = ComposeProject.Model.plain(source.name());
       String from = "/from/" + input.name();
       if (source.kind() == Kind.SUPPOSED_FILE) {
         if (!helper.exec("root", LIMIT, "test", "-f", from).ok()) {
           throw new EnvironmentFailed(
-              "the mounted `%s` is not a regular file, and this user may not look at it; grant access to the folders above it"
+              "could not access the mount source `%s`, and it is not a regular file; give this user access to its parent folders"
                   .formatted(path));
         }
         return;
@@ -153,15 +153,15 @@ final class CopyInputs {
           helper.exec("root", LIMIT, "bash", "-c", SNAPSHOT, "snapshot", from, to, "" + megabytes);
       if (answer.exitCode() == TOO_LARGE) {
         String problem =
-            "the mounted `%s` holds more than %d MB; raise `disk` in the environment file"
+            "the mount source `%s` is larger than %d MB; increase `disk` in the environment file"
                 .formatted(path, megabytes);
         if (input.services().stream().anyMatch(members::contains)) {
           throw new EnvironmentFailed(problem);
         }
-        LOG.warning("The copy has an empty folder, since " + problem);
+        LOG.warning("mounted an empty folder in the copy, because " + problem);
       } else if (!answer.ok()) {
         throw new EnvironmentFailed(
-            "the mounted `%s` cannot be copied: %s"
+            "could not copy the mount source `%s`: %s"
                 .formatted(path, answer.words().lines().findFirst().orElse("")));
       }
     });

@@ -35,8 +35,8 @@ public final class CopyRequirements {
   }
 
   /**
-   * Notes what is missing for copies of {@code plans}, with its place in their compose files. Adds
-   * notes on what the copies leave out. Pulls missing images, but starts nothing. Other plans have
+   * Reports what is missing for copies of {@code plans}, with its place in their compose files.
+   * Adds notes on what the copies omit. Pulls missing images, but starts nothing. Other plans have
    * no such requirements.
    *
    * @throws dev.ordeal.environment.EnvironmentFailed when no engine answers
@@ -51,8 +51,7 @@ public final class CopyRequirements {
   private static void check(ComposePlan compose, Problems problems) {
     ComposePlaces places = ComposePlaces.in(compose.file());
     try {
-      JsonNode model =
-          new ComposeProject(compose.file(), compose.profiles(), compose.variables()).read().root();
+      JsonNode model = read(compose);
       check(ContainerEngine.connect(), compose, model, problems)
           .report(places)
           .forEach(problems::note);
@@ -63,19 +62,30 @@ public final class CopyRequirements {
   }
 
   /**
-   * Notes why there can be no copy of {@code compose}, and returns what a copy gets of it.
+   * Reports why {@code compose} cannot be copied, and returns the part that a copy may use.
    *
-   * @param original what Compose says that the file means
+   * @param original the project in Compose's normalized form
    */
   static AllowedProject check(
       ContainerEngine engine, ComposePlan compose, JsonNode original, Problems problems) {
     var allowed = new AllowedProject(original);
     var requirements =
         new CopyRequirements(allowed.model(), ComposePlaces.in(compose.file()), problems);
-    requirements.checkMembers(
-        compose.members().values().stream().map(ComposePlan.Member::service).toList(), original);
+    requirements.checkMembers(memberServices(compose), original);
     requirements.check(new CopyResources(engine, compose, allowed.model()));
     return allowed;
+  }
+
+  /** The project in Compose's normalized form. */
+  static JsonNode read(ComposePlan compose) throws ComposeFailed {
+    return new ComposeProject(compose.file(), compose.profiles(), compose.variables())
+        .read()
+        .root();
+  }
+
+  /** The services of all nodes, store members and proxies. */
+  static List<String> memberServices(ComposePlan compose) {
+    return compose.members().values().stream().map(ComposePlan.Member::service).toList();
   }
 
   /** Members need addresses of their own, between which connections can be cut. */
@@ -85,7 +95,8 @@ public final class CopyRequirements {
     if (!missing.isEmpty()) {
       problems.add(
           places.of("services"),
-          "the project has no service for the members " + String.join(", ", missing),
+          "the Compose project lacks services that the environment file names: "
+              + String.join(", ", missing),
           "correct `compose.services` or `compose.profiles` in the environment file");
     }
     for (String service : members) {
@@ -93,16 +104,16 @@ public final class CopyRequirements {
       if (mode.matches("host|none|.*:.*")) {
         problems.add(
             places.of("services", service, "network_mode"),
-            "`network_mode: %s` of `%s` leaves a copy no addresses of its own"
+            "cannot copy a service with `network_mode: %s`: `%s` needs an address of its own"
                 .formatted(mode, service),
-            "a network of the project");
+            "connect the service to a network of the project instead");
       }
     }
   }
 
   /**
-   * Notes at {@code place}, which wants to fill the disk of a node, if {@code plan} is a copy whose
-   * nodes have no volume that their data could be in. Pulls missing images, which may declare some.
+   * Reports a problem at {@code place}, a step that fills a disk, if {@code plan} is a copy whose
+   * nodes have no volume for their data. Pulls missing images, which may declare some.
    *
    * @throws dev.ordeal.environment.EnvironmentFailed when no engine answers
    */
@@ -110,12 +121,7 @@ public final class CopyRequirements {
     plan.compose()
         .ifPresent(compose -> {
           try {
-            JsonNode model =
-                new AllowedProject(
-                        new ComposeProject(compose.file(), compose.profiles(), compose.variables())
-                            .read()
-                            .root())
-                    .model();
+            JsonNode model = new AllowedProject(read(compose)).model();
             new CopyRequirements(model, ComposePlaces.in(compose.file()), problems)
                 .checkDisks(
                     compose.members().entrySet().stream()
@@ -135,13 +141,13 @@ public final class CopyRequirements {
     if (!without.isEmpty()) {
       problems.add(
           place,
-          "no disk can be filled: the data of %s are in no volume"
+          "cannot fill a disk: the data directory of %s is not on a volume"
               .formatted(String.join(", ", without)),
-          "a volume for them in `" + places.of().file() + "`");
+          "mount a volume for it in `" + places.of().file() + "`");
     }
   }
 
-  /** Only the running server tells where its data are; without any volume they are in none. */
+  /** Only the running server knows its data directory, so any volume counts. */
   private boolean mayHaveDisk(String service, Resources engine) {
     JsonNode definition = model.path("services").path(service);
     var images = new CopyImages(model, engine::hasImage);
@@ -193,9 +199,9 @@ public final class CopyRequirements {
     refusal.ifPresent(reason ->
         problems.add(
             places.of("services", service, "image"),
-            "the engine has no image `%s` for `%s`, and cannot pull it: %s"
+            "could not pull the missing image `%s` of service `%s`: %s"
                 .formatted(image, service, reason),
-            "an image that it has or can pull, or `build`"));
+            "correct the name, load the image, or add `build`"));
   }
 
   private void checkSubnet(String network, Map<String, List<String>> taken) {
@@ -206,7 +212,7 @@ public final class CopyRequirements {
       problems.add(
           place,
           "services have fixed addresses in the network `" + network + "`, which has no subnet",
-          "`ipam: { config: [ { subnet: 172.28.0.0/24 } ] }`");
+          "add one, such as `ipam: { config: [ { subnet: 172.28.0.0/24 } ] }`");
       return;
     }
     Ipv4Range range = Ipv4Range.parse(subnet);
@@ -215,11 +221,10 @@ public final class CopyRequirements {
         boolean own = holder.equals(settings.path("name").asString(""));
         problems.add(
             place,
-            "a copy needs the addresses of %s, which the network `%s` of this engine holds"
-                .formatted(subnet, holder),
+            "subnet %s, which the copy needs, is in use by network `%s`".formatted(subnet, holder),
             own
-                ? "`docker compose down` for the project itself, or another engine"
-                : "another subnet, or another engine");
+                ? "stop the project with `docker compose down`, or use another container engine"
+                : "choose another subnet, or use another container engine");
       }
     });
   }

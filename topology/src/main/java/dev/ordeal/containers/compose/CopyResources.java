@@ -50,7 +50,7 @@ record CopyResources(ContainerEngine engine, ComposePlan compose, JsonNode model
       var declared = configuration == null ? null : configuration.getVolumes();
       return declared == null ? List.of() : List.copyOf(declared.keySet());
     } catch (NotFoundException e) {
-      // Compose pulls or builds it, or says that it cannot.
+      // Compose pulls or builds it, or reports that it cannot.
       return List.of();
     }
   }

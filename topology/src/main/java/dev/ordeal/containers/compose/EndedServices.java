@@ -9,21 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tells which services that do not run keep a copy from becoming steady. Those that are meant to
- * end do not, nor do those that the engine restarts.
+ * Decides which exited services prevent a copy from becoming steady. Services that are meant to
+ * exit do not, nor do those that the engine restarts.
  */
 final class EndedServices {
-  /** The engine's pauses between restarts double from 0.1 s: so many take more than a minute. */
-  private static final int FUTILE_RESTARTS = 10;
+  /** The engine's pauses between restarts double from 0.1 s: this many take more than a minute. */
+  private static final int MAX_RESTARTS = 10;
 
   /** Members may do without a service on which they depend, such as one that prepares something. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
 
-  private final Set<String> members;
+  private final List<String> members;
   private final Set<String> needed = new HashSet<>();
   private final Map<String, Long> firstSeen = new TreeMap<>();
 
@@ -35,23 +34,20 @@ final class EndedServices {
    * @param restarts how often the engine did so
    */
   record Ended(String service, String container, boolean restarting, long exitCode, int restarts) {
-    String words() {
-      return "`%s` %s with exit code %d"
+    String description() {
+      return "service `%s` %s with exit code %d"
           .formatted(
               service,
-              restarting ? "was restarted " + restarts + " times and ended again" : "ended",
+              restarting ? "was restarted " + restarts + " times and exited again" : "exited",
               exitCode);
     }
   }
 
   /**
-   * @param model what Compose says that the file means
+   * @param model the project in Compose's normalized form
    */
   EndedServices(ComposePlan compose, JsonNode model) {
-    members =
-        compose.members().values().stream()
-            .map(ComposePlan.Member::service)
-            .collect(Collectors.toSet());
+    members = CopyRequirements.memberServices(compose);
     members.forEach(member -> addNeeded(model.path("services"), member));
   }
 
@@ -74,19 +70,19 @@ final class EndedServices {
    *
    * @param now the time of a monotonic clock
    */
-  Optional<Ended> hopeless(Collection<Ended> ended, Duration now) {
-    return ended.stream().filter(each -> isHopeless(each, now)).findFirst();
+  Optional<Ended> fatal(Collection<Ended> ended, Duration now) {
+    return ended.stream().filter(each -> isFatal(each, now)).findFirst();
   }
 
-  private boolean isHopeless(Ended ended, Duration now) {
+  private boolean isFatal(Ended ended, Duration now) {
     if (ended.restarting()) {
-      return members.contains(ended.service()) && ended.restarts() >= FUTILE_RESTARTS;
+      return members.contains(ended.service()) && ended.restarts() >= MAX_RESTARTS;
     }
     if (members.contains(ended.service())) {
       return true;
     }
     long since = firstSeen.computeIfAbsent(ended.container(), _ -> now.toNanos());
-    return failed(ended) && now.minusNanos(since).compareTo(PATIENCE) >= 0;
+    return failed(ended) && now.minusNanos(since).compareTo(GRACE_PERIOD) >= 0;
   }
 
   /** Those that may be why a copy did not start. */

@@ -34,7 +34,7 @@ record NamespacePlug(MemberContainer owner) implements NetworkPlug {
     run("nft", PULL);
   }
 
-  /** The kernel still wants to tell the peers of old connections that these have ended. */
+  /** Destroys the old connections first, or the kernel would now send their FIN or RST. */
   @Override
   public void insert() throws IOException {
     run("bash", "-c", "ss -tK >/dev/null; exec nft \"$1\"", "insert", REMOVE);

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Hides passwords in what the services of a copy print: entrypoints echo their configuration, and
  * run folders are passed on. It hides whatever is written as a password, and the passwords that the
- * project is known to have wherever they stand.
+ * project is known to have wherever they appear.
  */
 final class PasswordMask {
   private static final String HIDDEN = "********";
@@ -60,7 +60,7 @@ final class PasswordMask {
   private final List<String> known;
 
   /**
-   * @param model what Compose says that the file means
+   * @param model the project in Compose's normalized form
    */
   PasswordMask(ComposePlan compose, JsonNode model) {
     learnLogins(compose.logins());

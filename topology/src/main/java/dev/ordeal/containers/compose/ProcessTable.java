@@ -26,7 +26,7 @@ record ProcessTable(List<Entry> entries) {
 
   private static final Set<String> SERVERS = Set.of("postgres", "postmaster");
 
-  /** Runs of the server's program that serve nobody. */
+  /** Options with which the server's program does not run a server. */
   private static final Set<String> NO_SERVER =
       Set.of("--single", "--boot", "--check", "--describe-config", "--version", "-V", "-C");
 

@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The processes of a node, found by what they are, from a container that shares their namespace.
+ * The processes of a node, identified by their command lines from a container that shares their
+ * namespace.
  *
  * @param helper that container; it ends with the node's and is started again when needed
  */
@@ -23,7 +24,9 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
   public String agent() throws NoFaultTarget {
     return table()
         .agent()
-        .orElseThrow(() -> new NoFaultTarget("no known agent runs in " + node.name()))
+        .orElseThrow(() ->
+            new NoFaultTarget(
+                "found no process of Patroni or another known agent in " + node.name()))
         .pid();
   }
 
@@ -31,13 +34,14 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
   public String server() throws NoFaultTarget {
     return table()
         .server()
-        .orElseThrow(() -> new NoFaultTarget("no server runs in " + node.name()))
+        .orElseThrow(() -> new NoFaultTarget("PostgreSQL is not running in " + node.name()))
         .pid();
   }
 
   @Override
   public String guardian() throws NoFaultTarget {
-    throw new NoFaultTarget("no guardian runs in " + node.name());
+    throw new NoFaultTarget(
+        node.name() + " has no guardian process; only the reference agent has one");
   }
 
   @Override
@@ -53,9 +57,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
         .state();
   }
 
-  /**
-   * The kernel keeps SIGKILL from the first process of a namespace, unless it comes from outside.
-   */
+  /** The first process of a namespace ignores SIGKILL unless it comes from outside. */
   @Override
   public void signal(String name, String pid) throws IOException {
     if (name.equals("KILL") && pid.equals(FIRST)) {
@@ -69,7 +71,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
   public void signalServer(String name) throws IOException {
     List<String> tree = table().serverTree();
     if (tree.isEmpty()) {
-      throw new IOException("no server runs in " + node.name());
+      throw new IOException("PostgreSQL is not running in " + node.name());
     }
     if (name.equals("KILL") && tree.getFirst().equals(FIRST)) {
       node.kill();
@@ -81,20 +83,20 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
     }
   }
 
-  /** SIGINT is how a postmaster is asked for a fast shutdown. */
+  /** SIGINT requests a fast shutdown from the postmaster. */
   @Override
   public void stopServer() throws IOException {
     kill("INT", table().serverTree().stream().limit(1).toList());
   }
 
   /**
-   * The container knows how its agent is started, so that it is started again, unless something in
-   * it has already done so.
+   * Restarts the container, since only it knows how to start its agent, unless the agent is already
+   * running again.
    */
   @Override
   public String startAgent() {
     if (isUp() && table().agent().isPresent()) {
-      return "the agent had been started by its container";
+      return "the container had already restarted the agent";
     }
     if (isUp()) {
       node.kill();

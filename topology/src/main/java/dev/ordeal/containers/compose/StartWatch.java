@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -43,16 +42,16 @@ final class StartWatch {
   }
 
   /**
-   * Asks the engine at most once in a second.
+   * Queries the engine at most once a second.
    *
-   * @throws EnvironmentFailed when there is no point in going on
+   * @throws EnvironmentFailed when a required service has exited for good
    */
   void check() {
     long now = System.nanoTime();
     if (now - last >= INTERVAL.toNanos()) {
       last = now;
-      if (services.hopeless(ended(), Duration.ofNanos(now)).isPresent()) {
-        throw new EnvironmentFailed("a service that it needs does not run");
+      if (services.fatal(ended(), Duration.ofNanos(now)).isPresent()) {
+        throw new EnvironmentFailed("a required service is not running");
       }
     }
   }
@@ -60,22 +59,16 @@ final class StartWatch {
   /** {@code failure} of a start, with the services that may have caused it. */
   EnvironmentFailed explained(EnvironmentFailed failure) {
     return new EnvironmentFailed(
-        "the copy did not start: "
+        "could not start the copy of the Compose project: "
             + mask.apply(String.valueOf(failure.getMessage()))
             + services.suspects(ended()).stream()
-                .map(service -> "\n" + words(service))
+                .map(service -> "\n" + describe(service))
                 .collect(Collectors.joining()),
         failure);
   }
 
   private List<Ended> ended() {
-    return engine
-        .client()
-        .listContainersCmd()
-        .withShowAll(true)
-        .withLabelFilter(Map.of(ContainerEngine.LABEL, id))
-        .exec()
-        .stream()
+    return CopyContainers.list(engine, id).stream()
         .filter(container -> NOT_RUNNING.contains(String.valueOf(container.getState())))
         .filter(container -> !container.getLabels().containsKey(CopiedProject.HELPER))
         .flatMap(container -> ended(container).stream())
@@ -105,12 +98,12 @@ final class StartWatch {
     }
   }
 
-  private String words(Ended service) {
+  private String describe(Ended service) {
     List<String> lines = lastLines(service.container());
-    return service.words()
+    return service.description()
         + (lines.isEmpty()
-            ? " and without a line in its log"
-            : "; the end of its log:"
+            ? "; its log is empty"
+            : "; last lines of its log:"
                 + lines.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
   }
 
@@ -134,7 +127,7 @@ final class StartWatch {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException | NotFoundException e) {
-      // What is known without the log is said all the same.
+      // The exit is reported without the log.
     }
     return text.toString(StandardCharsets.UTF_8)
         .lines()

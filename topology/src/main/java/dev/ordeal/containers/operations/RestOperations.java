@@ -179,7 +179,7 @@ public final class RestOperations implements Operations, AutoCloseable {
             .filter(plan.nodes()::contains)
             .flatMap(node -> HttpService.of(plan, addresses, node, ServicePorts.REST));
     if (api.isEmpty()) {
-      return new Answer(0, request.node() + " has no agent with a REST API");
+      return new Answer(0, request.node() + " has no REST API to which the request could be sent");
     }
     HttpRequest.Builder httpRequest =
         HttpRequest.newBuilder(api.get().uri(request.path()))
@@ -192,10 +192,10 @@ public final class RestOperations implements Operations, AutoCloseable {
           http.send(httpRequest.build(), HttpResponse.BodyHandlers.ofString());
       return new Answer(answer.statusCode(), answer.body());
     } catch (IOException e) {
-      return new Answer(0, String.valueOf(e));
+      return new Answer(0, "no response from the REST API of " + request.node() + ": " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Answer(0, "interrupted");
+      return new Answer(0, "interrupted while waiting for the REST API of " + request.node());
     }
   }
 

@@ -36,7 +36,7 @@ final class KeptConnection implements AutoCloseable {
 
   /** A query to the server. */
   interface Query<T> {
-    T ask(Connection connection) throws SQLException;
+    T run(Connection connection) throws SQLException;
   }
 
   KeptConnection(Endpoint endpoint, Login login) {
@@ -53,7 +53,7 @@ final class KeptConnection implements AutoCloseable {
    * @throws TimeoutException when no answer came within {@code limit}
    * @throws SQLException when the server or the network answered with an error
    */
-  <T> T ask(Duration limit, Query<T> query) throws SQLException, TimeoutException {
+  <T> T execute(Duration limit, Query<T> query) throws SQLException, TimeoutException {
     long deadline = System.nanoTime() + limit.toNanos();
     try {
       if (!turn.tryLock(limit.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -63,15 +63,15 @@ final class KeptConnection implements AutoCloseable {
       throw interrupted(e);
     }
     try {
-      return askInTurn(deadline, query);
+      return executeInTurn(deadline, query);
     } finally {
       turn.unlock();
     }
   }
 
-  private <T> T askInTurn(long deadline, Query<T> query) throws SQLException, TimeoutException {
+  private <T> T executeInTurn(long deadline, Query<T> query) throws SQLException, TimeoutException {
     await(pending, deadline);
-    FutureTask<T> task = new FutureTask<>(() -> query.ask(connected()));
+    FutureTask<T> task = new FutureTask<>(() -> query.run(connected()));
     pending = task;
     Thread.ofVirtual().name("probe " + endpoint).start(task);
     try {
@@ -94,15 +94,15 @@ final class KeptConnection implements AutoCloseable {
   }
 
   /**
-   * As {@link #ask}, for a query that may be repeated: when the kept connection had already ended,
-   * which says nothing about the server now, the query runs again on a new one.
+   * As {@link #execute}, for a query that may be repeated: when the kept connection had already
+   * ended, which proves nothing about the server now, the query runs again on a new one.
    */
-  <T> T askWithRetry(Duration limit, Query<T> query) throws SQLException, TimeoutException {
+  <T> T executeWithRetry(Duration limit, Query<T> query) throws SQLException, TimeoutException {
     try {
-      return ask(limit, query);
+      return execute(limit, query);
     } catch (SQLException e) {
       if (hadEnded(e)) {
-        return ask(limit, query);
+        return execute(limit, query);
       }
       throw e;
     }

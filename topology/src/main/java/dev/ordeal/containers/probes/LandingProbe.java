@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out where a proxy without a page of statistics routes clients: by connecting as they do. A
- * port for reads is tried as often as there are nodes, so that one that takes turns shows them all.
- * Too dear for a sensor; for the steady state it is enough.
+ * Finds out where a proxy without a statistics page routes clients, by connecting as they do. The
+ * port for reads is tried once for each node, so that round robin shows them all. Too expensive for
+ * a sensor, but sufficient for the steady state.
  */
 final class LandingProbe implements ProxyProbe {
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -46,17 +46,17 @@ final class LandingProbe implements ProxyProbe {
     this.next = world.monotonic();
   }
 
-  /** Looks at most once a second, and returns what it has seen last. */
+  /** Connects at most once a second, and returns the latest result. */
   @Override
   public synchronized ProxyView view(Duration limit) {
     if (!world.monotonic().isBefore(next)) {
-      last = look(limit);
+      last = poll(limit);
       next = world.monotonic().plus(PAUSE);
     }
     return last;
   }
 
-  private ProxyView look(Duration limit) {
+  private ProxyView poll(Duration limit) {
     List<ProxyLine> lines = new ArrayList<>();
     try {
       land(ServicePorts.PROXY_PRIMARY, limit)

@@ -14,7 +14,8 @@ final class PolledLeader {
 
   /**
    * The changes since the last call. Between two leaders there was a moment without one, which is
-   * often too short to be seen; a key that passes directly would be a mistake of the agents.
+   * often too short to be seen; a direct change of the key would be reported as a bug of the
+   * agents.
    */
   List<LeaderKey> seen(Optional<NodeName> now) {
     if (revision > 0 && now.equals(last)) {

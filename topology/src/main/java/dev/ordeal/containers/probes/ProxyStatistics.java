@@ -48,7 +48,7 @@ final class ProxyStatistics {
   static List<ProxyLine> lines(String csv, Function<String, Optional<NodeName>> node) {
     List<String> rows = csv.lines().filter(row -> !row.isBlank()).toList();
     if (rows.isEmpty()) {
-      throw new IllegalArgumentException("no header in the statistics");
+      throw new IllegalArgumentException("no header in HAProxy's statistics");
     }
     List<String> header = List.of(rows.getFirst().replaceFirst("^# ", "").split(",", -1));
     int backend = column(header, "pxname");
@@ -60,7 +60,7 @@ final class ProxyStatistics {
     for (String row : rows.subList(1, rows.size())) {
       String[] cells = row.split(",", -1);
       if (cells.length <= Collections.max(List.of(backend, server, status, sessions, total))) {
-        throw new IllegalArgumentException("incomplete line in the statistics: " + row);
+        throw new IllegalArgumentException("incomplete line in HAProxy's statistics:  " + row);
       }
       node.apply(cells[server])
           .ifPresent(name ->
@@ -78,7 +78,7 @@ final class ProxyStatistics {
   private static int column(List<String> header, String name) {
     int index = header.indexOf(name);
     if (index < 0) {
-      throw new IllegalArgumentException("no column '" + name + "' in the statistics");
+      throw new IllegalArgumentException("no column '" + name + "' in HAProxy's statistics");
     }
     return index;
   }

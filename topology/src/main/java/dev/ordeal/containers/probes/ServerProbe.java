@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** Queries one server, past the links. */
+/** Queries one server, bypassing the links. */
 final class ServerProbe implements AutoCloseable {
   /**
    * Counts WAL that was written, not only what was flushed: a WAL receiver flushes only when more
@@ -57,7 +57,7 @@ final class ServerProbe implements AutoCloseable {
 
   ServerView view(Duration limit) {
     try {
-      return views.askWithRetry(limit, ServerProbe::readView);
+      return views.executeWithRetry(limit, ServerProbe::readView);
     } catch (SQLException | TimeoutException e) {
       return noView(ReachRules.of(e));
     }
@@ -83,7 +83,7 @@ final class ServerProbe implements AutoCloseable {
 
   CommitView commit(Duration limit) {
     try {
-      Optional<Integer> timeline = commits.ask(limit, ServerProbe::writeTimeline);
+      Optional<Integer> timeline = commits.execute(limit, ServerProbe::writeTimeline);
       return new CommitView(
           timeline.isPresent() ? CommitResult.COMMITTED : CommitResult.READ_ONLY, timeline);
     } catch (TimeoutException e) {
@@ -121,7 +121,7 @@ final class ServerProbe implements AutoCloseable {
    */
   Optional<List<String>> streaming(Duration limit) {
     try {
-      return Optional.of(queries.askWithRetry(limit, ServerProbe::readStreaming));
+      return Optional.of(queries.executeWithRetry(limit, ServerProbe::readStreaming));
     } catch (SQLException | TimeoutException e) {
       return Optional.empty();
     }
@@ -142,7 +142,7 @@ final class ServerProbe implements AutoCloseable {
     String sql = "select number from append where writer = ? order by id";
     try {
       return Optional.of(
-          queries.askWithRetry(
+          queries.executeWithRetry(
               limit,
               connection -> {
                 try (PreparedStatement statement = connection.prepareStatement(sql)) {

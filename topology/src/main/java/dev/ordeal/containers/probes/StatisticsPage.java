@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Reads HAProxy's statistics page. Its file may give backends any names: the one that has only the
- * leader up routes writes, the one that has every replica up routes reads, which is learned while
- * the environment is healthy.
+ * Reads HAProxy's statistics page. The user's configuration may give backends any names, so they
+ * are identified while the environment is healthy: the one in which only the leader is up routes
+ * writes, the one in which all replicas are up routes reads.
  */
 final class StatisticsPage implements ProxyProbe {
   private static final List<String> PATHS =
@@ -100,7 +100,7 @@ final class StatisticsPage implements ProxyProbe {
     throw new IOException("no statistics page at " + page.endpoint());
   }
 
-  /** The answer; empty when it is an error, as for another page than that of the statistics. */
+  /** The body of the response; empty for an error status, as at a wrong location. */
   private String get(String location, Duration limit) throws IOException {
     // Kept connections would use up those that the proxy allows.
     HttpService.Response answer = page.getAndClose(location + ";csv", limit);

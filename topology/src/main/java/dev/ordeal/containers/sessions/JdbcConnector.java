@@ -63,7 +63,7 @@ public final class JdbcConnector {
       if (e.getCause() instanceof SQLException cause) {
         throw cause;
       }
-      throw new SQLException("cannot connect", "08001", e.getCause());
+      throw new SQLException("could not connect to " + endpoint, "08001", e.getCause());
     }
   }
 

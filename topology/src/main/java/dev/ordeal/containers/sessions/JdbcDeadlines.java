@@ -7,6 +7,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hard limits on JDBC calls. The driver's own query timeout sends a cancel, which a frozen server
@@ -37,7 +38,7 @@ public final class JdbcDeadlines {
     private final Connection connection;
     private final AtomicBoolean decided = new AtomicBoolean();
     private volatile boolean fired;
-    private @org.jspecify.annotations.Nullable ScheduledFuture<?> timer;
+    private @Nullable ScheduledFuture<?> timer;
 
     private Abort(Connection connection) {
       this.connection = connection;
@@ -55,7 +56,7 @@ public final class JdbcDeadlines {
       }
     }
 
-    /** Whether the limit ran out. */
+    /** Whether the limit has expired. */
     public boolean fired() {
       return fired;
     }

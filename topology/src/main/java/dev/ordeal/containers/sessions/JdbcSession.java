@@ -93,7 +93,7 @@ final class JdbcSession implements Session {
         statement.setObject(i + 1, arguments[i]);
       }
       Answer answer = answer(statement);
-      if (ClientErrors.saysUnreplicated(statement.getWarnings())) {
+      if (ClientErrors.isUnreplicated(statement.getWarnings())) {
         throw new SessionFailure(
             ClientOutcome.INDEFINITE,
             ClientErrors.UNREPLICATED,

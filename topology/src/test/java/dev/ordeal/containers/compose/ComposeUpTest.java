@@ -16,6 +16,6 @@ class ComposeUpTest {
 
                 """))
         .isEqualTo("dependency failed to start: container ordeal-1-db is unhealthy");
-    assertThat(ComposeUp.reason("")).isEqualTo("Compose gave no reason");
+    assertThat(ComposeUp.reason("")).isEqualTo("Docker Compose failed without an error message");
   }
 }

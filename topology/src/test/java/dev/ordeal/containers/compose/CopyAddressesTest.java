@@ -75,7 +75,7 @@ class CopyAddressesTest {
         .contains("ip daddr 172.28.0.3 tcp dport 6432 dnat to");
     assertThat(addresses.links()).doesNotContain(new Link("patroni1", "patroni2", 8008));
     assertThatThrownBy(() -> addresses.of(new NodeName("patroni2"), 8008))
-        .hasMessage("patroni2 serves nothing of the kind of port 8008");
+        .hasMessage("patroni2 has no port for the service that normally uses port 8008");
     assertThat(
             plan.nodes().stream().map(addresses::of).distinct().count()
                 + addresses.ofToxiproxy().size())

@@ -106,8 +106,8 @@ class CopyRequirementsTest {
   void data_outside_volumes_have_no_disk_that_can_be_filled() throws IOException {
     assertThat(problemsOfFilling(MODEL, List.of()))
         .containsExactly(
-            "full.yaml:5:3: no disk can be filled: the data of db1, db2 are in no volume;"
-                + " a volume for them in `compose.yml`");
+            "full.yaml:5:3: cannot fill a disk: the data directory of db1, db2 is not on a volume;"
+                + " mount a volume for it in `compose.yml`");
     assertThat(problemsOfFilling(MODEL, List.of("/var/lib/postgresql/data"))).isEmpty();
 
     String mounted =
@@ -117,7 +117,7 @@ class CopyRequirementsTest {
     assertThat(problemsOfFilling(mounted, List.of()))
         .singleElement()
         .asString()
-        .contains("the data of db2 are");
+        .contains("the data directory of db2 is");
   }
 
   @Test
@@ -133,8 +133,8 @@ class CopyRequirementsTest {
   void an_image_that_cannot_be_pulled_is_a_problem_at_its_place() throws IOException {
     assertThat(problems(MODEL, List.of(), Optional.of("manifest unknown"), Map.of()))
         .containsExactly(
-            "compose.yml:3:5: the engine has no image `team/patroni:4` for `db1`, and cannot pull"
-                + " it: manifest unknown; an image that it has or can pull, or `build`");
+            "compose.yml:3:5: could not pull the missing image `team/patroni:4` of service `db1`:"
+                + " manifest unknown; correct the name, load the image, or add `build`");
   }
 
   @Test
@@ -144,7 +144,7 @@ class CopyRequirementsTest {
     assertThat(problems(never, List.of(), Optional.empty(), Map.of()))
         .singleElement()
         .asString()
-        .contains("cannot pull it: `pull_policy: never`");
+        .contains("of service `db1`: `pull_policy: never`");
     assertThat(pulled).isEmpty();
   }
 
@@ -156,14 +156,14 @@ class CopyRequirementsTest {
 
     assertThat(problems(MODEL, images, Optional.empty(), other))
         .containsExactly(
-            "compose.yml:12:7: a copy needs the addresses of 198.18.200.0/24, which the network"
-                + " `crm_default` of this engine holds; another subnet, or another engine");
+            "compose.yml:12:7: subnet 198.18.200.0/24, which the copy needs, is in use by network"
+                + " `crm_default`; choose another subnet, or use another container engine");
     assertThat(
             problems(
                 MODEL, images, Optional.empty(), Map.of("shop_lan", List.of("198.18.200.0/24"))))
         .singleElement()
         .asString()
-        .endsWith("; `docker compose down` for the project itself, or another engine");
+        .endsWith("; stop the project with `docker compose down`, or use another container engine");
   }
 
   @Test
@@ -196,8 +196,10 @@ class CopyRequirementsTest {
     assertThat(problems.inOrder())
         .extracting(problem -> problem.position() + ": " + problem.wrong())
         .containsExactly(
-            "compose.yml:1:1: the project has no service for the members db3",
-            "compose.yml:5:3: `network_mode: host` of `db2` leaves a copy no addresses of its own");
+            "compose.yml:1:1: the Compose project lacks services that the environment file names:"
+                + " db3",
+            "compose.yml:5:3: cannot copy a service with `network_mode: host`: `db2` needs an"
+                + " address of its own");
   }
 
   @Test

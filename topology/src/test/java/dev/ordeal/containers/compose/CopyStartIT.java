@@ -96,7 +96,7 @@ class CopyStartIT {
     try (Environment copy = copy("echo password=sesame; echo no such setting; exit 3")) {
       assertThatThrownBy(copy::start)
           .isInstanceOf(EnvironmentFailed.class)
-          .hasMessageContaining("`patroni2` ended with exit code 3")
+          .hasMessageContaining("`patroni2` exited with exit code 3")
           .hasMessageEndingWith("\n  password=********\n  no such setting");
     }
   }

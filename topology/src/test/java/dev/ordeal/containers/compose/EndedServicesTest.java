@@ -34,7 +34,7 @@ class EndedServicesTest {
   }
 
   private boolean isHopeless(Ended ended, Duration now) {
-    return services.hopeless(List.of(ended), now).isPresent();
+    return services.fatal(List.of(ended), now).isPresent();
   }
 
   @Test

@@ -58,7 +58,7 @@ class KeptConnectionTest {
           Thread.ofVirtual()
               .start(() -> {
                 try {
-                  kept.ask(LONG_LIMIT, connection -> connection.isValid(1));
+                  kept.execute(LONG_LIMIT, connection -> connection.isValid(1));
                 } catch (SQLException | TimeoutException e) {
                   // This test ends it.
                 }
@@ -75,7 +75,7 @@ class KeptConnectionTest {
   }
 
   private static void assertIsSilent(KeptConnection kept, Duration limit) {
-    assertThatThrownBy(() -> kept.ask(limit, connection -> connection.isValid(1)))
+    assertThatThrownBy(() -> kept.execute(limit, connection -> connection.isValid(1)))
         .satisfies(e -> assertThat(ReachRules.of(e)).isEqualTo(Reach.SILENT))
         .isInstanceOfAny(TimeoutException.class, SQLTimeoutException.class);
   }

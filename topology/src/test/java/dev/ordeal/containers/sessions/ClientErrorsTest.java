@@ -34,10 +34,10 @@ class ClientErrorsTest {
   @Test
   void a_cancelled_wait_for_standbys_is_found_among_the_warnings() {
     SQLWarning warning = new SQLWarning("something else", "01000");
-    assertThat(ClientErrors.saysUnreplicated(warning)).isFalse();
+    assertThat(ClientErrors.isUnreplicated(warning)).isFalse();
     warning.setNextWarning(
         new SQLWarning("canceling wait for synchronous replication due to user request", "01000"));
-    assertThat(ClientErrors.saysUnreplicated(warning)).isTrue();
-    assertThat(ClientErrors.saysUnreplicated(null)).isFalse();
+    assertThat(ClientErrors.isUnreplicated(warning)).isTrue();
+    assertThat(ClientErrors.isUnreplicated(null)).isFalse();
   }
 }

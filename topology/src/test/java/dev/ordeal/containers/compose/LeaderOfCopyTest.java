@@ -1,0 +1,138 @@
+package dev.ordeal.containers.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.configuration.AgentKeys;
+import dev.ordeal.containers.probes.AgentNames;
+import dev.ordeal.containers.probes.ContainerProbes;
+import dev.ordeal.containers.probes.StoreProbes;
+import dev.ordeal.containers.sessions.JdbcConnector.Login;
+import dev.ordeal.environment.Probes.ClusterView;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.RealWorld;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The agents of a copy have names of their own, and its store may be unreadable. */
+class LeaderOfCopyTest {
+  private static final NodeName FIRST = new NodeName("patroni1");
+  private static final NodeName SECOND = new NodeName("patroni2");
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+  private final Map<NodeName, HttpServer> agents = new HashMap<>();
+
+  /** The store answers only for these keys. */
+  private final Map<String, String> keys = new HashMap<>();
+
+  /** Bound but not listening: it stands for every service other than the agents. */
+  private final Socket refusing = new Socket();
+
+  private ContainerProbes probes;
+
+  @BeforeEach
+  void startAgents() throws IOException {
+    refusing.bind(new InetSocketAddress(LOOPBACK, 0));
+    EnvironmentPlan plan = ComposePlans.patroniDemo();
+    for (NodeName node : plan.nodes()) {
+      agents.put(node, agent("agent-of-" + node, node.equals(FIRST)));
+    }
+    Addresses addresses =
+        fake(
+            Addresses.class,
+            (_, _, arguments) ->
+                new Endpoint(
+                    LOOPBACK.getHostAddress(),
+                    arguments[1].equals(ServicePorts.REST)
+                        ? agents.get((NodeName) arguments[0]).getAddress().getPort()
+                        : refusing.getLocalPort()));
+    StoreProbes store =
+        fake(
+            StoreProbes.class,
+            (_, _, arguments) ->
+                Optional.ofNullable(keys.get((String) arguments[0]))
+                    .map(value -> new StoreProbes.Entry(Optional.of(value), 1)));
+    var names = new AgentNames(plan, addresses);
+    probes =
+        new ContainerProbes(
+            RealWorld.of(1),
+            plan,
+            addresses,
+            store,
+            Optional.of(new AgentKeys("/", names::of)),
+            names,
+            new Login("postgres", "postgres", ""));
+  }
+
+  private static <T> T fake(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private static HttpServer agent(String name, boolean primary) throws IOException {
+    byte[] body = ("{\"patroni\":{\"name\":\"" + name + "\"}}").getBytes(StandardCharsets.UTF_8);
+    HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            boolean healthy = exchange.getRequestURI().getPath().equals("/primary") == primary;
+            exchange.sendResponseHeaders(healthy ? 200 : 503, body.length);
+            exchange.getResponseBody().write(body);
+          }
+        });
+    server.start();
+    return server;
+  }
+
+  @AfterEach
+  void stopAgents() throws IOException {
+    probes.close();
+    agents.values().forEach(agent -> agent.stop(0));
+    refusing.close();
+  }
+
+  private ClusterView cluster() {
+    return probes.cluster(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void the_agents_report_the_leader_if_the_store_has_never_answered() {
+    ClusterView cluster = cluster();
+    assertThat(cluster.leader()).contains(FIRST);
+    assertThat(cluster.unknown().leader()).isFalse();
+  }
+
+  @Test
+  void the_leader_is_unknown_during_an_outage_of_a_readable_store() {
+    keys.put("/leader", "agent-of-patroni2");
+    assertThat(cluster().leader()).contains(SECOND);
+
+    keys.clear();
+    ClusterView cluster = cluster();
+    assertThat(cluster.leader()).isEmpty();
+    assertThat(cluster.unknown().leader()).isTrue();
+  }
+
+  @Test
+  void synchronous_standbys_are_named_by_their_nodes() {
+    keys.put("/leader", "agent-of-patroni1");
+    keys.put("/sync", "{\"sync_standby\":\"agent-of-patroni2\"}");
+    assertThat(cluster().synchronousStandbys()).containsExactly(SECOND);
+  }
+}
