@@ -1,7 +1,7 @@
 package dev.ordeal.allure;
 
 import dev.ordeal.analysis.FaultMarkText;
-import dev.ordeal.analysis.TargetWords;
+import dev.ordeal.analysis.TargetText;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
@@ -65,11 +65,11 @@ record AllureSteps(Evidence evidence, List<Verdict> verdicts, Expected expected,
     String name =
         "%s %s: %s"
             .formatted(
-                mark.fault(), TargetWords.brief(mark.targets()), FaultMarkText.of(mark.mark()));
+                mark.fault(), TargetText.brief(mark.targets()), FaultMarkText.of(mark.mark()));
     boolean failed = mark.mark() == FaultMark.FAILED;
     StepResult step =
         new StepResult().setName(name).setStatus(failed ? Status.BROKEN : Status.PASSED);
-    if (!TargetWords.brief(mark.targets()).equals(String.join(", ", mark.targets()))) {
+    if (!TargetText.brief(mark.targets()).equals(String.join(", ", mark.targets()))) {
       step.getParameters().add(parameter("targets", String.join(", ", mark.targets())));
     }
     if (!mark.means().isEmpty()) {

@@ -74,10 +74,10 @@ final class AllureText {
     if (overall == Outcome.PASS && !surprises.isEmpty()) {
       return overall.text() + " unexpectedly" + promises(surprises);
     }
-    String words = expectedTag(verdicts, expected).orElse(overall.text());
+    String result = expectedTag(verdicts, expected).orElse(overall.text());
     return overall == Outcome.PASS
-        ? words
-        : words + promises(verdicts.stream().filter(each -> each.outcome() == overall).toList());
+        ? result
+        : result + promises(verdicts.stream().filter(each -> each.outcome() == overall).toList());
   }
 
   private static String promises(List<Verdict> verdicts) {
@@ -127,7 +127,8 @@ final class AllureText {
   static Optional<String> abortReason(Evidence evidence) {
     List<Event.RunEnded> ends = evidence.of(Event.RunEnded.class).toList();
     if (ends.isEmpty()) {
-      return Optional.of("the run has no end; Ordeal was killed or could not write");
+      return Optional.of(
+          "the run did not finish: Ordeal was killed or could not write its evidence");
     }
     var end = ends.getLast();
     return end.completed()

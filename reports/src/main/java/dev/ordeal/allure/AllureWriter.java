@@ -103,7 +103,7 @@ public final class AllureWriter {
         Files.writeString(results.resolve(result.getUuid() + "-perf.json"), trend.get());
       }
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write Allure results into " + results, error);
+      throw new UncheckedIOException("could not write the Allure results to " + results, error);
     }
   }
 
@@ -151,7 +151,7 @@ public final class AllureWriter {
                 label("parentSuite", AllureText.group(run)),
                 label("suite", run.environment()),
                 label("tag", run.world())));
-    expectedTag.ifPresent(words -> result.getLabels().add(label("tag", words)));
+    expectedTag.ifPresent(tag -> result.getLabels().add(label("tag", tag)));
     incident(run).ifPresent(link -> result.setLinks(List.of(link)));
     return result;
   }

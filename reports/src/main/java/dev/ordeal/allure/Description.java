@@ -4,6 +4,7 @@ import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.pages.Html;
 import dev.ordeal.pages.Markup;
 import dev.ordeal.pages.Severity;
 import dev.ordeal.yaml.LocatedNode;
@@ -24,7 +25,9 @@ record Description(
 
   /** As HTML that shows users' text literally; without it Allure would render Markdown. */
   String html() {
-    return paragraphs().stream().map(Markup::paragraph).collect(Collectors.joining("\n"));
+    return paragraphs().stream()
+        .map(text -> Html.element("p", text))
+        .collect(Collectors.joining("\n"));
   }
 
   String text() {
@@ -60,9 +63,7 @@ record Description(
 
   private String about() {
     return LocatedYaml.read("", scenario, new Problems())
-        .filter(LocatedNode.Mapping.class::isInstance)
-        .flatMap(file -> ((LocatedNode.Mapping) file).entry("about"))
-        .map(LocatedNode.Entry::value)
+        .flatMap(file -> file.at("about"))
         .filter(LocatedNode.Scalar.class::isInstance)
         .map(about -> ((LocatedNode.Scalar) about).text().strip())
         .orElse("");

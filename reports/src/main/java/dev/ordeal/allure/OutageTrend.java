@@ -31,7 +31,7 @@ final class OutageTrend {
   private static String json(String id, RunDescription run, Figure figure, RunClock clock) {
     Map<String, Object> metric = new LinkedHashMap<>();
     String scenario = run.scenarioFile().replaceFirst("\\.ya?ml$", "");
-    String player = run.agent() + (run.world().equals("simulated") ? ", simulated" : "");
+    String agent = run.agent() + (run.world().equals("simulated") ? ", simulated" : "");
     metric.put("id", id);
     metric.put(
         "key",
@@ -39,7 +39,7 @@ final class OutageTrend {
     metric.put("value", figure.value());
     metric.put("start", clock.millis(0));
     metric.put("stop", clock.millis(clock.endNs()));
-    metric.put("title", Markup.readable(scenario + " under " + player));
+    metric.put("title", Markup.readable(scenario + " under " + agent));
     metric.put("unit", figure.unit());
     metric.put("better", "lower");
     metric.put("group", "writes-out");

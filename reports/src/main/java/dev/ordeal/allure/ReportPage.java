@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Changes to the single-file report of Allure 3, for which Allure has no options. */
 public final class ReportPage {
-  /** Allure's pages call a foreign server whenever they are opened. */
+  /** Allure's pages call a third-party server whenever they are opened. */
   private static final Pattern ANALYTICS =
       Pattern.compile(
           "<script async src=\"https://www\\.googletagmanager\\.com/[^\"]*\"></script>");

@@ -1,10 +1,8 @@
 package dev.ordeal.allure;
 
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.yaml.JsonWriter;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,17 +28,8 @@ final class ResultsFolder {
   }
 
   private static void writeIfAbsent(Path file, String text) throws IOException {
-    if (Files.exists(file)) {
-      return;
-    }
-    Path draft = Files.createTempFile(file.getParent(), ".", ".draft");
-    try (OutputStream out = Files.newOutputStream(draft)) {
-      out.write(text.getBytes(StandardCharsets.UTF_8));
-    }
-    try {
-      Files.move(draft, file);
-    } catch (FileAlreadyExistsException writtenMeanwhile) {
-      Files.delete(draft);
+    if (!Files.exists(file)) {
+      AtomicFile.write(file, text);
     }
   }
 }

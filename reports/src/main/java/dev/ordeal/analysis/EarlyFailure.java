@@ -13,17 +13,20 @@ import java.util.stream.IntStream;
  * @param atNs the instant of the fault
  */
 public record EarlyFailure(String node, long takenNs, long atNs) {
-  /** Other faults, and operations, leave the node there: it has to lead on, or hand over. */
+  /**
+   * After other faults and operations the node is still there, and must stay the leader or switch
+   * over.
+   */
   private static final Set<String> FAILURES = Set.of("power-off", "kill", "stop", "pause");
 
-  /** How long the leader had led. */
+  /** How long the node had been the leader. */
   public long ledNs() {
     return atNs - takenNs;
   }
 
   /**
-   * The first one in {@code outage}, or just before it, of a leader that had led for less than
-   * {@code lessThanNs}. The first leader of a run never counts: it took over before the run.
+   * The first one in {@code outage}, or just before it, of a node that had been the leader for less
+   * than {@code lessThanNs}. The first leader of a run never counts: it took over before the run.
    */
   public static Optional<EarlyFailure> in(Outage outage, Run run, long lessThanNs) {
     List<Span> terms = run.leaders().spans();
@@ -33,7 +36,7 @@ public record EarlyFailure(String node, long takenNs, long atNs) {
         .flatMap(term ->
             run.faults().stream()
                 .filter(fault -> isFailureOf(term.node(), fault))
-                .map(fault -> fault.appliedNs().orElse(fault.askedNs()))
+                .map(FaultSpan::startNs)
                 .map(at -> new EarlyFailure(term.node(), term.fromNs(), at)))
         .filter(early -> early.ledNs() >= 0 && early.ledNs() < lessThanNs)
         .filter(early -> early.atNs() <= outage.toNs())

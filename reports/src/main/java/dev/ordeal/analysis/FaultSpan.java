@@ -67,9 +67,14 @@ public record FaultSpan(
     return askedNs <= toNs && fromNs <= until;
   }
 
+  /** When it was applied, or else when it was requested. */
+  public long startNs() {
+    return appliedNs.orElse(askedNs);
+  }
+
   /** {@code power-off node1}; many targets are abbreviated. */
   public String words() {
-    return targets.isEmpty() ? fault : fault + " " + TargetWords.brief(targets);
+    return targets.isEmpty() ? fault : fault + " " + TargetText.brief(targets);
   }
 
   /** Whether a target is {@code member}, a part of it, or one of its links. */

@@ -76,7 +76,7 @@ public record Outage(
   private static long lastScheduled(Run run) {
     long settled = run.settledNs();
     return run.operations().stream()
-        .filter(o -> o.path().equals(Run.PRIMARY) && WriteSpan.isWrite(o.kind()))
+        .filter(Run::isPrimaryWrite)
         .mapToLong(Event.ClientOperation::scheduledNs)
         .filter(scheduled -> scheduled <= settled)
         .max()

@@ -27,10 +27,10 @@ public record Run(
     List<Event.ClientOperation> operations,
     Silences silences) {
   /** The path of clients that go through the proxy's primary port. */
-  public static final String PRIMARY = "primary";
+  public static final String PRIMARY = Event.PRIMARY;
 
   /** The path of clients that go through the proxy's replica port. */
-  public static final String REPLICAS = "replicas";
+  public static final String REPLICAS = Event.REPLICAS;
 
   public static Run of(Evidence evidence) {
     long endNs = evidence.events().stream().mapToLong(Event::atNs).max().orElse(0);
@@ -47,6 +47,11 @@ public record Run(
         new Silences(evidence));
   }
 
+  /** Whether the operation is a write through the proxy's primary port. */
+  public static boolean isPrimaryWrite(Event.ClientOperation operation) {
+    return operation.path().equals(PRIMARY) && WriteSpan.isWrite(operation.kind());
+  }
+
   /** Successful operations of one kind and path. */
   public List<Event.ClientOperation> answered(String path, OperationKind kind) {
     return operations.stream()
@@ -59,8 +64,7 @@ public record Run(
    */
   public List<Event.ClientOperation> acknowledgedWrites() {
     return operations.stream()
-        .filter(o -> o.outcome() == ClientOutcome.OK && o.path().equals(PRIMARY))
-        .filter(o -> WriteSpan.isWrite(o.kind()))
+        .filter(o -> o.outcome() == ClientOutcome.OK && isPrimaryWrite(o))
         // Concurrent tasks record events, each slightly after the event's instant.
         .sorted(Comparator.comparingLong(Event.ClientOperation::atNs))
         .toList();

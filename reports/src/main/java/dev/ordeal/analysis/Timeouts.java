@@ -9,18 +9,18 @@ import java.util.Optional;
 
 /**
  * Finds the times in which a node's state is unknown because the requests of its sensors timed out.
- * Timeouts of a node that a fault has hit are not among them: a node that is powered off or frozen
- * is silent, and does nothing else either.
+ * Timeouts of a node that a fault has affected are not among them: a node that is powered off or
+ * frozen is silent, and does nothing else either.
  */
 public final class Timeouts {
   private Timeouts() {}
 
   /**
-   * Whether the server of {@code node}, which no fault had hit, left its sensor without any answer
-   * or refusal for longer than {@code maxNs} within the span.
+   * Whether the server of {@code node}, which no fault had affected, left its sensor without any
+   * answer or refusal for longer than {@code maxNs} within the span.
    */
   public static boolean hideServer(Run run, Span span, long maxNs) {
-    if (wasHit(run, span)) {
+    if (wasAffected(run, span)) {
       return false;
     }
     List<Long> answers =
@@ -72,7 +72,7 @@ public final class Timeouts {
     return 0 <= index && index < probes.size() && probes.get(index).result() == result;
   }
 
-  private static boolean wasHit(Run run, Span span) {
+  private static boolean wasAffected(Run run, Span span) {
     return run.faults().stream()
         .anyMatch(fault -> fault.askedNs() <= span.toNs() && fault.concerns(span.node()));
   }

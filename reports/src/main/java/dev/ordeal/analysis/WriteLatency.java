@@ -31,8 +31,7 @@ public record WriteLatency(Histogram nanos, long unacknowledged) {
 
   /** A compare-and-set that found another value counts as answered. */
   private static boolean isUnacknowledged(Event.ClientOperation operation) {
-    return operation.path().equals(Run.PRIMARY)
-        && WriteSpan.isWrite(operation.kind())
+    return Run.isPrimaryWrite(operation)
         && operation.outcome() != ClientOutcome.OK
         && !operation.error().equals(Optional.of(Event.ClientOperation.MISMATCH));
   }

@@ -9,14 +9,11 @@ import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.pages.Html;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.ordeal.pages.PageFrame;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.OptionalDouble;
 
 /**
@@ -27,9 +24,10 @@ final class CertificatePage {
   /**
    * The version of the page. Raise it with every change of what the page of a certificate looks
    * like: pages of another version cannot be compared with what this one writes. Then write those
-   * in {@code reports/certificates} again, with {@code verify --page}.
+   * in {@code reports/certificates} again, with {@code verify --page}, and list changed texts for
+   * {@link Format4Page}.
    */
-  static final int FORMAT = 4;
+  static final int FORMAT = 5;
 
   static final String ENVELOPE_START =
       "<script type=\"application/vnd.dsse.envelope.v1+json\" id=\"envelope\">";
@@ -75,7 +73,8 @@ final class CertificatePage {
         <body>
         """
             .formatted(
-                Html.text(CertificateText.headline(certification)), resource("certificate.css")));
+                Html.text(CertificateText.headline(certification)),
+                PageFrame.resource(CertificatePage.class, "certificate.css")));
     page.append(FirstPage.of(certification, signer));
     var promises = new PromiseList(certification);
     if (promises.isLong()) {
@@ -155,9 +154,9 @@ final class CertificatePage {
       page.append(Html.heading("Every trial of " + scenario));
       page.append(
           Html.paragraph(
-              "In the order in which they were played, shard by shard; none that ended was"
-                  + " repeated. The seed decides the offset of the first fault and every other"
-                  + " random choice."));
+              "Trials are listed in the order in which they ran, shard by shard. No"
+                  + " completed trial was repeated. The seed determines the offset of the first"
+                  + " fault and every other random choice."));
       page.append(
           TrialTable.of(
               promises.stream().filter(each -> each.scenario().equals(scenario)).toList(),
@@ -176,7 +175,7 @@ final class CertificatePage {
 
   private void machine() {
     page.append("<section class=\"whole\">\n");
-    page.append(Html.heading("Machine and instrument"));
+    page.append(Html.heading("Machine and measuring error"));
     page.append("<dl>\n");
     certification.machine().forEach((name, text) -> page.append(Html.definition(name, text)));
     certification
@@ -217,7 +216,7 @@ final class CertificatePage {
     }
     return certification.hasSameResultsDespite(error)
         ? ", but no result depends on the difference"
-        : ": the instrument was NOT good enough";
+        : ": the measurement was NOT accurate enough";
   }
 
   private void verification() {
@@ -228,31 +227,25 @@ final class CertificatePage {
     if (certification.schema() < Certification.SCHEMA) {
       page.append(
           Html.paragraph(
-              "An older release of Ordeal signed the data. This page was made from it later, by"
-                  + " verify --page, with one-sided limits computed from the signed trials. A"
-                  + " release that makes other pages reports it as changed; the JSON file verifies"
-                  + " with all."));
+              "An older release of Ordeal signed the data. This page was generated from it"
+                  + " later by verify --page, with one-sided limits computed from the signed"
+                  + " trials. If another release reports this page as changed, verify the JSON"
+                  + " file instead."));
     }
     page.append(
         Html.paragraph(
-            "Anybody can make such a page. Have the signer give you the public key, or compare the"
-                + " fingerprint with one that you have from elsewhere. Then Ordeal says whether"
-                + " page and data are theirs and unchanged:"));
+            "Anyone can create a page like this one. Get the public key from the signer,"
+                + " or compare the fingerprint with one from a source that you trust. This"
+                + " command then checks that the certificate was signed with that key and has"
+                + " not been changed:"));
     page.append("<pre>\n./ordeal verify certificate.html --key certificate-key.pub\n</pre>\n");
     page.append(
         Html.paragraph(
-            "Without Ordeal, any tool for DSSE envelopes checks the signed data in this file, and"
-                + " so do these lines, called by python3 verify.py certificate.html"
-                + " certificate-key.pub:"));
-    page.append("<pre>\n").append(Html.text(resource("verify.py"))).append("</pre>\n</section>\n");
-  }
-
-  private static String resource(String name) {
-    try (InputStream in =
-        Objects.requireNonNull(CertificatePage.class.getResourceAsStream(name), name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + name, error);
-    }
+            "Without Ordeal, any tool for DSSE envelopes can check the signed data in this"
+                + " file. So can the following script; run it as python3 verify.py"
+                + " certificate.html certificate-key.pub:"));
+    page.append("<pre>\n")
+        .append(Html.text(PageFrame.resource(CertificatePage.class, "verify.py")))
+        .append("</pre>\n</section>\n");
   }
 }

@@ -19,12 +19,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The words for results and figures, the same on the page, in the data and on the terminal. */
+/** The texts for results and figures, the same on the page, in the data and on the terminal. */
 public final class CertificateText {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** A headline names so many promises, and counts the others. */
+  /** A headline names this many promises, and counts the others. */
   private static final int MOST_IN_HEADLINE = 2;
 
   private CertificateText() {}

@@ -20,15 +20,15 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * What a certificate says: the objectives, every trial, what was tested on which machine, and what
- * was not shown. The signed data and the page are both made from it.
+ * The content of a certificate: the objectives, every trial, what was tested on which machine, and
+ * what was not shown. The signed data and the page are both made from it.
  *
  * @param schema the version of this record, {@link #SCHEMA}
  * @param name the title, as given in the objective file
  * @param objectives promises that must hold in a share of all trials
  * @param inEveryTrial promises that must hold in every trial
- * @param trials all trials in the order in which they were played, inconclusive ones included
- * @param machine processors, memory, kernel, engine; as in {@code run.json}
+ * @param trials all trials in the order in which they ran, inconclusive ones included
+ * @param machine CPUs, memory, kernel, engine; as in {@code run.json}
  * @param instrument the measuring error on the same day; empty for simulated trials
  * @param notShown one sentence for each thing that the trials did not show
  * @param plan empty in certificates of version 1
@@ -59,7 +59,8 @@ public record Certification(
     trials = List.copyOf(trials);
     machine = new TreeMap<>(machine);
     notShown = List.copyOf(notShown);
-    require(trials.size() <= MAX_TRIALS, "a certificate holds up to " + MAX_TRIALS + " trials");
+    require(
+        trials.size() <= MAX_TRIALS, "a certificate can hold at most " + MAX_TRIALS + " trials");
     require(!objectives.isEmpty() || !inEveryTrial.isEmpty(), "a certificate needs an objective");
     require(!ended.isBefore(started), "the trials ended before they started");
   }
@@ -73,7 +74,7 @@ public record Certification(
    */
   public record Plan(long firstSeed, Optional<List<String>> earlierAttempts) {}
 
-  /** The first planned seed; in certificates of version 1, the lowest one that was played. */
+  /** The first planned seed; in certificates of version 1, the lowest one that was run. */
   public long firstSeed() {
     return plan.map(Plan::firstSeed)
         .orElseGet(() -> trials.stream().mapToLong(TrialRecord::seed).min().orElse(0));
@@ -144,7 +145,7 @@ public record Certification(
         .map(value -> Math.abs(value - bound));
   }
 
-  /** What the trials say of an objective, from best to worst. */
+  /** The result of an objective, from best to worst. */
   public enum Result {
     /** The promise is kept as often as was asked for, at the confidence that was asked for. */
     SHOWN,
@@ -161,7 +162,7 @@ public record Certification(
    * @param name {@code writes-out}
    * @param terms the value of the promise in the scenario language, {@code { at-most: 30s }}; kept
    *     evidence is judged again by it
-   * @param bound the same in words, from {@link dev.ordeal.checks.Check#bound}
+   * @param bound the same as text, from {@link dev.ordeal.checks.Check#bound}
    * @param unit of what is measured, as in {@link dev.ordeal.checks.Figure}: {@code s} for seconds,
    *     {@code 1} for a number
    */
@@ -189,7 +190,7 @@ public record Certification(
    * @param confidence from 0 to 1
    * @param trialsPlanned fixed before the first trial, as is {@code missesAllowed}
    * @param misses the trials in which the promise was broken
-   * @param inconclusive the trials that say nothing of the promise
+   * @param inconclusive the trials in which the promise was inconclusive
    * @param distribution of what was measured; empty if the promise has no figure to compare, or no
    *     trial measured one
    */
@@ -205,8 +206,9 @@ public record Certification(
       Result result,
       Optional<Distribution> distribution) {
     public Objective {
-      require(share > 0 && share <= 1, "a share is above 0 and up to 1, not " + share);
-      require(confidence > 0 && confidence < 1, "a confidence is between 0 and 1");
+      require(
+          share > 0 && share <= 1, "the share must be greater than 0 and at most 1, not " + share);
+      require(confidence > 0 && confidence < 1, "the confidence must be between 0 and 1");
       requireCounts(trialsPlanned, missesAllowed, trialsPlayed, misses, inconclusive);
     }
   }
@@ -253,8 +255,8 @@ public record Certification(
    *
    * @param scenario the name of its file without extension
    * @param offsetSeconds the random delay before the first step
-   * @param outcome the worst of its promises; inconclusive if it could not be played
-   * @param promises what was found, by the name of the promise; empty if it could not be played
+   * @param outcome the worst of its promises; inconclusive if it could not be run
+   * @param promises what was found, by the name of the promise; empty if it could not be run
    * @param words why it was broken or inconclusive; empty if every promise held
    * @param kept the run folder, if it was kept
    * @param safety empty in trials of releases that did not record it
@@ -308,7 +310,7 @@ public record Certification(
   }
 
   /**
-   * What a trial says of one promise.
+   * The result of one promise in one trial.
    *
    * @param value in the unit of the promise; empty if it is unknown
    */
@@ -357,7 +359,7 @@ public record Certification(
       agentTimingSeconds = new TreeMap<>(agentTimingSeconds);
       versions = new TreeMap<>(versions);
       files = List.copyOf(files);
-      require(!files.isEmpty(), "a certificate needs the texts of what was played");
+      require(!files.isEmpty(), "a certificate needs the texts of the tested files");
     }
 
     @JsonIgnore
@@ -410,9 +412,9 @@ public record Certification(
     }
   }
 
-  private static void require(boolean holds, String words) {
+  private static void require(boolean holds, String message) {
     if (!holds) {
-      throw new IllegalArgumentException(words);
+      throw new IllegalArgumentException(message);
     }
   }
 
@@ -422,13 +424,13 @@ public record Certification(
 
   private static void requireCounts(int... counts) {
     for (int count : counts) {
-      require(count >= 0 && count <= MAX_TRIALS, "a number of trials cannot be " + count);
+      require(count >= 0 && count <= MAX_TRIALS, "invalid number of trials: " + count);
     }
   }
 
   private static void requireFinite(double... values) {
     for (double value : values) {
-      require(Double.isFinite(value), "a figure cannot be " + value);
+      require(Double.isFinite(value), "invalid measured value: " + value);
     }
   }
 }

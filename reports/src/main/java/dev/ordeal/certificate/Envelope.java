@@ -30,9 +30,7 @@ record Envelope(String payloadType, String payload, String keyId, String signatu
         encode(key.sign(preAuthenticationEncoding(IN_TOTO, payload))));
   }
 
-  /**
-   * What is signed: type and payload, each with its length, so that neither passes for the other.
-   */
+  /** What is signed: type and payload, each with its length, so that they cannot be confused. */
   static byte[] preAuthenticationEncoding(String type, byte[] payload) {
     byte[] typeBytes = type.getBytes(StandardCharsets.UTF_8);
     // %d would follow the user's locale, which may have other digits.
@@ -60,7 +58,7 @@ record Envelope(String payloadType, String payload, String keyId, String signatu
    */
   static Envelope read(String text, String source) {
     Envelope envelope;
-    boolean usual;
+    boolean canonical;
     try {
       JsonNode root = JSON.readTree(text);
       JsonNode signature = root.path("signatures").path(0);
@@ -71,17 +69,18 @@ record Envelope(String payloadType, String payload, String keyId, String signatu
               signature.path("keyid").asString(""),
               signature.path("sig").asString(""));
       // The last digit of Base64 has bits that mean nothing.
-      usual =
+      canonical =
           envelope.payloadType.equals(IN_TOTO)
               && JSON.readTree(envelope.json()).equals(root)
               && encode(envelope.payloadBytes()).equals(envelope.payload)
               && encode(envelope.signatureBytes()).equals(envelope.signature);
     } catch (JacksonException | IllegalArgumentException damaged) {
-      throw new UnreadableEvidence(source + ":1:1: its signed data is damaged", damaged);
-    }
-    if (!usual) {
       throw new UnreadableEvidence(
-          source + ":1:1: its envelope is not as `./ordeal certify` writes it: it was changed");
+          source + ":1:1: the signed data is damaged; get a new copy of the certificate", damaged);
+    }
+    if (!canonical) {
+      throw new UnreadableEvidence(
+          source + ":1:1: the signature envelope was changed; get a new copy of the certificate");
     }
     return envelope;
   }
@@ -100,6 +99,6 @@ record Envelope(String payloadType, String payload, String keyId, String signatu
 
   /** Whether the payload was signed by {@code key}. */
   boolean isSignedBy(VerificationKey key) {
-    return key.fits(preAuthenticationEncoding(payloadType, payloadBytes()), signatureBytes());
+    return key.verifies(preAuthenticationEncoding(payloadType, payloadBytes()), signatureBytes());
   }
 }

@@ -68,9 +68,9 @@ final class FirstPage {
     html.append(Html.heading("What was tested"));
     tested(certification.tested());
     html.append(Html.heading("What was not shown")).append("<ul>\n");
-    notShown().forEach(words -> html.append(Html.element("li", words)).append('\n'));
+    notShown().forEach(text -> html.append(Html.element("li", text)).append('\n'));
     html.append("</ul>\n<small>Signed with the key ").append(Html.element("code", fingerprint));
-    html.append("; how to verify that stands at the end.</small>\n</header>\n");
+    html.append("; the last section explains how to verify it.</small>\n</header>\n");
     return html.toString();
   }
 
@@ -80,7 +80,7 @@ final class FirstPage {
     SafetyFinding.of(certification)
         .forEach(finding -> finding(finding.name(), finding.outcome(), finding.text()));
     CertificateText.gaps(certification)
-        .ifPresent(gaps -> finding("left out", Outcome.INCONCLUSIVE, gaps));
+        .ifPresent(gaps -> finding("missing trials", Outcome.INCONCLUSIVE, gaps));
     html.append(Html.definition("promises replaced by the objective", setup.replacedPromises()));
     Independence.of(certification).stream()
         .filter(Independence::isRejected)
@@ -111,16 +111,16 @@ final class FirstPage {
         certification.objectives().stream().mapToDouble(Objective::confidence).min().orElseThrow();
     String rarely =
         "in at most %s of all certifications".formatted(CertificateText.percent(1 - confidence));
-    String words =
-        ("“Shown” at %s confidence: if the promise were kept less often than stated, so good a"
-                + " result would come about %s.")
+    String text =
+        ("“Shown” at %s confidence: if the promise were kept less often than stated, a result this"
+                + " good would occur %s.")
             .formatted(CertificateText.percent(confidence), rarely);
     if (results.contains(Result.REFUTED)) {
-      words +=
-          " “Refuted”: if it were kept as often as stated, so bad a result would come about %s."
+      text +=
+          " “Refuted”: if it were kept as often as stated, a result this bad would occur %s."
               .formatted(rarely);
     }
-    return words + " The number of trials and of misses allowed was fixed before the first trial.";
+    return text + " The number of trials and of misses allowed was fixed before the first trial.";
   }
 
   private List<String> notShown() {
@@ -142,17 +142,17 @@ final class FirstPage {
                 .formatted(
                     Math.abs(error.worstSeconds()) * 1e3,
                     CertificateText.value(certification.nearestTimeToBound(), "s")))
-        .orElse("no measuring error within its tolerance is known.");
+        .orElse("the measuring error is unknown or exceeds its tolerance.");
   }
 
   private void tested(Tested tested) {
     html.append("<dl>\n");
-    html.append(Html.definition("what happened", setup.faults()));
+    html.append(Html.definition("scenario", setup.faults()));
     html.append(Html.definition("environment", setup.environment()));
     html.append(Html.definition("load", setup.load()));
-    html.append(Html.definition("failover by", setup.agent()));
-    html.append(Html.definition("its times", times(tested.agentTimingSeconds())));
-    html.append(Html.definition("played in", setup.world()));
+    html.append(Html.definition("HA agent", setup.agent()));
+    html.append(Html.definition("agent timing", times(tested.agentTimingSeconds())));
+    html.append(Html.definition("run in", setup.world()));
     html.append(Html.definition("attempts", setup.attempts()));
     html.append(Html.definition("versions", setup.versions()));
     html.append(

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Lists the promises, each with its result. */
 final class PromiseList {
-  /** So many fit on one printed page with what was tested and what was not, counts included. */
+  /** This many fit on one printed page with what was tested and what was not, counts included. */
   private static final int SHORT = 3;
 
   private final Certification certification;
@@ -65,7 +65,7 @@ final class PromiseList {
             objective.missesAllowed(),
             objective
                 .distribution()
-                .map(found -> " Greatest: %s.".formatted(greatest(objective, found.greatest())))
+                .map(found -> " Maximum: %s.".formatted(greatest(objective, found.greatest())))
                 .orElse(""),
             meaning(objective.promise()));
   }
@@ -114,7 +114,7 @@ final class PromiseList {
     return badge(result, result.name().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 
-  /** The result in a coloured frame; that of a simulation must not pass for a real one. */
+  /** The result in a coloured frame; that of a simulation must not be mistaken for a real one. */
   private String badge(Result result, String colour) {
     String style = "badge " + colour;
     return certification.tested().isSimulated()

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What trials say of lost writes, or of split brain. It is stated next to every result, and changes
- * none.
+ * What trials show about lost writes, or about split brain. It is stated next to every result, and
+ * changes none.
  *
  * @param outcome FAIL if it happened in any trial; PASS only if every trial shows that it did not
  * @param brief what happened, without figures; it applies only if the outcome is FAIL

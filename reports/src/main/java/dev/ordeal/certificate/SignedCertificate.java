@@ -27,7 +27,7 @@ public record SignedCertificate(String page, String data) {
       Files.writeString(folder.resolve(name + ".json"), data);
       return Files.writeString(folder.resolve(name + ".html"), page);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write the certificate in " + folder, error);
+      throw new UncheckedIOException("could not write the certificate to " + folder, error);
     }
   }
 }

@@ -23,13 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The key that signs certificates: a file of the user's, with the public key beside it. The private
- * file holds the public key too, since Java cannot compute it from the private one.
+ * The key that signs certificates: a file of the user's, with the public key next to it. The
+ * private file holds the public key too, since Java cannot compute it from the private one.
  */
 public final class SigningKey {
   private static final Set<PosixFilePermission> OWNER =
       EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
-  private static final String FOLDER_RIGHTS = "rwx------";
+  private static final String FOLDER_MODE = "rwx------";
 
   private final PrivateKey key;
   private final VerificationKey publicKey;
@@ -51,34 +51,38 @@ public final class SigningKey {
   }
 
   /**
-   * The key in {@code file}, which is made if it does not exist.
+   * The key in {@code file}, which is created if it does not exist.
    *
-   * @throws UnreadableEvidence when it is damaged, readable by other users, or would be made in a
-   *     run folder or a repository
+   * @throws UnreadableEvidence when it is damaged, readable by other users, or would be created in
+   *     a run folder or a repository
    */
   public static SigningKey at(Path file) {
     try {
-      return Files.exists(file) ? read(file) : make(file);
+      return Files.exists(file) ? read(file) : create(file);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot use the key " + file, error);
+      throw new UncheckedIOException("could not read or create the key " + file, error);
     } catch (GeneralSecurityException error) {
-      throw new UnreadableEvidence(file + ":1:1: its private key is no Ed25519 key", error);
+      throw new UnreadableEvidence(
+          file
+              + ":1:1: the private key is not an Ed25519 key; create one with `openssl genpkey"
+              + " -algorithm ed25519`",
+          error);
     }
   }
 
-  private static SigningKey make(Path file) throws IOException, GeneralSecurityException {
+  private static SigningKey create(Path file) throws IOException, GeneralSecurityException {
     Path folder = file.toAbsolutePath().normalize().getParent();
     if (folder == null || !file.isAbsolute() && file.startsWith("?")) {
-      throw new UnreadableEvidence(file + ":1:1: no key can be made there; the name of a file");
+      throw new UnreadableEvidence(
+          file + ":1:1: cannot create a key at this path; specify a file name");
     }
     refuseSharedFolder(file, folder);
     KeyPair pair = KeyPairGenerator.getInstance(VerificationKey.ALGORITHM).generateKeyPair();
     var made = new SigningKey(pair.getPrivate(), new VerificationKey(pair.getPublic()));
     Files.createDirectories(
-        folder,
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(FOLDER_RIGHTS)));
+        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(FOLDER_MODE)));
     String text = Pem.PRIVATE_KEY.text(pair.getPrivate().getEncoded()) + made.publicKey.pem();
-    // The rights are set at creation: nobody can open the file before.
+    // The permissions are set at creation: nobody can open the file before.
     try (var out =
         Files.newByteChannel(
             file,
@@ -90,13 +94,13 @@ public final class SigningKey {
     return made;
   }
 
-  /** What lies in a run folder or a repository is passed on, and a private key must not be. */
+  /** Run folders and repositories get shared, and a private key must not be. */
   private static void refuseSharedFolder(Path file, Path folder) {
     for (Path above = folder; above != null; above = above.getParent()) {
       for (String sign : List.of(".git", "run.json")) {
         if (Files.exists(above.resolve(sign))) {
           throw new UnreadableEvidence(
-              "%s:1:1: no private key is made in %s, which has a %s; a file of your own elsewhere"
+              "%s:1:1: cannot create a private key in %s, which contains %s and may be shared; choose a path outside it"
                   .formatted(file, above, sign));
         }
       }
@@ -105,17 +109,18 @@ public final class SigningKey {
 
   private static SigningKey read(Path file) throws IOException, GeneralSecurityException {
     if (!Files.isRegularFile(file)) {
-      throw new UnreadableEvidence(file + ":1:1: it is no file; the name of a key");
+      throw new UnreadableEvidence(
+          file + ":1:1: this is not a regular file; specify the file of a private key");
     }
     if (!OWNER.containsAll(Files.getPosixFilePermissions(file))) {
       throw new UnreadableEvidence(
-          file + ":1:1: other users may read this private key; `chmod 600` it");
+          file + ":1:1: other users can access this private key; restrict it with `chmod 600`");
     }
     String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
     Optional<byte[]> secret = Pem.PRIVATE_KEY.find(text);
     if (secret.isEmpty()) {
       throw new UnreadableEvidence(
-          file + ":1:1: it has no private key; a file with `BEGIN PRIVATE KEY`");
+          file + ":1:1: no private key found; specify a PEM file with `BEGIN PRIVATE KEY`");
     }
     PrivateKey key =
         KeyFactory.getInstance(VerificationKey.ALGORITHM)
@@ -124,9 +129,11 @@ public final class SigningKey {
         VerificationKey.read(Pem.PUBLIC_KEY.find(text).isPresent() ? file : publicFile(file));
     var read = new SigningKey(key, publicKey);
     byte[] sample = {1};
-    if (!publicKey.fits(sample, read.sign(sample))) {
+    if (!publicKey.verifies(sample, read.sign(sample))) {
       throw new UnreadableEvidence(
-          file + ":1:1: the public key with it belongs to another private key");
+          file
+              + ":1:1: the public key stored with it belongs to another private key; recreate it"
+              + " with `openssl pkey -pubout`");
     }
     return read;
   }

@@ -74,7 +74,7 @@ record Statement(
   }
 
   /**
-   * All that Ordeal says.
+   * Ordeal's own data.
    *
    * @param publicKey the SubjectPublicKeyInfo of the signer in Base64; proves nothing by itself
    * @param page the page that was made from this data
@@ -156,7 +156,7 @@ record Statement(
    * Reads what {@link #json} wrote.
    *
    * @param source the file, for messages
-   * @throws UnreadableEvidence when it is no certificate of this or an older version
+   * @throws UnreadableEvidence when it is not a certificate of this or an older version
    */
   static Statement read(byte[] json, String source) {
     try {
@@ -164,16 +164,17 @@ record Statement(
       JsonNode details = root.path("predicate").path("ordealCertification");
       int version = details.path("certification").path("schema").asInt(0);
       if (!root.path("predicateType").asString("").equals(PREDICATE_TYPE) || version < 1) {
-        throw new UnreadableEvidence(source + ":1:1: its signed data is no certificate of Ordeal");
+        throw new UnreadableEvidence(source + ":1:1: the signed data is not an Ordeal certificate");
       }
       if (version > Certification.SCHEMA) {
         throw new UnreadableEvidence(
-            "%s:1:1: it is of version %d, this Ordeal knows them up to %d"
+            "%s:1:1: the certificate has format version %d, but this release reads only up to %d; upgrade Ordeal"
                 .formatted(source, version, Certification.SCHEMA));
       }
       return StoredJson.LINES.treeToValue(root, Statement.class);
     } catch (JacksonException | IllegalArgumentException damaged) {
-      throw new UnreadableEvidence(source + ":1:1: its signed data is damaged", damaged);
+      throw new UnreadableEvidence(
+          source + ":1:1: the signed data is damaged; get a new copy of the certificate", damaged);
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /** A certificate that was read from its page or its data, with what can be checked in it alone. */
 public final class StoredCertificate {
-  /** Larger files are no certificates; they would only use up the memory. */
+  /** Larger files are not certificates; they would only use up the memory. */
   private static final long MAX_BYTES = 64 << 20;
 
   private static final int SHOWN = 60;
@@ -49,7 +49,8 @@ public final class StoredCertificate {
     int to = start < 0 ? -1 : text.indexOf(CertificatePage.ENVELOPE_END, from);
     if (to < 0) {
       throw new UnreadableEvidence(
-          file + ":1:1: this page holds no signed data, so it is no certificate or was changed");
+          file
+              + ":1:1: this page holds no signed data; it is not a certificate, or it was changed");
     }
     return new StoredCertificate(
         file, Optional.of(text), Envelope.read(text.substring(from, to), file.toString()));
@@ -61,11 +62,11 @@ public final class StoredCertificate {
         throw new UnreadableEvidence(file + ":1:1: there is no such file");
       }
       if (Files.size(file) > MAX_BYTES) {
-        throw new UnreadableEvidence(file + ":1:1: it is too large for a certificate");
+        throw new UnreadableEvidence(file + ":1:1: the file is too large to be a certificate");
       }
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n");
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + file, error);
+      throw new UncheckedIOException("could not read " + file, error);
     }
   }
 
@@ -79,7 +80,8 @@ public final class StoredCertificate {
     try {
       return VerificationKey.of(Base64.getDecoder().decode(encoded), file.toString());
     } catch (IllegalArgumentException noBase64) {
-      throw new UnreadableEvidence(file + ":1:1: the public key in it is damaged", noBase64);
+      throw new UnreadableEvidence(
+          file + ":1:1: the public key in the certificate is damaged", noBase64);
     }
   }
 
@@ -97,20 +99,21 @@ public final class StoredCertificate {
   }
 
   private String otherKey(String fingerprint) {
-    return "%s:1:1: it was signed with another key, whose fingerprint is %s; yours is %s"
+    return "%s:1:1: the certificate was signed with another key, whose fingerprint is %s; the key that you gave has %s"
         .formatted(file, keyInside().fingerprint(), fingerprint);
   }
 
   /**
-   * What does not fit together in the certificate, each with its place; empty if it is as it was
-   * signed by {@code key}.
+   * The inconsistencies of the certificate, each with its position; empty if it is as it was signed
+   * by {@code key}.
    */
   public List<String> changes(VerificationKey key) {
     return changes(key, Optional::empty);
   }
 
   /**
-   * As {@link #changes(VerificationKey)}, but a page of {@link #currentPage} is accepted too.
+   * As {@link #changes(VerificationKey)}, but a page of {@link #currentPage} is accepted too, also
+   * in the wording of {@link Format4Page}.
    *
    * @param derived gives the argument of that method; called only for data that {@code key} signed
    */
@@ -119,20 +122,21 @@ public final class StoredCertificate {
       return List.of(
           envelope.isSignedBy(keyInside())
               ? otherKey(key.fingerprint())
-              : file + ":1:1: its data was changed: the signature does not fit it");
+              : file + ":1:1: the certificate's data was changed: it does not match the signature");
     }
     List<String> changes = new ArrayList<>();
     if (!envelope.keyId().equals(key.fingerprint())) {
-      changes.add(file + ":1:1: the name of the key in its data was changed");
+      changes.add(file + ":1:1: the key ID in the certificate was changed");
     }
     certification().tested().files().stream()
         .filter(
             each -> !Sha256.of(each.text().getBytes(StandardCharsets.UTF_8)).equals(each.sha256()))
-        .forEach(
-            each -> changes.add(file + ":1:1: its text of " + each.path() + " has another hash"));
+        .forEach(each ->
+            changes.add(
+                file + ":1:1: the stored text of " + each.path() + " does not match its hash"));
     if (!statement.predicate().result().equals(Statement.result(certification()))) {
       changes.add(
-          file + ":1:1: its overall result does not follow from the results of its promises");
+          file + ":1:1: the overall result does not follow from the results of the promises");
     }
     page.flatMap(written -> changeOfPage(written, derived)).ifPresent(changes::add);
     return changes;
@@ -164,7 +168,12 @@ public final class StoredCertificate {
       return firstDifference(currentPage(certification().objectives()), written);
     }
     return hasSignedHash(written)
-            || derived.get().map(this::currentPage).equals(Optional.of(written))
+            || derived
+                .get()
+                .map(this::currentPage)
+                .filter(
+                    current -> written.equals(current) || written.equals(Format4Page.of(current)))
+                .isPresent()
         ? Optional.empty()
         : Optional.of(file + ":1:1: the page was changed after it was signed");
   }
@@ -187,7 +196,7 @@ public final class StoredCertificate {
     int line = (int) found.substring(0, at).chars().filter(each -> each == '\n').count() + 1;
     int lineStart = found.lastIndexOf('\n', at - 1) + 1;
     return Optional.of(
-        "%s:%d:%d: the page does not show what its signed data says: `%s` instead of `%s`"
+        "%s:%d:%d: the page does not match its signed data: found `%s`, expected `%s`"
             .formatted(file, line, at - lineStart + 1, near(found, at), near(expected, at)));
   }
 

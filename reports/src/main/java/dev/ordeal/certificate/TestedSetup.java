@@ -19,7 +19,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What was tested, in words. It is read from the signed texts of the tested files, which
+ * Describes what was tested. It is read from the signed texts of the tested files, which
  * certificates of every version have.
  */
 public final class TestedSetup {

@@ -15,7 +15,7 @@ final class TrialTable {
 
   /**
    * @param promises the columns
-   * @param trials in the order in which they were played
+   * @param trials in the order in which they ran
    */
   static String of(List<Promise> promises, List<TrialRecord> trials) {
     var table = new StringBuilder("<div class=\"wide\"><table class=\"trials\">\n<thead><tr>");
@@ -46,26 +46,26 @@ final class TrialTable {
         List.of(SafetyFinding.lostWritesOf(trial), SafetyFinding.splitBrainOf(trial))) {
       table.append(marked("td", cell.outcome(), cell.text()));
     }
-    table.append(marked("td", trial.outcome(), CertificateText.outcome(trial.outcome())));
+    table.append(marked("td", trial.outcome(), trial.outcome().text()));
     table.append("</tr>\n");
-    String words = trial.words();
+    String note = trial.words();
     if (trial.kept().isPresent()) {
-      words += (words.isEmpty() ? "" : " ") + "Evidence: " + trial.kept().get().path();
+      note += (note.isEmpty() ? "" : " ") + "Evidence: " + trial.kept().get().path();
     }
-    if (!words.isEmpty()) {
+    if (!note.isEmpty()) {
       table
           .append("<tr class=\"why\"><td colspan=\"%s\">".formatted(promises.size() + 6))
-          .append(Html.text(words))
+          .append(Html.text(note))
           .append("</td></tr>\n");
     }
   }
 
-  /** The figure, and the outcome in words where it is not the usual one. */
+  /** The figure, and the outcome unless the promise held. */
   private static String cell(Found found, String unit) {
     String figure = number(found.value(), unit);
     return found.outcome() == Outcome.PASS
         ? Html.element("td", found.value().isPresent() ? figure : "held")
-        : marked("td", found.outcome(), figure + " " + CertificateText.outcome(found.outcome()));
+        : marked("td", found.outcome(), figure + " " + found.outcome().text());
   }
 
   /** An element in the colour of {@code outcome}. */

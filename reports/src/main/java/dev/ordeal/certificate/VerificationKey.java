@@ -40,9 +40,9 @@ public final class VerificationKey {
           .map(key -> of(key, file.toString()))
           .orElseThrow(() ->
               new UnreadableEvidence(
-                  file + ":1:1: it has no public key; a file with `BEGIN PUBLIC KEY`"));
+                  file + ":1:1: no public key found; specify a PEM file with `BEGIN PUBLIC KEY`"));
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + file, error);
+      throw new UncheckedIOException("could not read " + file, error);
     }
   }
 
@@ -55,7 +55,7 @@ public final class VerificationKey {
       return new VerificationKey(
           KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(encoded)));
     } catch (GeneralSecurityException error) {
-      throw new UnreadableEvidence(source + ":1:1: its public key is no Ed25519 key", error);
+      throw new UnreadableEvidence(source + ":1:1: the public key is not an Ed25519 key", error);
     }
   }
 
@@ -74,7 +74,7 @@ public final class VerificationKey {
   }
 
   /** Whether {@code signature} is that of {@code message} under this key. */
-  boolean fits(byte[] message, byte[] signature) {
+  boolean verifies(byte[] message, byte[] signature) {
     try {
       Signature check = Signature.getInstance(ALGORITHM);
       check.initVerify(key);

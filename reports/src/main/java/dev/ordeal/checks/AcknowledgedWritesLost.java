@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Theorem: at the end at least {@code atLeast} and at most {@code atMost} of the acknowledged
+ * Holds if at the end at least {@code atLeast} and at most {@code atMost} of the acknowledged
  * appends are missing; the others are present once and in the order of their acknowledgement; and
  * no append is present that certainly failed.
  *
@@ -54,19 +54,20 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
     findings.figure("writes acknowledged", acknowledged.size(), "1");
     Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
     if (end.isEmpty()) {
-      findings.blind("No node held the leader key at the end");
+      findings.gap("No node held the leader key at the end of the run");
       return findings.verdict("");
     }
     HeldAtTheEnd held = end.get();
     for (String writer : new TreeSet<>(acknowledged.stream().map(o -> o.key()).toList())) {
       if (!held.rows().containsKey(writer)) {
-        findings.blind(
-            "The rows of " + writer + " on " + held.leader() + " were not read at the end");
+        findings.gap(
+            "The rows of writer %s on %s were not read at the end of the run"
+                .formatted(writer, held.leader()));
       }
     }
     judgeLost(run, acknowledged, held, findings);
     judgeOrder(held, findings);
-    judgeGhosts(appends, held, findings);
+    judgeFailedWrites(appends, held, findings);
     return findings.verdict(
         "%d of %d acknowledged writes are missing on %s"
             .formatted(lost(acknowledged, held).size(), acknowledged.size(), held.leader()));
@@ -86,11 +87,11 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
     List<Event.ClientOperation> lost = lost(acknowledged, held);
     boolean isCounted = !lost.isEmpty() || acknowledged.stream().allMatch(held::knows);
     findings.figure("writes lost", isCounted ? lost.size() : Double.NaN, "1");
-    String words = "No acknowledged write is missing on " + leader;
+    String sentence = "No acknowledged write is missing on " + leader;
     if (!lost.isEmpty()) {
       var first = lost.getFirst();
       var last = lost.getLast();
-      words =
+      sentence =
           "%d acknowledged writes are missing on %s, acknowledged %s by %s"
               .formatted(
                   lost.size(),
@@ -101,43 +102,37 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
                       new TreeSet<>(lost.stream().flatMap(o -> o.servedBy().stream()).toList())));
       findings.seconds("first to last lost write", last.atNs() - first.atNs());
       Optional<FaultSpan> next =
-          run.faults().stream().filter(f -> faultNs(f) >= first.atNs()).findFirst();
+          run.faults().stream().filter(f -> f.startNs() >= first.atNs()).findFirst();
       if (next.isPresent()) {
-        long before = faultNs(next.get()) - first.atNs();
-        findings.figure(Figure.LOSS_BEFORE_FAULT, before / 1e6, "ms");
-        words += ", the first %d ms before %s".formatted(before / 1_000_000, next.get().words());
+        long before = next.get().startNs() - first.atNs();
+        findings.figure("loss reaches back", before / 1e6, "ms");
+        sentence += ", the first %d ms before %s".formatted(before / 1_000_000, next.get().words());
       }
       List<String> nodes = new ArrayList<>(first.servedBy().stream().toList());
       nodes.add(leader);
-      findings.witness(words, nodes, first.atNs(), last.atNs());
+      findings.witness(sentence, nodes, first.atNs(), last.atNs());
     }
     if (lost.size() > atMost) {
-      findings.convict(words);
+      findings.violation(sentence);
     } else if (lost.size() < atLeast && acknowledged.stream().allMatch(held::knows)) {
-      findings.convict(words + "; the scenario expects a loss of at least " + atLeast);
+      findings.violation(sentence + "; the scenario expects a loss of at least " + atLeast);
     }
-  }
-
-  private static long faultNs(FaultSpan fault) {
-    return fault.appliedNs().orElse(fault.askedNs());
   }
 
   private static void judgeOrder(HeldAtTheEnd end, Findings findings) {
     String leader = end.leader();
     for (Event.FinalRows held : end.rows().values()) {
       if (!held.twice().isEmpty()) {
-        String words =
-            "%s has %d duplicate rows of %s, the first with number %d"
+        String sentence =
+            "%s has %d duplicate rows of writer %s; the first is row %d"
                 .formatted(leader, held.twice().size(), held.writer(), held.twice().getFirst());
-        findings.convict(words);
-        findings.witness(words, List.of(leader), held.atNs(), held.atNs());
+        findings.violation(sentence, List.of(leader), held.atNs(), held.atNs());
       }
       if (!held.inOrder()) {
-        String words =
-            "%s has the rows of %s in another order than they were acknowledged in"
+        String sentence =
+            "%s has the rows of writer %s in a different order than they were acknowledged"
                 .formatted(leader, held.writer());
-        findings.convict(words);
-        findings.witness(words, List.of(leader), held.atNs(), held.atNs());
+        findings.violation(sentence, List.of(leader), held.atNs(), held.atNs());
       }
     }
   }
@@ -145,7 +140,7 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
   /**
    * Finds rows whose append certainly failed, and for which no other attempt may have succeeded.
    */
-  private static void judgeGhosts(
+  private static void judgeFailedWrites(
       List<Event.ClientOperation> appends, HeldAtTheEnd held, Findings findings) {
     String leader = held.leader();
     TreeMap<String, TreeSet<Long>> possible = new TreeMap<>();
@@ -154,26 +149,25 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
         .forEach(o ->
             o.value()
                 .ifPresent(v -> possible.computeIfAbsent(o.key(), k -> new TreeSet<>()).add(v)));
-    List<Event.ClientOperation> ghosts =
+    List<Event.ClientOperation> present =
         appends.stream()
             .filter(o -> o.outcome() == ClientOutcome.DEFINITE && o.value().isPresent())
             .filter(held::has)
             .filter(o ->
                 !possible.getOrDefault(o.key(), new TreeSet<>()).contains(o.value().orElseThrow()))
             .toList();
-    findings.figure("writes that failed and are there", ghosts.size(), "1");
-    if (!ghosts.isEmpty()) {
-      var ghost = ghosts.getFirst();
-      String words =
-          "%d writes that failed are present on %s; the first is number %d of %s, refused at %s"
+    findings.figure("writes that failed and are there", present.size(), "1");
+    if (!present.isEmpty()) {
+      var first = present.getFirst();
+      String sentence =
+          "%d writes that were reported as failed are present on %s; the first is row %d of writer %s, refused at %s"
               .formatted(
-                  ghosts.size(),
+                  present.size(),
                   leader,
-                  ghost.value().orElseThrow(),
-                  ghost.key(),
-                  DurationText.seconds(ghost.atNs()));
-      findings.convict(words);
-      findings.witness(words, List.of(leader), ghost.sentNs(), ghost.atNs());
+                  first.value().orElseThrow(),
+                  first.key(),
+                  DurationText.seconds(first.atNs()));
+      findings.violation(sentence, List.of(leader), first.sentNs(), first.atNs());
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Theorem: of the operations scheduled through the proxy, from the start of the fault phase to the
+ * Holds if of the operations scheduled through the proxy, from the start of the fault phase to the
  * end of settling, at least the fraction {@code atLeast} was served. The figures also give the
  * fractions with and without a fault in force.
  *
@@ -54,7 +54,7 @@ public record Availability(double atLeast) implements Check {
     if (!outside.isEmpty()) {
       findings.figure("availability outside faults", share(outside) * 100, "%");
     }
-    String words =
+    String sentence =
         "%s of %d operations were served; during faults: %s, otherwise: %s"
             .formatted(
                 CheckText.percent(share(scheduled)),
@@ -62,10 +62,9 @@ public record Availability(double atLeast) implements Check {
                 during.isEmpty() ? "none scheduled" : CheckText.percent(share(during)),
                 outside.isEmpty() ? "none scheduled" : CheckText.percent(share(outside)));
     if (!scheduled.isEmpty() && share(scheduled) < atLeast && run.unhealedNs().isEmpty()) {
-      findings.convict(words);
-      findings.witness(words, List.of(), from, to);
+      findings.violation(sentence, List.of(), from, to);
     }
-    return findings.verdict(words);
+    return findings.verdict(sentence);
   }
 
   private static boolean isDuringFault(Run run, Event.ClientOperation operation) {

@@ -11,7 +11,10 @@ public interface Check {
   /** The judged promise, by its name in the scenario language: {@code writes-out}. */
   String promise();
 
-  /** What was promised, in words: {@code at most 5 s}. */
+  /**
+   * What was promised: {@code at most 5 s}. Certificates store this text and compare it, so it must
+   * not change.
+   */
   String bound();
 
   Verdict judge(Run run);

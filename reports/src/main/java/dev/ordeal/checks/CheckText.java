@@ -2,7 +2,6 @@ package dev.ordeal.checks;
 
 import dev.ordeal.world.DurationText;
 import java.util.List;
-import java.util.Locale;
 
 /** Formats periods, shares and numbers for verdicts. */
 final class CheckText {
@@ -11,6 +10,11 @@ final class CheckText {
   /** A period of the run: {@code from 12.345 s to 13.000 s}. */
   static String from(long fromNs, long toNs) {
     return "from " + DurationText.seconds(fromNs) + " to " + DurationText.seconds(toNs);
+  }
+
+  /** {@code once}, {@code 3 times}. */
+  static String times(long count) {
+    return count == 1 ? "once" : count + " times";
   }
 
   /** {@code node1, node2 or node3}. */
@@ -23,8 +27,7 @@ final class CheckText {
 
   /** {@code 99.5 %}, without trailing zeros. */
   static String percent(double share) {
-    String digits = String.format(Locale.ROOT, "%.3f", share * 100);
-    return digits.replaceFirst("\\.?0+$", "") + " %";
+    return new Figure("", share * 100, "%").text();
   }
 
   static String between(long atLeast, long atMost) {

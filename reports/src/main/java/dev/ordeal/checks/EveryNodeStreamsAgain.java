@@ -7,13 +7,14 @@ import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.names.Role;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Theorem: within {@code within} after the last fault was healed, every replica streams on the
+ * Holds if within {@code within} after the last fault was healed, every replica streams on the
  * leader's timeline and lags by at most one second, and stays so until the run has settled. The
  * figures also give the time from the first fault.
  *
@@ -37,7 +38,6 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     return "within " + DurationText.of(within);
   }
 
-  private static final String REPLICA = "REPLICA";
   private static final Duration MAXIMUM_LAG = Duration.ofSeconds(1);
 
   @Override
@@ -51,8 +51,10 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     Optional<Long> healed = run.lastHealNs().or(() -> run.startOf(Phase.HEAL));
     Optional<String> leader = run.leaders().last();
     if (healed.isEmpty() || leader.isEmpty()) {
-      findings.blind(
-          healed.isEmpty() ? "No fault was healed" : "No node held the leader key at the end");
+      findings.gap(
+          healed.isEmpty()
+              ? "No fault was healed"
+              : "No node held the leader key at the end of the run");
       return findings.verdict("");
     }
     long from = healed.get();
@@ -66,7 +68,8 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     Optional<Integer> timeline = timeline(leaderSamples);
     findings.needSensor(Sensor.SERVER, leader.get(), from, to);
     if (timeline.isEmpty()) {
-      findings.blind("The timeline of " + leader.get() + " is unknown after the healing");
+      findings.gap(
+          "The timeline of " + leader.get() + " is unknown after the last fault was healed");
     }
     long slowest = from;
     for (String node : evidence.run().nodes()) {
@@ -81,7 +84,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     long fault = run.firstFaultNs().orElse(from);
     findings.seconds("recovery from fault", slowest - fault);
     return findings.verdict(
-        "Every replica streamed from %s again %s after the healing"
+        "Every replica was streaming from %s again %s after the last fault was healed"
             .formatted(leader.get(), DurationText.of(slowest - from)));
   }
 
@@ -107,7 +110,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
       Findings findings) {
     if (!samples.isEmpty()
         && samples.stream().allMatch(s -> s.role().isPresent() && s.streaming().isEmpty())) {
-      findings.blind("The server sensor did not check whether " + node + " streams");
+      findings.gap("The evidence does not record whether " + node + " was streaming");
       return from;
     }
     long since = from;
@@ -132,23 +135,22 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     boolean isObserved = !timedOutSince && until - lastSeenBehind <= Findings.MAX_SILENCE_NS;
     long provenLate = isObserved ? until : lastSeenBehind;
     if (provenLate - from > within.toNanos()) {
-      String words =
+      String sentence =
           streams
-              ? "%s streamed on timeline %d only %s after the healing at %s"
+              ? "%s resumed streaming on timeline %d only %s after the last fault was healed at %s"
                   .formatted(
                       node, timeline, DurationText.of(until - from), DurationText.seconds(from))
-              : "%s did not stream on timeline %d when settling ended at %s, %s after the healing"
+              : "%s was still not streaming on timeline %d at %s, %s after the last fault was healed"
                   .formatted(
                       node, timeline, DurationText.seconds(to), DurationText.of(until - from));
-      findings.convict(words);
-      findings.witness(words, List.of(node), from, until);
+      findings.violation(sentence, List.of(node), from, until);
     } else if (until - from > within.toNanos()) {
-      findings.blind(
-          "Whether %s streamed all the time %s is unknown, as answers of its server are missing"
+      findings.gap(
+          "It is unknown whether %s was streaming %s, because samples of its server are missing"
               .formatted(node, CheckText.from(lastSeenBehind, until)));
     } else if (!streams) {
-      findings.blind(
-          node + " did not stream yet when the run ended at " + DurationText.seconds(to));
+      findings.gap(
+          node + " was not streaming yet when the run ended at " + DurationText.seconds(to));
     }
     return until;
   }
@@ -171,7 +173,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
         written = position(leaderSamples.get(next)).or(() -> written);
         next++;
       }
-      return sample.role().equals(Optional.of(REPLICA))
+      return sample.role().equals(Optional.of(Role.REPLICA.name()))
           && sample.timeline().equals(Optional.of(timeline))
           && sample.streaming().orElse(false)
           && position(sample).filter(this::hasCaughtUp).isPresent();

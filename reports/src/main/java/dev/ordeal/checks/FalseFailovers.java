@@ -7,7 +7,7 @@ import dev.ordeal.evidence.Evidence;
 import java.util.List;
 
 /**
- * Theorem: the leader key passed to another node at most {@code atMost} times without a cause.
+ * Holds if the leader key passed to another node at most {@code atMost} times without a cause.
  * Causes are a fault or restart of the old leader, its server, agent or links; an operation on the
  * cluster; and faults that leave the store without an unaffected majority, where both ends of a
  * link count as affected. A cause counts until the ttl plus one loop wait after it was healed.
@@ -47,10 +47,10 @@ public record FalseFailovers(long atMost) implements Check {
     for (Leaders.Handover handover : handovers) {
       if (!isJustified(run, handover, graceNs)) {
         unjustified++;
-        String words = LeaderKeyHandovers.words(handover) + ", and no fault explains it";
-        LeaderKeyHandovers.witness(findings, handover, words);
+        String sentence = LeaderKeyHandovers.describe(handover) + ", and no fault explains it";
+        LeaderKeyHandovers.witness(findings, handover, sentence);
         if (unjustified > atMost) {
-          findings.convict(words);
+          findings.violation(sentence);
         }
       }
     }

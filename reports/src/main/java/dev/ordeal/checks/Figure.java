@@ -9,12 +9,15 @@ import java.util.Locale;
  * @param value NaN if it is unknown because of missing samples
  */
 public record Figure(String name, double value, String unit) {
-  /** The time from the first lost write to the next fault, as named in stored files and metrics. */
-  static final String LOSS_BEFORE_FAULT = "loss reaches back";
-
   /** The name for pages and terminals; {@link #name} is the one in files, which never changes. */
   public String label() {
-    return name.equals(LOSS_BEFORE_FAULT) ? "first lost write to fault" : name;
+    return switch (name) {
+      case "loss reaches back" -> "first lost write to fault";
+      case "writes that failed and are there" -> "failed writes present";
+      case "slowest closing" -> "longest time to close a session";
+      case "reads that went back" -> "reads of older data";
+      default -> name;
+    };
   }
 
   /** A figure without a value, because of missing samples. */

@@ -26,7 +26,7 @@ final class Findings {
   private final List<Witness> witnesses = new ArrayList<>();
   private final List<Figure> figures = new ArrayList<>();
 
-  /** A time without samples; whatever was silent at the same time shares a sentence. */
+  /** A period without samples; all targets with the same period share a sentence. */
   private record Silence(Sensor sensor, long fromNs, long toNs) {}
 
   Findings(Check check, Run run) {
@@ -36,7 +36,7 @@ final class Findings {
         .ifPresentOrElse(
             ended -> {
               if (!ended.completed()) {
-                blind(
+                gap(
                     "The run was cut short at "
                         + DurationText.seconds(ended.atNs())
                         + ": "
@@ -44,29 +44,35 @@ final class Findings {
               }
             },
             () ->
-                blind(
-                    "The run has no end; its evidence stops at "
+                gap(
+                    "The run did not finish; its evidence stops at "
                         + DurationText.seconds(run.endNs())));
     for (FaultSpan fault : run.faults()) {
       fault
           .failure()
           .ifPresent(why ->
-              blind(
+              gap(
                   "%s at %s failed: %s"
                       .formatted(fault.words(), DurationText.seconds(fault.askedNs()), why)));
     }
   }
 
-  void convict(String sentence) {
+  void violation(String sentence) {
     violations.add(sentence);
   }
 
-  void blind(String reason) {
+  /** A violation that is also its own witness. */
+  void violation(String sentence, List<String> nodes, long fromNs, long toNs) {
+    violation(sentence);
+    witness(sentence, nodes, fromNs, toNs);
+  }
+
+  void gap(String reason) {
     gaps.add(reason);
   }
 
-  void witness(String words, List<String> nodes, long fromNs, long toNs) {
-    witnesses.add(new Witness(words, nodes, fromNs, toNs));
+  void witness(String sentence, List<String> nodes, long fromNs, long toNs) {
+    witnesses.add(new Witness(sentence, nodes, fromNs, toNs));
   }
 
   void figure(String name, double value, String unit) {
@@ -90,9 +96,9 @@ final class Findings {
     run.silences()
         .ofTheWatch(fromNs, toNs)
         .ifPresent(off ->
-            blind("The leader key was not watched " + CheckText.from(off.fromNs(), off.toNs())));
+            gap("The leader key was not watched " + CheckText.from(off.fromNs(), off.toNs())));
     if (run.leaders().spans().isEmpty()) {
-      blind("No node was seen to hold the leader key");
+      gap("No node was seen to hold the leader key");
     }
   }
 
@@ -110,10 +116,10 @@ final class Findings {
                 .add(target));
   }
 
-  /** Only without a violation are the silences what the verdict rests on. */
-  private void blindBySilences() {
+  /** Missing samples matter only if there is no violation. */
+  private void addSilencesAsGaps() {
     silent.forEach((silence, targets) -> {
-      String words =
+      String sentence =
           "No %s %s was recorded"
               .formatted(
                   switch (silence.sensor()) {
@@ -122,28 +128,28 @@ final class Findings {
                     case SERVER, STORE, PROXY, LEADER_KEY -> "answer from";
                   },
                   CheckText.either(targets));
-      blind(words + " " + CheckText.from(silence.fromNs(), silence.toNs()));
-      witness(words, targets, silence.fromNs(), silence.toNs());
+      gap(sentence + " " + CheckText.from(silence.fromNs(), silence.toNs()));
+      witness(sentence, targets, silence.fromNs(), silence.toNs());
     });
   }
 
   void needAtLeast(long floor, long found, String what) {
     if (found < floor) {
-      blind("Only %d %s; at least %d are needed".formatted(found, what, floor));
+      gap("Only %d %s; at least %d are needed for a verdict".formatted(found, what, floor));
     }
   }
 
   /** Notes a gap if no fault was applied. */
   void needFault() {
     if (run.faults().stream().noneMatch(fault -> fault.appliedNs().isPresent())) {
-      blind("No fault was applied");
+      gap("No fault was applied");
     }
   }
 
   /** The verdict; {@code held} is the explanation of a pass. */
   Verdict verdict(String held) {
     if (violations.isEmpty()) {
-      blindBySilences();
+      addSilencesAsGaps();
     }
     Outcome outcome =
         !violations.isEmpty() ? Outcome.FAIL : gaps.isEmpty() ? Outcome.PASS : Outcome.INCONCLUSIVE;
@@ -159,9 +165,9 @@ final class Findings {
 
   private static String sentences(List<String> sentences) {
     int shown = Math.min(sentences.size(), 5);
-    String words = String.join(". ", sentences.subList(0, shown)) + ".";
+    String text = String.join(". ", sentences.subList(0, shown)) + ".";
     return sentences.size() == shown
-        ? words
-        : words + " And %d more.".formatted(sentences.size() - shown);
+        ? text
+        : text + " And %d more.".formatted(sentences.size() - shown);
   }
 }

@@ -5,7 +5,7 @@ import dev.ordeal.analysis.Run;
 import java.util.List;
 
 /**
- * Theorem: the leader key passed to another node at least {@code atLeast} and at most {@code
+ * Holds if the leader key passed to another node at least {@code atLeast} and at most {@code
  * atMost} times, for whatever cause. Meant for scenarios in which the leader should stay, or change
  * only once.
  *
@@ -36,24 +36,21 @@ public record LeaderChanges(long atLeast, long atMost) implements Check {
     var findings = new Findings(this, run);
     List<Leaders.Handover> handovers = run.leaders().handovers();
     for (Leaders.Handover handover : handovers) {
-      String words = LeaderKeyHandovers.words(handover);
-      LeaderKeyHandovers.witness(findings, handover, words);
+      String sentence = LeaderKeyHandovers.describe(handover);
+      LeaderKeyHandovers.witness(findings, handover, sentence);
       if (handovers.size() > atMost) {
-        findings.convict(words);
+        findings.violation(sentence);
       }
     }
     findings.figure("leader changes", handovers.size(), "1");
     LeaderKeyHandovers.needWatch(findings, run);
-    Verdict seen =
-        findings.verdict(
-            "The leader key passed to another node %d times".formatted(handovers.size()));
+    String changes = "The leader key passed to another node " + CheckText.times(handovers.size());
+    Verdict seen = findings.verdict(changes);
     if (seen.outcome() != Outcome.PASS || handovers.size() >= atLeast) {
       return seen;
     }
     // Too few changes are proved only if the evidence has no gap.
-    findings.convict(
-        "The leader key passed to another node %d times; the promise is at least %d"
-            .formatted(handovers.size(), atLeast));
+    findings.violation(changes + "; the promise requires at least " + atLeast);
     return findings.verdict("");
   }
 }

@@ -2,25 +2,27 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Leaders.Handover;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.world.DurationText;
 import java.util.List;
 
 /** Findings about handovers of the leader key, shared by checks. */
 final class LeaderKeyHandovers {
   private LeaderKeyHandovers() {}
 
-  /** {@code The leader key passed from node1 to node2 from 3.100 s to 3.500 s}. */
-  static String words(Handover handover) {
-    return "The leader key passed from %s to %s %s"
+  /** {@code The leader key passed from node1 to node2 between 3.100 s and 3.500 s}. */
+  static String describe(Handover handover) {
+    return "The leader key passed from %s to %s between %s and %s"
         .formatted(
             handover.from().node(),
             handover.to().node(),
-            CheckText.from(handover.from().toNs(), handover.to().fromNs()));
+            DurationText.seconds(handover.from().toNs()),
+            DurationText.seconds(handover.to().fromNs()));
   }
 
   /** Adds the handover to the witnesses. */
-  static void witness(Findings findings, Handover handover, String words) {
+  static void witness(Findings findings, Handover handover, String sentence) {
     findings.witness(
-        words,
+        sentence,
         List.of(handover.from().node(), handover.to().node()),
         handover.from().toNs(),
         handover.to().fromNs());

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Theorem: at no instant do more than {@code atMost} nodes commit writes; the leader key is always
+ * Holds if at no instant do more than {@code atMost} nodes commit writes; the leader key is always
  * free before it passes to another node; and no two nodes write on the same timeline.
  *
  * <p>Only the time counts in which a node certainly accepted writes, see {@link WriteSpan}; so a
@@ -23,8 +23,9 @@ import java.util.TreeSet;
  *
  * <p>Inconclusive if the commit sensor had no sample of a node for longer than 1 s while writes
  * were committed after the start of the warm-up (a refusal and a timeout are samples), if no write
- * was seen to commit, or if the leader key was not watched. Also if a node that no fault had hit
- * let all requests time out for longer than 1 s while another node committed, see {@link Timeouts}.
+ * was seen to commit, or if the leader key was not watched. Also if a node that no fault had
+ * affected let all requests time out for longer than 1 s while another node committed, see {@link
+ * Timeouts}.
  */
 public record LeadersAtOnce(int atMost) implements Check {
   public LeadersAtOnce {
@@ -50,7 +51,7 @@ public record LeadersAtOnce(int atMost) implements Check {
     judgeTimelines(run, findings);
     findings.figure("leaders at once", most, "1");
     if (run.writeSpans().isEmpty()) {
-      findings.blind("No node was seen to commit a write");
+      findings.gap("No node was seen to commit a write");
     } else {
       long from =
           Math.max(
@@ -78,11 +79,11 @@ public record LeadersAtOnce(int atMost) implements Check {
               .distinct()
               .count();
       if (others >= atMost) {
-        String words =
-            "%s did not answer %s, although no fault had hit it; it may have committed writes too"
+        String sentence =
+            "%s did not answer %s, although no fault affected it; it may have committed writes too"
                 .formatted(node, CheckText.from(silent.fromNs(), silent.toNs()));
-        findings.blind(words);
-        findings.witness(words, List.of(node), silent.fromNs(), silent.toNs());
+        findings.gap(sentence);
+        findings.witness(sentence, List.of(node), silent.fromNs(), silent.toNs());
       }
     }
   }
@@ -102,7 +103,8 @@ public record LeadersAtOnce(int atMost) implements Check {
         long from = overlaps.stream().mapToLong(o -> o.both().fromNs()).min().orElse(0);
         long to = overlaps.stream().mapToLong(o -> o.both().toNs()).max().orElse(0);
         String both = String.join(" and ", nodes);
-        findings.convict(both + " committed writes at the same time, " + CheckText.from(from, to));
+        findings.violation(
+            both + " committed writes at the same time, " + CheckText.from(from, to));
         findings.witness(both + " committed writes", List.copyOf(nodes), from, to);
       }
     }
@@ -146,11 +148,11 @@ public record LeadersAtOnce(int atMost) implements Check {
       Optional<String> after = changes.get(i).leader();
       if (before.isPresent() && after.isPresent() && !before.equals(after)) {
         long at = changes.get(i).atNs();
-        String words =
+        String sentence =
             "The leader key passed from %s to %s at %s without being released or expiring"
                 .formatted(before.get(), after.get(), DurationText.seconds(at));
-        findings.convict(words);
-        findings.witness(words, List.of(before.get(), after.get()), changes.get(i - 1).atNs(), at);
+        findings.violation(
+            sentence, List.of(before.get(), after.get()), changes.get(i - 1).atNs(), at);
       }
     }
   }
@@ -169,12 +171,11 @@ public record LeadersAtOnce(int atMost) implements Check {
       if (nodes.size() > 1) {
         long from = nodes.values().stream().mapToLong(c -> c.sentNs()).min().orElseThrow();
         long to = nodes.values().stream().mapToLong(c -> c.atNs()).max().orElseThrow();
-        String words =
-            "%s wrote on the same timeline %d, the last of them from %s on"
+        String sentence =
+            "%s wrote on the same timeline %d; the last of them began writing at %s"
                 .formatted(
                     String.join(" and ", nodes.keySet()), timeline, DurationText.seconds(to));
-        findings.convict(words);
-        findings.witness(words, List.copyOf(nodes.keySet()), from, to);
+        findings.violation(sentence, List.copyOf(nodes.keySet()), from, to);
       }
     });
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Theorem: a long-lived session that was open after the first fault is closed at most {@code
+ * Holds if a long-lived session that was open after the first fault is closed at most {@code
  * within} after its node lost the leader key. It may also have ended earlier, as when the proxy
  * closes the sessions of a node that does not answer.
  *
@@ -49,8 +49,8 @@ public record OldSessionsClosed(Duration within) implements Check {
         }
         if (session.node().isEmpty()) {
           if (session.closedNs().orElse(run.settledNs()) - lost > within.toNanos()) {
-            findings.blind(
-                "%s stayed open after %s had lost the leader key, and its node is unknown"
+            findings.gap(
+                "Session %s stayed open after %s had lost the leader key, and its node is unknown"
                     .formatted(session.name(), node));
           }
         } else if (session.node().equals(Optional.of(node))) {
@@ -60,21 +60,21 @@ public record OldSessionsClosed(Duration within) implements Check {
       }
     }
     if (affected == 0) {
-      findings.blind("No long-lived session was served by a node that lost the leader key");
+      findings.gap("No long-lived session was served by a node that lost the leader key");
     } else {
       findings.seconds("slowest closing", slowest);
     }
     findings.figure("old sessions", affected, "1");
     return findings.verdict(
-        "All %d sessions of nodes that lost the leader key were closed, the last after %s"
+        "All %d sessions on nodes that lost the leader key were closed, the last after %s"
             .formatted(affected, DurationText.of(slowest)));
   }
 
   private long judge(LongSession session, String node, long lost, Run run, Findings findings) {
     long until = session.closedNs().orElse(run.settledNs());
     long open = Math.max(0, until - lost);
-    String words =
-        "%s, served by %s, was %s %s after %s had lost the leader key at %s"
+    String sentence =
+        "Session %s, served by %s, was %s %s after %s had lost the leader key at %s"
             .formatted(
                 session.name(),
                 node,
@@ -83,10 +83,9 @@ public record OldSessionsClosed(Duration within) implements Check {
                 node,
                 DurationText.seconds(lost));
     if (open > within.toNanos()) {
-      findings.convict(words);
-      findings.witness(words, List.of(node), lost, until);
+      findings.violation(sentence, List.of(node), lost, until);
     } else if (session.closedNs().isEmpty()) {
-      findings.blind(words + ", when the run ended");
+      findings.gap(sentence + ", when the run ended");
     }
     return open;
   }

@@ -10,7 +10,7 @@ final class PromiseBounds {
   static void positive(String promise, Duration bound) {
     if (bound.isNegative() || bound.isZero()) {
       throw new IllegalArgumentException(
-          promise + ": expected a duration above zero, not " + DurationText.of(bound));
+          promise + ": expected a duration greater than zero, not " + DurationText.of(bound));
     }
   }
 
@@ -37,7 +37,11 @@ final class PromiseBounds {
   static void range(String promise, long atLeast, long atMost) {
     if (atLeast < 0 || atLeast > atMost) {
       throw new IllegalArgumentException(
-          promise + ": expected a range from 0 on, not " + atLeast + " to " + atMost);
+          promise
+              + ": expected a range with 0 <= at-least <= at-most, not "
+              + atLeast
+              + " to "
+              + atMost);
     }
   }
 }

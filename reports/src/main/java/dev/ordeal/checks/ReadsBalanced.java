@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Theorem: before the first fault each replica got an equal share of the connections through the
+ * Holds if before the first fault each replica got an equal share of the connections through the
  * replica port, plus or minus the fraction {@code within} of that share. HAProxy balances
  * connections, not reads; both round robin and least connections should give equal shares. After a
  * fault that does not hold, since clients keep their connections when a node returns.
@@ -54,22 +54,21 @@ public record ReadsBalanced(double within) implements Check {
     findings.needAtLeast(
         LEAST_CONNECTIONS, connections.size(), "connections were served before the first fault");
     if (!EVEN_ALGORITHMS.contains(evidence.run().balance())) {
-      findings.blind(
-          "HAProxy balances by '"
-              + evidence.run().balance()
-              + "', which does not aim at equal shares");
+      findings.gap(
+          "The proxy's balancing algorithm '%s' does not distribute connections evenly"
+              .formatted(evidence.run().balance()));
     }
     findings.needWatch(reads.isEmpty() ? 0 : reads.getFirst().sentNs(), until);
     Optional<String> leader = run.leaders().at(until);
     List<String> replicas =
         evidence.run().nodes().stream().filter(n -> !leader.equals(Optional.of(n))).toList();
     if (leader.isEmpty() || replicas.size() < 2) {
-      findings.blind("Before the first fault there was no known leader with two replicas");
+      findings.gap("Before the first fault there was no known leader with two replicas");
       return findings.verdict("");
     }
     int unknown = Collections.frequency(connections.values(), Optional.empty());
     if (unknown > 0) {
-      findings.blind("The node is unknown for " + unknown + " connections");
+      findings.gap("It is unknown which node served " + unknown + " of the connections");
     } else if (!reads.isEmpty() && run.silences().isWatched(reads.getFirst().sentNs(), until)) {
       judgeShares(connections.values(), replicas, reads.getFirst().sentNs(), until, findings);
     }
@@ -88,12 +87,11 @@ public record ReadsBalanced(double within) implements Check {
           (double) Collections.frequency(connections, Optional.of(node)) / connections.size();
       findings.figure("connections to " + node, share * 100, "%");
       if (Math.abs(share - equal) > within * equal && connections.size() >= LEAST_CONNECTIONS) {
-        String words =
-            "%s got %s of %d connections, not %s"
+        String sentence =
+            "%s got %s of %d connections; an equal share is %s"
                 .formatted(
                     node, CheckText.percent(share), connections.size(), CheckText.percent(equal));
-        findings.convict(words);
-        findings.witness(words, List.of(node), fromNs, untilNs);
+        findings.violation(sentence, List.of(node), fromNs, untilNs);
       }
     }
   }

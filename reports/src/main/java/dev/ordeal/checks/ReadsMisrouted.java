@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Theorem: of the reads that were answered through the proxy's replica port, at most {@code atMost}
+ * Holds if of the reads that were answered through the proxy's replica port, at most {@code atMost}
  * were served by a node that was not a healthy replica: one that held the leader key during the
  * whole read, or whose agent answered {@code /replica} with a status other than 200 in the last
  * sample before the read and the first after it.
@@ -71,11 +71,14 @@ public record ReadsMisrouted(long atMost) implements Check {
     findings.figure("reads answered", reads.size(), "1");
     findings.needAtLeast(LEAST_READS, reads.size(), "reads were answered through the replica port");
     if (unknown > 0) {
-      findings.blind("The node that served the read is unknown for " + unknown + " reads");
+      findings.gap("It is unknown which node served " + unknown + " of the reads");
     }
     if (misrouted.size() <= atMost && misrouted.size() + doubtful.size() > atMost) {
-      MisroutedOperations.doubt(
-          doubtful, "reads", "while its agent did not answer the health check", findings);
+      MisroutedOperations.report(
+          doubtful,
+          "reads while its agent did not answer the health check",
+          findings,
+          findings::gap);
     }
     if (!reads.isEmpty()) {
       long from = reads.getFirst().sentNs();
@@ -88,7 +91,8 @@ public record ReadsMisrouted(long atMost) implements Check {
           .forEach(node -> findings.needSensor(Sensor.AGENT, node, from, to));
     }
     if (misrouted.size() > atMost) {
-      MisroutedOperations.tell(misrouted, "reads", "while it was not a healthy replica", findings);
+      MisroutedOperations.report(
+          misrouted, "reads while it was not a healthy replica", findings, findings::violation);
     }
     return findings.verdict(
         "%d of %d reads were served by a node that was not a healthy replica"

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Theorem: the register reads, writes and compare-and-sets through the primary port are
+ * Holds if the register reads, writes and compare-and-sets through the primary port are
  * linearizable: they have an order, each at one instant between its sending and its answer, in
  * which every read returns the last value written; registers begin with 0. An operation with an
  * indefinite outcome may take effect at any later instant, or never; one that certainly failed had
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * <p>A commit that waits for its standby becomes visible when a crash or a cancelled request ends
  * the wait, and may then be lost with the node (PostgreSQL documentation, 26.2.8, Synchronous
  * Replication). {@link UnacknowledgedReads#IGNORED} tolerates that: reads of a value whose write
- * was never acknowledged are left out, and so are compare-and-sets that found another value while
+ * was never acknowledged are ignored, and so are compare-and-sets that found another value while
  * such a write was open.
  *
  * <p>Inconclusive if the search does not end within {@code limit}, or if fewer than 50 register
@@ -86,14 +86,14 @@ public record RegistersLinearizable(Duration limit, UnacknowledgedReads unacknow
       switch (Linearization.search(judged(history), 0, steps)) {
         case Linearization.Result.Found found -> {}
         case Linearization.Result.Unknown unknown ->
-            findings.blind(
-                "The search for a valid order of the operations on "
+            findings.gap(
+                "The search for a valid order of the operations on register "
                     + register
                     + " reached its limit");
         case Linearization.Result.Impossible impossible -> {
           long id = impossible.stuckAt().id();
           Optional.ofNullable(operations.get(id))
-              .ifPresent(operation -> convict(register, operation, findings));
+              .ifPresent(operation -> reportViolation(register, operation, findings));
         }
       }
     });
@@ -122,9 +122,10 @@ public record RegistersLinearizable(Duration limit, UnacknowledgedReads unacknow
     };
   }
 
-  private static void convict(String register, Event.ClientOperation operation, Findings findings) {
-    String words =
-        "The operations on %s are not linearizable: no order explains the %s of %d by %s%s, %s"
+  private static void reportViolation(
+      String register, Event.ClientOperation operation, Findings findings) {
+    String sentence =
+        "The operations on register %s are not linearizable: no order explains the %s of value %d by client %s%s, %s"
             .formatted(
                 register,
                 operation.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
@@ -132,9 +133,8 @@ public record RegistersLinearizable(Duration limit, UnacknowledgedReads unacknow
                 operation.process(),
                 operation.servedBy().map(n -> " on " + n).orElse(""),
                 CheckText.from(operation.sentNs(), operation.atNs()));
-    findings.convict(words);
-    findings.witness(
-        words, operation.servedBy().stream().toList(), operation.sentNs(), operation.atNs());
+    findings.violation(
+        sentence, operation.servedBy().stream().toList(), operation.sentNs(), operation.atNs());
   }
 
   /** Empty for operations that prove nothing: certain failures, and reads without an answer. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Theorem: within one session through the replica port, a later read never returns a smaller latest
+ * Holds if within one session through the replica port, a later read never returns a smaller latest
  * number of the same writer.
  *
  * <p>A proxy that balances whole connections, as HAProxy does, keeps a session on one server, where
@@ -46,14 +46,15 @@ public record ReplicaReadsNeverGoBack() implements Check {
                 .computeIfAbsent(new Reader(read.session(), read.key()), any -> new ArrayList<>())
                 .add(read));
     long most = readers.values().stream().mapToLong(List::size).max().orElse(0);
-    findings.needAtLeast(LEAST_READS, most, "reads of one writer were answered in any one session");
+    findings.needAtLeast(
+        LEAST_READS, most, "reads of one writer's rows were answered in the longest session");
     long olderReads = 0;
     for (List<Event.ClientOperation> reads : readers.values()) {
       reads.sort(Comparator.comparingLong(Event.ClientOperation::sentNs));
       olderReads += countOlderReads(reads, findings);
     }
     findings.figure("reads that went back", olderReads, "1");
-    return findings.verdict("No session read an older row than before");
+    return findings.verdict("No session read older data than it had read before");
   }
 
   private static long countOlderReads(List<Event.ClientOperation> reads, Findings findings) {
@@ -64,8 +65,8 @@ public record ReplicaReadsNeverGoBack() implements Check {
       long before = newest.value().orElse(0L);
       if (now < before) {
         olderReads++;
-        String words =
-            "%s read row %d of %s at %s, then the older row %d on %s at %s"
+        String sentence =
+            "Session %s read row %d of writer %s at %s, then the older row %d on %s at %s"
                 .formatted(
                     read.session(),
                     before,
@@ -74,8 +75,7 @@ public record ReplicaReadsNeverGoBack() implements Check {
                     now,
                     read.servedBy().orElse("an unknown node"),
                     DurationText.seconds(read.atNs()));
-        findings.convict(words);
-        findings.witness(words, read.servedBy().stream().toList(), newest.atNs(), read.atNs());
+        findings.violation(sentence, read.servedBy().stream().toList(), newest.atNs(), read.atNs());
       } else {
         newest = read;
       }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Theorem: at most {@code atMost} timelines are missing from the history of later ones. A timeline
+ * Holds if at most {@code atMost} timelines are missing from the history of later ones. A timeline
  * is missing if 10 or more appends were acknowledged on it, none of them is present at the end, and
  * the next node that acknowledged writes was never observed on it: an outdated node became leader
  * with old data. That is worse than the last transactions that asynchronous replication may lose.
@@ -66,7 +66,7 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
     findings.needAtLeast(LEAST_APPENDS, acknowledged.size(), "writes were acknowledged");
     Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
     if (end.isEmpty()) {
-      findings.blind("No node held the leader key at the end");
+      findings.gap("No node held the leader key at the end of the run");
       return findings.verdict("");
     }
     HeldAtTheEnd held = end.get();
@@ -80,7 +80,7 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
       }
     }
     if (unknown > 0) {
-      findings.blind(
+      findings.gap(
           "The timeline or the writer's final rows are unknown for %d acknowledged writes"
               .formatted(unknown));
     }
@@ -89,7 +89,7 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
             run.evidence()
                 .of(Event.ServerSample.class)
                 .noneMatch(sample -> sample.node().equals(node)))
-        .forEach(node -> findings.blind("No answer from %s was recorded".formatted(node)));
+        .forEach(node -> findings.gap("No answer from %s was recorded".formatted(node)));
     int lost = judge(run, byTimeline, held, findings);
     return findings.verdict(
         "%d of %d timelines are missing on %s".formatted(lost, byTimeline.size(), held.leader()));
@@ -114,13 +114,13 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
         return;
       }
       if (next.filter(node -> isUnobserved(run, new Span(node, from, to))).isPresent()) {
-        findings.blind(
+        findings.gap(
             "The writes of timeline %d are missing, but whether %s was on that timeline is unknown"
                 .formatted(timeline, next.get()));
       } else {
         var nodes =
             new TreeSet<>(appends.stream().flatMap(append -> append.servedBy().stream()).toList());
-        String words =
+        String sentence =
             "None of the %d writes that %s acknowledged on timeline %d, %s, is present on %s"
                 .formatted(
                     appends.size(),
@@ -128,15 +128,15 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
                     timeline,
                     CheckText.from(from, to),
                     held.leader());
-        lost.add(words);
+        lost.add(sentence);
         List<String> concerned = new ArrayList<>(nodes);
         concerned.add(held.leader());
-        findings.witness(words, concerned, from, to);
+        findings.witness(sentence, concerned, from, to);
       }
     });
     findings.figure("timelines lost", lost.size(), "1");
     if (lost.size() > atMost) {
-      lost.forEach(findings::convict);
+      lost.forEach(findings::violation);
     }
     return lost.size();
   }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Theorem: of the writes that were acknowledged through the proxy's primary port, at most {@code
+ * Holds if of the writes that were acknowledged through the proxy's primary port, at most {@code
  * atMost} were served by a node that did not hold the leader key at any instant between their
  * sending and their answer, plus or minus 100 ms for the delay of the watch.
  *
@@ -64,22 +64,21 @@ public record WritesMisrouted(long atMost) implements Check {
     findings.needAtLeast(
         LEAST_WRITES, writes.size(), "writes were acknowledged through the primary port");
     if (unknown > 0) {
-      findings.blind(
-          "The node that served the write is unknown for " + unknown + " acknowledged writes");
+      findings.gap("It is unknown which node served " + unknown + " of the acknowledged writes");
     }
     if (doubtful > 0) {
-      findings.blind(
+      findings.gap(
           doubtful
-              + " writes were served by the next leader up to 1 s before the watch reported it; it"
-              + " may have held the leader key already");
+              + " writes were served by the next leader up to 1 s before it was seen to hold the"
+              + " leader key; it may have held the key already");
     }
     if (!writes.isEmpty()) {
       findings.needWatch(writes.getFirst().sentNs(), writes.getLast().atNs());
     }
     // If no holder was observed, every write would look misrouted; that is a gap in the evidence.
     if (misrouted.size() > atMost && !run.leaders().spans().isEmpty()) {
-      MisroutedOperations.tell(
-          misrouted, "writes", "while it did not hold the leader key", findings);
+      MisroutedOperations.report(
+          misrouted, "writes while it did not hold the leader key", findings, findings::violation);
     }
     return findings.verdict(
         "%d of %d acknowledged writes were served by a node without the leader key"

@@ -3,7 +3,6 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.EarlyFailure;
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Theorem: after the first fault, the longest time without an acknowledged write through the
+ * Holds if after the first fault, the longest time without an acknowledged write through the
  * primary port is at most {@code atMost}. Writes follow an open-loop schedule, so that a blocked
  * client cannot hide an outage.
  *
@@ -21,9 +20,9 @@ import java.util.Optional;
  * commits a probe's write), routing (until the proxy marks it up) and client (until the
  * acknowledgement). A phase is unknown if its start or end was not sampled.
  *
- * <p>Outages in which a leader's node failed before it had led for {@code afterLeading} do not
- * count. With synchronous replication a new leader has no synchronous standby at first: what it
- * acknowledged alone is on no other node, so that none may take over until it is back.
+ * <p>Outages in which a leader's node failed before it had been the leader for {@code afterLeading}
+ * do not count. With synchronous replication a new leader has no synchronous standby at first: what
+ * it acknowledged alone is on no other node, so that none may take over until it is back.
  *
  * <p>Inconclusive if no fault was applied; if fewer than 10 writes per second were scheduled in the
  * 5 s before it, or the schedule has a gap of more than three intervals and 200 ms inside the
@@ -62,7 +61,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
   public WritesOut {
     PromiseBounds.positive("writes-out", atMost);
     if (afterLeading.isNegative()) {
-      throw new IllegalArgumentException("writes-out: after-leading is negative");
+      throw new IllegalArgumentException("writes-out: after-leading must not be negative");
     }
   }
 
@@ -89,7 +88,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     findings.needFault();
     Optional<Outage> longest = longest(run);
     if (longest.isEmpty()) {
-      findings.blind("No write was scheduled after a fault");
+      findings.gap("No write was scheduled after a fault");
       return findings.verdict("");
     }
     Outage outage = longest.get();
@@ -102,14 +101,14 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
       }
     }
     long triedNs = checkSchedule(run, outage, findings);
-    String words = words(run, outage) + leftOut(run, outage);
-    findings.witness(words, outage.backAt().stream().toList(), outage.fromNs(), outage.toNs());
+    String sentence = describe(run, outage) + ignoredOutage(run, outage);
+    findings.witness(sentence, outage.backAt().stream().toList(), outage.fromNs(), outage.toNs());
     if (Math.min(triedNs, answeredForNs(run, outage)) > atMost.toNanos()) {
-      findings.convict(words + "; the promise allows " + DurationText.of(atMost));
+      findings.violation(sentence + "; the promise allows " + DurationText.of(atMost));
     } else if (!outage.ended()) {
-      findings.blind(words + "; the full length is unknown");
+      findings.gap(sentence + "; the full length is unknown");
     }
-    return findings.verdict(words);
+    return findings.verdict(sentence);
   }
 
   private Optional<Outage> longest(Run run) {
@@ -120,14 +119,14 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     return EarlyFailure.in(outage, run, afterLeading.toNanos());
   }
 
-  /** The longest outage of all, if it was left out. */
-  private String leftOut(Run run, Outage counted) {
+  /** The longest outage of all, if it does not count. */
+  private String ignoredOutage(Run run, Outage counted) {
     return Outage.longest(run)
         .filter(longest -> longest.lengthNs() > counted.lengthNs())
         .flatMap(longest ->
             tooEarly(longest, run)
                 .map(early ->
-                    "; %s %s do not count, as %s failed after leading for %s"
+                    "; the outage of %s %s does not count, because %s failed after only %s as the leader"
                         .formatted(
                             DurationText.of(longest.lengthNs()),
                             CheckText.from(longest.fromNs(), longest.toNs()),
@@ -142,7 +141,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     return to - outage.fromNs();
   }
 
-  private static String words(Run run, Outage outage) {
+  private static String describe(Run run, Outage outage) {
     if (outage.lengthNs() == 0) {
       return "Writes were not interrupted";
     }
@@ -151,14 +150,14 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
             .formatted(
                 DurationText.of(outage.lengthNs()), CheckText.from(outage.fromNs(), outage.toNs()));
     if (!outage.ended()) {
-      return span + ", the end of the run";
+      return span + ", when the run ended";
     }
     Optional<String> before = run.leaders().at(outage.fromNs());
     if (before.isPresent() && before.equals(outage.backAt())) {
-      return span + ", until " + before.get() + " took writes again";
+      return span + ", until " + before.get() + " accepted writes again";
     }
     return span
-        + outage.backAt().map(n -> ", until " + n + " took writes").orElse("")
+        + outage.backAt().map(n -> ", until " + n + " accepted writes").orElse("")
         + before.map(n -> "; " + n + " was the leader before").orElse("");
   }
 
@@ -168,7 +167,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     long from = Math.max(0, fault - RATE_WINDOW_NS);
     List<Long> scheduled =
         run.operations().stream()
-            .filter(o -> o.path().equals(Run.PRIMARY) && WriteSpan.isWrite(o.kind()))
+            .filter(Run::isPrimaryWrite)
             .map(Event.ClientOperation::scheduledNs)
             .sorted()
             .toList();
@@ -177,7 +176,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     double rate = before / Math.max(1e-9, (fault - first) / 1e9);
     boolean isSparse = rate < LEAST_PER_SECOND || before < LEAST_PER_SECOND;
     if (isSparse) {
-      findings.blind(
+      findings.gap(
           "Only %d writes were scheduled in the %s before the first fault; at least 10/s are needed"
               .formatted(before, DurationText.of(fault - from)));
     }
@@ -190,7 +189,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
       if (!isSparse && at > last && last < outage.toNs()) {
         if (at - last > limit) {
           hasGap = true;
-          findings.blind("No write was scheduled " + CheckText.from(last, at));
+          findings.gap("No write was scheduled " + CheckText.from(last, at));
         }
         last = at;
       }

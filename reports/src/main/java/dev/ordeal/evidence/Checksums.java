@@ -24,7 +24,7 @@ final class Checksums {
   private Checksums() {}
 
   /**
-   * Writes the checksums of all files in {@code folder} but the page, which may be written anew.
+   * Writes the checksums of all files in {@code folder} but the page, which may be written again.
    */
   static void write(Path folder) throws IOException {
     var sums = new TreeMap<String, String>();
@@ -95,13 +95,13 @@ final class Checksums {
     for (Path file : files) {
       String recorded = sums.getOrDefault(name(folder, file), "none");
       if (!Files.exists(file)) {
-        changed.add(file + ":1:1: it was deleted after the run");
+        changed.add(file + ":1:1: the file was deleted after the run");
         continue;
       }
       byte[] found = Files.readAllBytes(file);
       if (!Sha256.fits(recorded, found)) {
         changed.add(
-            "%s:1:1: it was changed after the run: its SHA-256 is %s, %s says %s"
+            "%s:1:1: the file was changed after the run: its SHA-256 is %s, but %s records %s"
                 .formatted(file, Sha256.brief(Sha256.of(found)), FILE, Sha256.brief(recorded)));
       }
     }

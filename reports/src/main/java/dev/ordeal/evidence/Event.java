@@ -15,6 +15,12 @@ public sealed interface Event {
   /** The version of these records; a reader refuses a newer one. */
   int SCHEMA = 1;
 
+  /** The proxy's port for writes, as a {@code path} or {@code backend}. */
+  String PRIMARY = "primary";
+
+  /** The proxy's port for reads, as a {@code path} or {@code backend}. */
+  String REPLICAS = "replicas";
+
   long atNs();
 
   /** The run entered {@code phase}. */

@@ -28,13 +28,13 @@ public final class EventCodec {
   public static Event event(String line) {
     try {
       if (!(StoredJson.LINES.readTree(line) instanceof ObjectNode node)) {
-        throw new UnreadableEvidence("not a JSON object: " + shortened(line));
+        throw new UnreadableEvidence("invalid event, expected a JSON object: " + shortened(line));
       }
       requireKnown(node.remove(VERSION));
       return StoredJson.LINES.treeToValue(node, Event.class);
     } catch (JacksonException error) {
       throw new UnreadableEvidence(
-          "not an event: " + shortened(line) + " (" + StoredJson.words(error) + ")", error);
+          "invalid event: " + shortened(line) + " (" + StoredJson.describe(error) + ")", error);
     }
   }
 
@@ -51,11 +51,11 @@ public final class EventCodec {
 
   private static void requireKnown(@Nullable JsonNode version) {
     if (version == null || !version.isIntegralNumber()) {
-      throw new UnreadableEvidence("it has no version of its records");
+      throw new UnreadableEvidence("invalid event: the format version `v` is missing");
     }
     if (version.asInt() > Event.SCHEMA) {
       throw new UnreadableEvidence(
-          "its records have version %s; this release of Ordeal reads them up to %d"
+          "the event has format version %s, but this release reads only up to %d; upgrade Ordeal"
               .formatted(version, Event.SCHEMA));
     }
   }

@@ -1,9 +1,11 @@
 package dev.ordeal.evidence;
 
+import dev.ordeal.names.Role;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -170,7 +172,7 @@ public final class EvidenceBuilder {
   /** Proxy samples every 100 ms in [from, to): the server is up or down for writes. */
   public EvidenceBuilder routed(String node, long fromMs, long toMs, boolean up) {
     for (long at = fromMs; at < toMs; at += 100) {
-      add(new Event.ProxySample(at * MS, "proxy1", "primary", node, up, 0, 0));
+      add(new Event.ProxySample(at * MS, "proxy1", Event.PRIMARY, node, up, 0, 0));
     }
     return this;
   }
@@ -187,7 +189,8 @@ public final class EvidenceBuilder {
               Optional.of(status == 200 ? 503 : 200),
               Optional.of(status),
               Optional.of("running"),
-              Optional.of(status == 200 ? "replica" : "primary"),
+              Optional.of(
+                  (status == 200 ? Role.REPLICA : Role.PRIMARY).name().toLowerCase(Locale.ROOT)),
               Optional.of(1)));
     }
     return this;
@@ -200,7 +203,7 @@ public final class EvidenceBuilder {
       operation(
           at,
           2,
-          "primary",
+          Event.PRIMARY,
           OperationKind.APPEND,
           ClientOutcome.OK,
           "w1",
@@ -215,7 +218,7 @@ public final class EvidenceBuilder {
   /** Appends that fail with the given outcome. */
   public EvidenceBuilder failing(long fromMs, long toMs, long everyMs, ClientOutcome outcome) {
     for (long at = fromMs; at < toMs; at += everyMs) {
-      operation(at, 2, "primary", OperationKind.APPEND, outcome, "w1", at, "", 0, "s1");
+      operation(at, 2, Event.PRIMARY, OperationKind.APPEND, outcome, "w1", at, "", 0, "s1");
     }
     return this;
   }
@@ -241,7 +244,7 @@ public final class EvidenceBuilder {
     operation(
         at,
         2,
-        "replicas",
+        Event.REPLICAS,
         OperationKind.READ_LATEST,
         ClientOutcome.OK,
         "w1",
@@ -283,11 +286,11 @@ public final class EvidenceBuilder {
   }
 
   public EvidenceBuilder session(long atMs, String session, String servedBy) {
-    return add(new Event.SessionOpened(atMs * MS, session, "primary", Optional.of(servedBy)));
+    return add(new Event.SessionOpened(atMs * MS, session, Event.PRIMARY, Optional.of(servedBy)));
   }
 
   public EvidenceBuilder sessionClosed(long atMs, String session) {
-    return add(new Event.SessionClosed(atMs * MS, session, "primary", "57P01"));
+    return add(new Event.SessionClosed(atMs * MS, session, Event.PRIMARY, "57P01"));
   }
 
   public EvidenceBuilder rows(long atMs, String node, String writer, Range... present) {

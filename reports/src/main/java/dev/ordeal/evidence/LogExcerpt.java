@@ -60,7 +60,7 @@ public final class LogExcerpt {
               .map(LogExcerpt::message)
               .toList());
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + log, e);
+      throw new UncheckedIOException("could not read " + log, e);
     }
   }
 
@@ -79,8 +79,8 @@ public final class LogExcerpt {
 
   /** The line without the engine's instant, since components log their own. */
   private static String message(String line) {
-    String words = line.substring(line.indexOf(' ') + 1);
-    return words.length() <= WIDTH ? words : words.substring(0, WIDTH) + "…";
+    String message = line.substring(line.indexOf(' ') + 1);
+    return message.length() <= WIDTH ? message : message.substring(0, WIDTH) + "…";
   }
 
   private static List<String> shortened(List<String> lines) {
@@ -95,13 +95,13 @@ public final class LogExcerpt {
         kept.add(lines.get(i));
       }
       if (i == indexes.getFirst() && indexes.size() > 2) {
-        kept.add("  (%d like it until the last)".formatted(indexes.size() - 2));
+        kept.add("  (%d similar lines omitted)".formatted(indexes.size() - 2));
       }
     }
     int omitted = kept.size() - FIRST_LINES - LAST_LINES;
     if (omitted > 1) {
       kept.subList(FIRST_LINES, FIRST_LINES + omitted).clear();
-      kept.add(FIRST_LINES, "  (" + omitted + " lines left out)");
+      kept.add(FIRST_LINES, "  (" + omitted + " lines omitted)");
     }
     return List.copyOf(kept);
   }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  *     replication
  * @param agentTiming {@code ttl}, {@code loop_wait}, {@code retry_timeout}, in seconds
  * @param versions of server, agent, store and proxy, and the image digests
- * @param machine processors, memory, kernel, engine
+ * @param machine CPUs, memory, kernel, engine
  * @param environmentFile the absolute path of the environment file, if the environment was a copy
  *     of the user's compose file: only from there is that file found again
  */

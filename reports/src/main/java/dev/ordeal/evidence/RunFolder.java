@@ -18,7 +18,7 @@ public record RunFolder(Path path) {
   /** How the run was judged at its end; older runs have none. */
   public static final String VERDICT = "verdict.json";
 
-  /** The run for people; made from the evidence, and no part of it. */
+  /** The HTML page of the run; generated from the evidence, and not part of it. */
   public static final String PAGE = "page.html";
 
   public Path events() {
@@ -43,18 +43,19 @@ public record RunFolder(Path path) {
    */
   public Evidence read() {
     if (!Files.isRegularFile(description())) {
-      throw new UnreadableEvidence(path + ":1:1: not a run folder: it has no run.json");
+      throw new UnreadableEvidence(
+          path + ":1:1: not a run folder: it has no run.json; specify the folder of one run");
     }
-    try {
-      RunDescription run = EventCodec.run(description());
-      String text =
-          Files.exists(events())
-              ? new String(Files.readAllBytes(events()), StandardCharsets.UTF_8)
-              : "";
-      return new Evidence(run, events(text));
-    } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + path, error);
-    }
+    return reading(
+        path,
+        () -> {
+          RunDescription run = EventCodec.run(description());
+          String text =
+              Files.exists(events())
+                  ? new String(Files.readAllBytes(events()), StandardCharsets.UTF_8)
+                  : "";
+          return new Evidence(run, events(text));
+        });
   }
 
   /**
@@ -62,25 +63,17 @@ public record RunFolder(Path path) {
    * checksums.
    */
   public List<String> changes() {
-    try {
-      List<Path> files = new ArrayList<>(List.of(description(), events()));
-      Path verdict = path.resolve(VERDICT);
-      if (Files.exists(verdict)) {
-        files.add(verdict);
-      }
-      return Checksums.changed(path, files);
-    } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + path, error);
+    List<Path> files = new ArrayList<>(List.of(description(), events()));
+    Path verdict = path.resolve(VERDICT);
+    if (Files.exists(verdict)) {
+      files.add(verdict);
     }
+    return reading(path, () -> Checksums.changed(path, files));
   }
 
   /** As {@link #changes}, for all files of the run: logs and copies too. */
   public List<String> changesOfAllFiles() {
-    try {
-      return Checksums.changed(path, Checksums.files(path));
-    } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + path, error);
-    }
+    return reading(path, () -> Checksums.changed(path, Checksums.files(path)));
   }
 
   /** Writes the checksums of all files, which a killed run lacks. */
@@ -88,7 +81,7 @@ public record RunFolder(Path path) {
     try {
       Checksums.write(path);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write in " + path, error);
+      throw new UncheckedIOException("could not write the checksums in " + path, error);
     }
   }
 
@@ -99,20 +92,29 @@ public record RunFolder(Path path) {
       Files.writeString(file, text);
       Checksums.add(path, file);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write " + file, error);
+      throw new UncheckedIOException("could not write " + file, error);
     }
   }
 
   /**
-   * The hash of {@code SHA256SUMS}, which stands for all files of the run; empty if the run was
-   * killed.
+   * The hash of {@code SHA256SUMS}, which covers all files of the run; empty if the run was killed.
    */
   public Optional<String> sha256() {
     Path sums = path.resolve(Checksums.FILE);
+    return Files.isRegularFile(sums)
+        ? Optional.of(reading(sums, () -> Sha256.of(sums)))
+        : Optional.empty();
+  }
+
+  private interface Read<T> {
+    T get() throws IOException;
+  }
+
+  private static <T> T reading(Path file, Read<T> read) {
     try {
-      return Files.isRegularFile(sums) ? Optional.of(Sha256.of(sums)) : Optional.empty();
+      return read.get();
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + sums, error);
+      throw new UncheckedIOException("could not read " + file, error);
     }
   }
 
@@ -131,7 +133,8 @@ public record RunFolder(Path path) {
     }
     if (from < text.length()) {
       long lastNs = events.isEmpty() ? 0 : events.getLast().atNs();
-      events.add(new Event.RunEnded(lastNs, false, "line " + number + " is incomplete"));
+      events.add(
+          new Event.RunEnded(lastNs, false, "line " + number + " of events.jsonl is incomplete"));
     }
     return events;
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.evidence;
 
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
@@ -46,7 +46,7 @@ public final class RunWriter implements Recorder, AutoCloseable {
       Files.writeString(path.resolve(Path.of(run.scenarioFile()).getFileName()), scenarioText);
       return writer;
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot create a run in " + path, error);
+      throw new UncheckedIOException("could not create the run folder " + path, error);
     }
   }
 
@@ -60,15 +60,10 @@ public final class RunWriter implements Recorder, AutoCloseable {
    */
   public void describe(RunDescription run) {
     try {
-      Path draft = folder.path().resolve("run.json.draft");
-      Files.writeString(draft, EventCodec.run(run));
-      Files.move(
-          draft,
-          folder.description(),
-          StandardCopyOption.ATOMIC_MOVE,
-          StandardCopyOption.REPLACE_EXISTING);
+      byte[] json = EventCodec.run(run).getBytes(StandardCharsets.UTF_8);
+      AtomicFile.writeWithoutFsync(folder.description(), json, null);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot write " + folder.description(), error);
+      throw new UncheckedIOException("could not write " + folder.description(), error);
     }
   }
 
@@ -79,7 +74,7 @@ public final class RunWriter implements Recorder, AutoCloseable {
       try {
         events.write(line);
       } catch (IOException error) {
-        throw new UncheckedIOException("cannot write " + folder.events(), error);
+        throw new UncheckedIOException("could not write " + folder.events(), error);
       }
     }
   }
@@ -96,7 +91,7 @@ public final class RunWriter implements Recorder, AutoCloseable {
       events.close();
       Checksums.write(folder.path());
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot end the run in " + folder.path(), error);
+      throw new UncheckedIOException("could not finish the run folder " + folder.path(), error);
     }
   }
 }

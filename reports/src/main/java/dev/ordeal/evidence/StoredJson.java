@@ -52,31 +52,32 @@ public final class StoredJson {
   public static <T> T read(Path file, JsonMapper mapper, Class<T> type, int newest) {
     String text = text(file);
     if (text.isBlank()) {
-      throw unreadable(file, null, "it is empty", null);
+      throw unreadable(file, null, "the file is empty; restore it from a copy", null);
     }
     try {
       JsonNode root = mapper.readTree(text);
       if (!root.isObject()) {
-        throw unreadable(file, null, "it contains no JSON object", null);
+        throw unreadable(
+            file, null, "the file does not contain a JSON object; restore it from a copy", null);
       }
       int version = root.path(VERSION).asInt(1);
       if (version > newest) {
         throw unreadable(
             file,
             null,
-            "it has version %d; this release of Ordeal reads files up to %d"
+            "the file has format version %d, but this release reads only up to %d; upgrade Ordeal"
                 .formatted(version, newest),
             null);
       }
       // Parses the text again, since errors from a tree have no position.
       return mapper.readValue(text, type);
     } catch (JacksonException error) {
-      throw unreadable(file, error.getLocation(), "it is damaged: " + words(error), error);
+      throw unreadable(file, error.getLocation(), "the file is damaged: " + describe(error), error);
     }
   }
 
   /** The message of {@code error} without the parser's description of the position. */
-  static String words(JacksonException error) {
+  static String describe(JacksonException error) {
     String field =
         error.getPath().stream()
             .map(JacksonException.Reference::getPropertyName)
@@ -88,17 +89,17 @@ public final class StoredJson {
             .findFirst()
             .orElse("not valid JSON")
             .replaceFirst(" \\(start marker at .*", "")
-        : "`" + field + "` is missing, unknown or of the wrong kind";
+        : "`" + field + "` is missing, unknown or of the wrong type";
   }
 
   private static UnreadableEvidence unreadable(
       Path file,
       @Nullable TokenStreamLocation place,
-      String words,
+      String message,
       @Nullable JacksonException cause) {
     int line = place == null ? 1 : Math.max(1, place.getLineNr());
     int column = place == null ? 1 : Math.max(1, place.getColumnNr());
-    return new UnreadableEvidence("%s:%d:%d: %s".formatted(file, line, column, words), cause);
+    return new UnreadableEvidence("%s:%d:%d: %s".formatted(file, line, column, message), cause);
   }
 
   /** Invalid UTF-8 is replaced; outside strings that makes the JSON invalid. */
@@ -106,7 +107,7 @@ public final class StoredJson {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + file, error);
+      throw new UncheckedIOException("could not read " + file, error);
     }
   }
 }

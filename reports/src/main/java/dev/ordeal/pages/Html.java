@@ -4,9 +4,13 @@ package dev.ordeal.pages;
 public final class Html {
   private Html() {}
 
-  /** {@code text} as it is, in an element or a quoted attribute. */
+  /** Escapes {@code text} for an element or a quoted attribute. */
   public static String text(String text) {
-    return Markup.escaped(text);
+    return Markup.readable(text)
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;");
   }
 
   /** An element with text and nothing else in it. */

@@ -18,20 +18,6 @@ public final class Markup {
     return UNSAFE.matcher(document).replaceAll(found -> escape(found.group().charAt(0)));
   }
 
-  /** {@code text} as an HTML paragraph that shows it literally. */
-  public static String paragraph(String text) {
-    return "<p>" + escaped(text) + "</p>";
-  }
-
-  /** {@code text} as it is, in an element or a quoted attribute. */
-  static String escaped(String text) {
-    return readable(text)
-        .replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
-  }
-
   private static String escape(char character) {
     // A backslash must be escaped in a regular expression's replacement.
     return (character < 0x100 ? "\\\\x%02x" : "\\\\u%04x").formatted((int) character);

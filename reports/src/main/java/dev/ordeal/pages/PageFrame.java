@@ -1,14 +1,14 @@
 package dev.ordeal.pages;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordeal.evidence.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Properties;
 import tools.jackson.core.JsonGenerator;
@@ -47,7 +47,7 @@ public final class PageFrame {
   /**
    * A page with a script that may use D3.
    *
-   * @param data for the script, in the element {@code data}; its texts may be any
+   * @param data for the script, in the element {@code data}; may contain untrusted text
    */
   public static String of(String title, String styles, String body, String script, Object data) {
     String all = library() + "\n" + script;
@@ -93,7 +93,7 @@ public final class PageFrame {
         open(PageFrame.class, "/META-INF/maven/org.webjars.npm/d3/pom.properties")) {
       release.load(in);
     } catch (IOException error) {
-      throw new UncheckedIOException("cannot read the release of D3", error);
+      throw new UncheckedIOException("could not read the version of the D3 library", error);
     }
     return resource(
         PageFrame.class,
@@ -115,13 +115,8 @@ public final class PageFrame {
   }
 
   private static String sha256(String script) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
-      return Base64.getEncoder().encodeToString(hash);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    String digits = Sha256.of(script.getBytes(StandardCharsets.UTF_8));
+    return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(digits));
   }
 
   /** Makes control characters in texts visible, as in the rest of the page. */

@@ -148,7 +148,7 @@ class AllureWriterTest {
             "logs/etcd1.log",
             "logs/node1/agent.log");
     assertThat(attached(result, "timeline"))
-        .contains("<svg", "power-off node1", ">writes promised back<");
+        .contains("<svg", "power-off node1", ">promised outage limit<");
     assertThat(attached(result, "verdicts"))
         .contains(
             "overall: held",

@@ -94,7 +94,7 @@ class CertificateTest {
     assertThat(changes(page.replace("1 of 2 promises not shown", "2 of 2 promises shown")))
         .singleElement()
         .asString()
-        .contains("the page does not show what its signed data says: `", "2 of 2 promises shown")
+        .contains("the page does not match its signed data: found `", "2 of 2 promises shown")
         .matches("(?s)\\S+/certificate:\\d\\d+:\\d+: .*");
   }
 
@@ -111,7 +111,7 @@ class CertificateTest {
     assertThat(changes(forged.json()))
         .singleElement()
         .asString()
-        .contains("its data was changed: the signature does not fit it");
+        .contains("data was changed: it does not match the signature");
   }
 
   @Test
@@ -121,7 +121,10 @@ class CertificateTest {
     assertThat(changes(page))
         .singleElement()
         .asString()
-        .contains("signed with another key", other.publicKey().fingerprint(), "yours is 06e3fd8f");
+        .contains(
+            "signed with another key",
+            other.publicKey().fingerprint(),
+            "the key that you gave has 06e3fd8f");
     StoredCertificate stored = read(page);
     assertThat(stored.keyInside(other.publicKey().fingerprint()).fingerprint())
         .isEqualTo(other.publicKey().fingerprint());
@@ -206,17 +209,56 @@ class CertificateTest {
             "2/certificate.html",
             "2/certificate.json",
             "3/certificate.html",
-            "3/certificate.json")) {
+            "3/certificate.json",
+            "4/certificate.html",
+            "4/certificate.json")) {
       Path sample =
           Path.of(
               Objects.requireNonNull(getClass().getResource("/formats/certificate-" + form))
                   .toURI());
       StoredCertificate stored = StoredCertificate.read(sample);
       assertThat(stored.changes(key.publicKey()))
-          .as("whoever changes what the page looks like has to raise CertificatePage.FORMAT")
+          .as("a change of the page must raise CertificatePage.FORMAT")
           .isEmpty();
       assertThat(stored.certification().trials()).hasSize(3);
     }
+  }
+
+  /** {@code verify --page} wrote the sample in format 4, for a certificate of format 1. */
+  @Test
+  void a_page_that_was_written_later_in_format_4_is_genuine_until_it_is_edited() throws Exception {
+    String page =
+        Files.readString(
+            Path.of(
+                Objects.requireNonNull(
+                        getClass().getResource("/formats/later-page-4/certificate.html"))
+                    .toURI()));
+    Optional<List<Certification.Objective>> derived =
+        Optional.of(read(page).certification().objectives());
+    assertThat(read(page).changes(key.publicKey(), () -> derived)).isEmpty();
+    assertThat(read(page.replace("played in", "run in")).changes(key.publicKey(), () -> derived))
+        .singleElement()
+        .asString()
+        .contains("the page was changed after it was signed");
+  }
+
+  /** The hashes are those of pages that the code of format 4 wrote. */
+  @Test
+  void pages_of_format_4_are_reproduced_exactly() {
+    var error = Optional.of(new InstrumentError(Instant.EPOCH, 20, -2.9, 0.015));
+    assertThat(
+            List.of(
+                Certifications.of(2),
+                Certifications.of(42),
+                Certifications.withPromises(14),
+                Certifications.measuredWith(error)))
+        .map(certification -> Format4Page.of(CertificatePage.of(certification, key.publicKey())))
+        .map(page -> CertificatePage.hash(page).sha256())
+        .containsExactly(
+            "9abf0f86e27e903a9f6c98199018b9e8cd7aef46b33efac8cf9db5acc692d645",
+            "0ca188fe73eceebd74bce04da2422ebc103b4648b984c0d09fb615da60f00975",
+            "5975cc73be6ed479d879c88eec9f43ae5f7520eb984ff983ac87c07d509f89f3",
+            "c024a9543613e8178e429afa36f0ff5db02b9c827f8c8c6c872245ab34c7cdf6");
   }
 
   /** An auditor who has only the print finds everything on its first page. */
@@ -246,7 +288,8 @@ class CertificateTest {
             Optional.of(new InstrumentError(Instant.EPOCH, 20, -2.9, 0.015)))) {
       String page = SignedCertificate.of(Certifications.measuredWith(instrument), key).page();
       assertThat(page.substring(0, page.indexOf("</header>")))
-          .contains("That the times are exact: no measuring error within its tolerance is known.");
+          .contains(
+              "That the times are exact: the measuring error is unknown or exceeds its tolerance.");
     }
   }
 
@@ -259,7 +302,7 @@ class CertificateTest {
         .contains("they may be off by 28 ms. No result depends on it: each time is at least ");
     assertThat(page)
         .contains("15 ms are tolerated, but no result depends on the difference")
-        .doesNotContain("NOT good enough");
+        .doesNotContain("NOT accurate enough");
   }
 
   @Test
@@ -295,7 +338,7 @@ class CertificateTest {
     assertThat(changes("<html></html>").getFirst()).contains("holds no signed data");
     assertThat(changes("nothing").getFirst()).contains("damaged");
     String other = Envelope.signed("{\"predicateType\":\"x\"}".getBytes(UTF_8), key).json();
-    assertThat(changes(other).getFirst()).contains("no certificate of Ordeal");
+    assertThat(changes(other).getFirst()).contains("not an Ordeal certificate");
     assertThatThrownBy(() -> StoredCertificate.read(folder.resolve("none.html")))
         .hasMessageContaining("there is no such file");
   }
@@ -305,7 +348,7 @@ class CertificateTest {
     Envelope good = Envelope.read(SignedCertificate.of(Certifications.of(2), key).data(), "data");
     String newer = new String(good.payloadBytes(), UTF_8).replace("{\"schema\":2", "{\"schema\":3");
     assertThat(changes(Envelope.signed(newer.getBytes(UTF_8), key).json()).getFirst())
-        .contains("it is of version 3, this Ordeal knows them up to 2");
+        .contains("has format version 3, but this release reads only up to 2");
   }
 
   @Test
@@ -315,7 +358,7 @@ class CertificateTest {
     assertThat(changes(Envelope.signed(passed.getBytes(UTF_8), key).json()))
         .singleElement()
         .asString()
-        .contains("its overall result does not follow");
+        .contains("the overall result does not follow");
   }
 
   /** The image of the reference agent contains Patroni too. */

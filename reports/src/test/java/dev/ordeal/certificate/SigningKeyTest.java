@@ -45,7 +45,7 @@ class SigningKeyTest {
       Path file = place.resolve("key.pem");
       assertThatThrownBy(() -> SigningKey.at(file))
           .isInstanceOf(UnreadableEvidence.class)
-          .hasMessageContaining("no private key is made in");
+          .hasMessageContaining("cannot create a private key in");
       assertThat(file).doesNotExist();
     }
   }

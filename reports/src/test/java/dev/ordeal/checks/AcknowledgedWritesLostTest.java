@@ -54,7 +54,7 @@ class AcknowledgedWritesLostTest {
                     List.of(new Range(0, 20_000)),
                     List.of(77L),
                     true)),
-        "1 duplicate rows of w1, the first with number 77");
+        "1 duplicate rows of writer w1; the first is row 77");
     Runs.fails(
         NONE,
         Runs.withoutRows()
@@ -66,7 +66,7 @@ class AcknowledgedWritesLostTest {
                     List.of(new Range(0, 20_000)),
                     List.of(),
                     false)),
-        "in another order");
+        "in a different order");
   }
 
   @Test
@@ -85,12 +85,12 @@ class AcknowledgedWritesLostTest {
                 "",
                 0,
                 "s"),
-        "number 18001 of w1");
+        "row 18001 of writer w1");
   }
 
   @Test
   void missing_final_rows_are_inconclusive() {
-    Runs.cannotSay(NONE, Runs.withoutRows(), "rows of w1 on node2 were not read");
+    Runs.cannotSay(NONE, Runs.withoutRows(), "rows of writer w1 on node2 were not read");
   }
 
   @Test

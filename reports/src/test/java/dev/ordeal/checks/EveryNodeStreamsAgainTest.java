@@ -25,20 +25,20 @@ class EveryNodeStreamsAgainTest {
 
   @Test
   void a_node_that_streams_late_fails() {
-    Runs.fails(within(500), Runs.failover(), "node1 streamed on timeline 2 only 1.002 s");
+    Runs.fails(within(500), Runs.failover(), "node1 resumed streaming on timeline 2 only 1.002 s");
     assertThat(Runs.witnessNodes(within(500), Runs.failover())).containsExactly("node1");
   }
 
   @Test
   void a_node_on_an_old_timeline_fails() {
     var run = Runs.failover().server("node3", 19_950, 19_951, "REPLICA", 1, true);
-    Runs.fails(within(2_000), run, "node3 did not stream on timeline 2");
-    Runs.cannotSay(within(60_000), run, "did not stream yet");
+    Runs.fails(within(2_000), run, "node3 was still not streaming on timeline 2");
+    Runs.cannotSay(within(60_000), run, "was not streaming yet");
   }
 
   @Test
   void a_node_that_receives_without_replaying_fails() {
-    Runs.fails(within(2_000), behind("0/2FFFFFF"), "node2 did not stream on timeline 1");
+    Runs.fails(within(2_000), behind("0/2FFFFFF"), "node2 was still not streaming on timeline 1");
     Runs.passes(within(2_000), behind("0/3000000"));
   }
 
@@ -117,7 +117,7 @@ class EveryNodeStreamsAgainTest {
               Optional.of("0/3000000"),
               Optional.empty()));
     }
-    Runs.cannotSay(within(2_000), run, "did not check whether node4 streams");
+    Runs.cannotSay(within(2_000), run, "does not record whether node4 was streaming");
   }
 
   @Test

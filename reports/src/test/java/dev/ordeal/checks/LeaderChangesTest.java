@@ -39,7 +39,7 @@ class LeaderChangesTest {
   void too_few_changes_fail() {
     Check once = new LeaderChanges(1, 1);
     Runs.passes(once, changing());
-    Runs.fails(once, started().ended(20_000), "0 times; the promise is at least 1");
+    Runs.fails(once, started().ended(20_000), "0 times; the promise requires at least 1");
     Runs.cannotSay(once, Runs.withoutWatch(), "not watched");
   }
 

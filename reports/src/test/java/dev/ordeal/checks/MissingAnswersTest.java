@@ -129,7 +129,7 @@ class MissingAnswersTest {
   void a_refused_connection_shows_that_a_node_does_not_stream() {
     var run = Runs.unanswered(streamingExcept(7_000, 7_100), "node3", 7_000, 7_100, Reach.REFUSED);
 
-    Runs.fails(streamsWithin(2), run, "node3 streamed on timeline 1 only");
+    Runs.fails(streamsWithin(2), run, "node3 resumed streaming on timeline 1 only");
   }
 
   @Test
@@ -182,7 +182,7 @@ class MissingAnswersTest {
   void connections_to_an_unknown_node_do_not_make_the_shares_unequal() {
     var run = watched().readSessions(40, "node2", 10, 50).readSessions(40, "", 10, 50);
 
-    Runs.cannotSay(new ReadsBalanced(0.1), run, "unknown for 40 connections");
+    Runs.cannotSay(new ReadsBalanced(0.1), run, "unknown which node served 40 of the connections");
   }
 
   @Test

@@ -27,7 +27,7 @@ class ReadsBalancedTest {
         TENTH,
         run().readSessions(20, "node3", 10, 50),
         "node2 got 66.667 % of 60 connections",
-        "not 50 %");
+        "an equal share is 50 %");
   }
 
   @Test

@@ -59,7 +59,7 @@ class ReadsMisroutedTest {
     Runs.cannotSay(
         NONE,
         run().replicaStatus("node2", 0, 4_000, 200).reads("", 2_000, 2_010, 10),
-        "unknown for 1 reads");
+        "unknown which node served 1 of the reads");
   }
 
   @Test

@@ -60,7 +60,7 @@ class RegistersLinearizableTest {
                 "node2",
                 1,
                 "s2");
-    Runs.fails(CHECK, run, "register read of 12", "on node2", "from 0.400 s to 0.405 s");
+    Runs.fails(CHECK, run, "register read of value 12", "on node2", "from 0.400 s to 0.405 s");
     assertThat(Runs.witnessNodes(CHECK, run)).containsExactly("node2");
   }
 
@@ -74,7 +74,7 @@ class RegistersLinearizableTest {
     var run = operation(run(), 400, OperationKind.REGISTER_WRITE, ClientOutcome.INDEFINITE, 77);
     operation(run, 410, OperationKind.REGISTER_READ, ClientOutcome.OK, 77);
     operation(run, 420, OperationKind.REGISTER_READ, ClientOutcome.OK, 30);
-    Runs.fails(CHECK, run, "register read of 30");
+    Runs.fails(CHECK, run, "register read of value 30");
     Runs.passes(
         new RegistersLinearizable(
             Duration.ofSeconds(10), RegistersLinearizable.UnacknowledgedReads.IGNORED),
@@ -89,7 +89,7 @@ class RegistersLinearizableTest {
         new RegistersLinearizable(
             Duration.ofSeconds(10), RegistersLinearizable.UnacknowledgedReads.IGNORED),
         run,
-        "register read of 30");
+        "register read of value 30");
   }
 
   @Test

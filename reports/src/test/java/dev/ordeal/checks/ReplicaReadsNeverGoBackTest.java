@@ -34,7 +34,7 @@ class ReplicaReadsNeverGoBackTest {
                 "node3",
                 1,
                 "r-node2");
-    Runs.fails(CHECK, run, "read row 990 of w1", "the older row 500 on node3");
+    Runs.fails(CHECK, run, "read row 990 of writer w1", "the older row 500 on node3");
     assertThat(Runs.witnessNodes(CHECK, run)).containsExactly("node3");
   }
 

@@ -44,7 +44,7 @@ class WritesMisroutedTest {
         Runs.failover()
             .operation(
                 17_000, 2, "primary", OperationKind.APPEND, ClientOutcome.OK, "w1", 1, "", 0, "s"),
-        "unknown for 1 acknowledged writes");
+        "unknown which node served 1 of the acknowledged writes");
   }
 
   @Test

@@ -38,7 +38,7 @@ class WritesOutTest {
             .failing(5_000, 8_000, 10, ClientOutcome.DEFINITE)
             .appends("node1", 8_000, 9_000, 10, 1)
             .ended(9_000);
-    Runs.fails(atMost(1_000), crash, "until node1 took writes again; the promise allows 1 s");
+    Runs.fails(atMost(1_000), crash, "until node1 accepted writes again; the promise allows 1 s");
   }
 
   @Test
@@ -167,7 +167,7 @@ class WritesOutTest {
             .appends("node1", 0, 5_000, 10, 1)
             .failing(5_000, 9_000, 10, ClientOutcome.DEFINITE)
             .ended(9_000);
-    Runs.fails(atMost(3_000), run, "to 8.990 s, the end of the run");
+    Runs.fails(atMost(3_000), run, "to 8.990 s, when the run ended");
     Runs.cannotSay(atMost(5_000), run, "full length is unknown");
   }
 
@@ -205,7 +205,7 @@ class WritesOutTest {
     Runs.fails(afterLeading(800), earlyFailure(), "3.71 s");
     Runs.passes(afterLeading(1_000), earlyFailure());
     assertThat(afterLeading(1_000).judge(earlyFailure().build()).words())
-        .contains("do not count, as node2 failed after leading for 800 ms");
+        .contains("does not count, because node2 failed after only 800 ms as the leader");
     Run run = Run.of(earlyFailure().build());
     assertThat(WritesOut.outage(List.of(afterLeading(1_000)), run))
         .as("the one that pages show")

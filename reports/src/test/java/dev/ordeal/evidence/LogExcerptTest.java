@@ -42,7 +42,7 @@ class LogExcerptTest {
     assertThat(excerpt(20, 25))
         .containsExactly(
             "20.1 [7] FATAL:  shutting down",
-            "  (1 like it until the last)",
+            "  (1 similar lines omitted)",
             "something else",
             "22.3 [9] FATAL:  shutting down",
             "something else");
@@ -58,7 +58,7 @@ class LogExcerptTest {
     assertThat(excerpt(20, 25))
         .hasSize(LogExcerpt.FIRST_LINES + 1 + LogExcerpt.LAST_LINES)
         .startsWith("x", "xx")
-        .contains("  (140 lines left out)")
+        .contains("  (140 lines omitted)")
         .endsWith("x".repeat(199), "x".repeat(200));
   }
 

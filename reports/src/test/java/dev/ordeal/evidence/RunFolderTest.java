@@ -79,7 +79,7 @@ class RunFolderTest {
     assertThatThrownBy(written::read)
         .isInstanceOf(UnreadableEvidence.class)
         .hasMessageStartingWith(written.description() + ":10:")
-        .hasMessageContaining("it is damaged")
+        .hasMessageContaining("the file is damaged")
         .hasMessageNotContaining("\n");
     Files.writeString(written.description(), text.replace("\"seed\" : 7", "\"seed\" : \"x\""));
     assertThatThrownBy(written::read)
@@ -102,10 +102,10 @@ class RunFolderTest {
     Files.writeString(written.events(), events.replace("INDEFINITE", "OK").replace("node1", "n"));
     assertThat(written.changes())
         .singleElement(InstanceOfAssertFactories.STRING)
-        .startsWith(written.events() + ":1:1: it was changed after the run");
+        .startsWith(written.events() + ":1:1: the file was changed after the run");
     Files.delete(written.events());
     assertThat(written.changes())
-        .containsExactly(written.events() + ":1:1: it was deleted after the run");
+        .containsExactly(written.events() + ":1:1: the file was deleted after the run");
   }
 
   @Test
@@ -130,7 +130,8 @@ class RunFolderTest {
     assertThat(written.changesOfAllFiles())
         .isEqualTo(written.changes())
         .singleElement(InstanceOfAssertFactories.STRING)
-        .startsWith(written.path().resolve("verdict.json") + ":1:1: it was changed after the run");
+        .startsWith(
+            written.path().resolve("verdict.json") + ":1:1: the file was changed after the run");
   }
 
   @Test

@@ -39,7 +39,7 @@ class CurrentPageTest {
             Files.readString(signed.resolveSibling("certificate.json")).strip(),
             "shown in simulation",
             "not recorded",
-            "This page was made from it later");
+            "This page was generated from it later");
     Called verified = CertifiedSample.verify(page, key);
     assertThat(verified.exitCode()).as(verified.error()).isZero();
     assertThat(verified.output()).doesNotContain("written by another version");

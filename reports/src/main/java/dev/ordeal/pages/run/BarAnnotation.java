@@ -74,16 +74,16 @@ final class BarAnnotation extends AbstractXYAnnotation {
   private void drawLabel(Graphics2D graphics, Rectangle2D box, Rectangle2D area) {
     graphics.setFont(FONT.deriveFont((float) Math.min(11, box.getHeight())));
     var metrics = graphics.getFontMetrics();
-    double width = metrics.stringWidth(bar.words()) + 6;
+    double width = metrics.stringWidth(bar.text()) + 6;
     double base = box.getCenterY() + (metrics.getAscent() - metrics.getDescent()) / 2.0;
     if (width <= box.getWidth()) {
       graphics.setPaint(style.textColour());
-      graphics.drawString(bar.words(), (float) (box.getX() + 3), (float) base);
+      graphics.drawString(bar.text(), (float) (box.getX() + 3), (float) base);
     } else if (bar.kind() == Kind.FAULT || bar.kind() == Kind.OUT) {
       boolean roomAfter = box.getMaxX() + width < area.getMaxX();
       double x = roomAfter ? box.getMaxX() + 3 : box.getX() - width + 3;
       graphics.setPaint(Color.BLACK);
-      graphics.drawString(bar.words(), (float) x, (float) base);
+      graphics.drawString(bar.text(), (float) x, (float) base);
     }
   }
 }

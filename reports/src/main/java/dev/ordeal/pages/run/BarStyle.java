@@ -5,7 +5,7 @@ import java.awt.Color;
 /**
  * How the picture shows a state; colour-blind readers can tell the colours apart.
  *
- * @param legend its meaning; blank for states whose bars say it themselves
+ * @param legend its meaning; blank for states whose bars have their own label
  */
 record BarStyle(String legend, Color colour, Color textColour) {
   static BarStyle of(Stretch.Kind kind) {
@@ -13,14 +13,14 @@ record BarStyle(String legend, Color colour, Color textColour) {
       case SUCCEEDED -> onDark("writes acknowledged", 0x2F6DB5);
       case FAILED -> onLight("writes failed", 0xF0A830);
       case OUT -> onDark("longest write outage", 0xD9534F);
-      case PHASE -> onLight("its phases", 0xF3D1CF);
+      case PHASE -> onLight("outage phases", 0xF3D1CF);
       case FAULT, BROKEN -> onDark("fault, from request to healing", 0xB3261E);
-      case LEADS -> onDark("holds the leader key", 0x8E6BBF);
-      case COMMITS -> onDark("takes writes", 0x1B6E3C);
-      case PRIMARY -> onLight("could take writes, got none", 0x8CCB9B);
-      case REPLICA -> onLight("reports to be a replica", 0xB8CFE5);
+      case LEADER -> onDark("holds the leader key", 0x8E6BBF);
+      case COMMITS -> onDark("accepts writes", 0x1B6E3C);
+      case PRIMARY -> onLight("primary, no write observed", 0x8CCB9B);
+      case REPLICA -> onLight("replica", 0xB8CFE5);
       case ROUTES, ANSWERS -> onLight("", 0xE4EBF2);
-      case CLOSED -> onLight("turns clients away", 0xF3C6B8);
+      case CLOSED -> onLight("refuses connections", 0xF3C6B8);
       case SILENT -> onLight("no answer", 0xC9C9C9);
     };
   }

@@ -16,7 +16,7 @@ final class BrokenFigure {
     return why.cause()
         .filter(cause -> cause.outcome() == Outcome.FAIL && !cause.promise().equals("writes-out"))
         .map(cause -> cause.promise().equals("leaders-at-once") ? writers(run) : figure(cause))
-        .filter(words -> !words.isEmpty())
+        .filter(text -> !text.isEmpty())
         .map("<p class=\"figure\">%s</p>\n"::formatted)
         .orElse("");
   }
@@ -26,7 +26,8 @@ final class BrokenFigure {
     long length = WritersAtOnce.lengthNs(run);
     return length == 0
         ? ""
-        : Html.element("b", DurationText.of(length)) + " with two writers at once, none promised";
+        : Html.element("b", DurationText.of(length))
+            + " with two nodes accepting writes at once; the promise allows none";
   }
 
   private static String figure(Verdict cause) {
@@ -34,7 +35,7 @@ final class BrokenFigure {
         .map(figure ->
             "%s: %s, %s promised"
                 .formatted(
-                    Html.text(figure.name()),
+                    Html.text(figure.label()),
                     Html.element("b", figure.text()),
                     Html.text(cause.bound())))
         .orElse("");

@@ -27,7 +27,7 @@ final class ClientLanes {
   private static Lane writes(Run run) {
     double end = Math.max(1e-3, Stretch.seconds(run.endNs()));
     double[] edges = Intervals.edges(end, 0, 0, Timeline.writesPerSecond(run));
-    ClientRates writes = ClientRates.of(run.operations(), Timeline::isWrite, edges);
+    ClientRates writes = ClientRates.of(run.operations(), Run::isPrimaryWrite, edges);
     return new Lane(
         "writes",
         List.of(
@@ -36,12 +36,12 @@ final class ClientLanes {
   }
 
   private static Lane outage(Timeline.OutageTimes outage, Optional<Duration> limit) {
-    String words =
-        outage.words()
+    String text =
+        outage.length()
             + " without writes"
             + limit.map(most -> ", at most " + DurationText.of(most) + " promised").orElse("");
     List<List<Stretch>> rows = new ArrayList<>();
-    rows.add(List.of(new Stretch(outage.from(), outage.to(), Kind.OUT, words)));
+    rows.add(List.of(new Stretch(outage.from(), outage.to(), Kind.OUT, text)));
     if (!outage.phases().isEmpty()) {
       rows.add(
           outage.phases().stream()

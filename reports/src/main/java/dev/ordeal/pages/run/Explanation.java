@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The result of a run in plain words, from its verdicts and the phases of its outage.
+ * The result of a run in plain English, from its verdicts and the phases of its outage.
  *
  * @param headline {@code Held}, {@code Broken, as expected}
  * @param why one or two sentences
  * @param cause the verdict that {@code why} is about; empty if every promise held
  */
 record Explanation(Outcome outcome, String headline, String why, Optional<Verdict> cause) {
-  /** Shorter ones also come about without a fault. */
+  /** Shorter ones also occur without a fault. */
   private static final long LEAST_OUTAGE_NS = 100_000_000;
 
   private static final int LONGEST_SENTENCE = 260;
@@ -83,7 +83,7 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
               ? "No promise was judged."
               : unknown(causes.getFirst())
                   + firstSentence(causes.getFirst().words())
-                  + others("Also undecided: ", causes)
+                  + others("Also inconclusive: ", causes)
                   + (causes.size() < judged ? " " + held(judged - causes.size(), "other ") : "");
     };
   }
@@ -100,7 +100,7 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
   private static String unknown(Verdict verdict) {
     String broken = PromiseMeaning.broken(verdict.promise());
     return broken.isEmpty()
-        ? "Whether %s held is unknown. ".formatted(verdict.promise())
+        ? "It is unknown whether %s held. ".formatted(verdict.promise())
         : "It cannot be ruled out that %s. ".formatted(broken);
   }
 
@@ -111,14 +111,14 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
         : causes.stream()
             .skip(1)
             .limit(MOST_OTHERS)
-            .map(Explanation::inWords)
+            .map(Explanation::describe)
             .collect(
                 Collectors.joining(
                     "; ", " " + beginning, more > 0 ? "; and %d more.".formatted(more) : "."));
   }
 
   /** With the name of the promise, which readers look for in the scenario. */
-  private static String inWords(Verdict verdict) {
+  private static String describe(Verdict verdict) {
     String broken = PromiseMeaning.broken(verdict.promise());
     return broken.isEmpty() ? verdict.promise() : "%s (%s)".formatted(broken, verdict.promise());
   }
@@ -128,10 +128,10 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
       return " Writes were not interrupted.";
     }
     if (outage.ended() && outage.lengthNs() < LEAST_OUTAGE_NS) {
-      return " Clients could write all the time, with gaps of at most %s."
+      return " Clients could write throughout, with gaps of at most %s."
           .formatted(DurationText.of(outage.lengthNs()));
     }
-    return " Clients could not write for %s.".formatted(OutageBlock.words(outage))
+    return " Clients could not write for %s.".formatted(OutageBlock.length(outage))
         + longestPhase(outage, timing).orElse("");
   }
 
@@ -142,26 +142,26 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
         .max(Comparator.comparingLong(part -> part.toNs() - part.fromNs()))
         .filter(part -> (part.toNs() - part.fromNs()) * 2 >= outage.lengthNs())
         .map(part ->
-            " Most of that time, %s, passed until %s%s."
+            " Most of that time (%s) was spent waiting until %s%s."
                 .formatted(
                     DurationText.of(part.toNs() - part.fromNs()),
                     PhaseText.end(part.name()),
                     part.name().equals("detection") ? expiry(timing) : ""));
   }
 
-  /** Why the key of a leader that fell silent stays for a while. */
+  /** Explains why the key of an unresponsive leader remains for a while. */
   private static String expiry(Map<String, Double> timing) {
     return Optional.ofNullable(timing.get("ttl"))
         .map(ttl ->
-            ", where it expires %s after its last renewal"
+            "; the key expires %s after its last renewal"
                 .formatted(new Figure("", ttl, "s").text()))
         .orElse("");
   }
 
   /** The first sentence, or its beginning if it is long; the page has all of it further down. */
-  private static String firstSentence(String words) {
-    int end = words.indexOf(". ");
-    String sentence = end < 0 ? words : words.substring(0, end + 1);
+  private static String firstSentence(String text) {
+    int end = text.indexOf(". ");
+    String sentence = end < 0 ? text : text.substring(0, end + 1);
     if (sentence.length() <= LONGEST_SENTENCE) {
       return sentence;
     }

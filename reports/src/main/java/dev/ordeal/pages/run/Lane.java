@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A part of the environment over time.
  *
- * @param rows states that can be in force at the same time stand in rows of their own
+ * @param rows states that can be in force at the same time are in separate rows
  */
 record Lane(String name, List<List<Stretch>> rows) {
   Lane {

@@ -4,6 +4,7 @@ import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.names.Role;
 import dev.ordeal.pages.run.Stretch.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
 
 /** The lanes of a run below those of its clients: faults, proxies, nodes, store. */
 final class Lanes {
-  /** Members of the store are asked rarely while nothing happens. */
+  /** Members of the store are polled rarely while nothing happens. */
   private static final long STORE_GAP_NS = 4_000_000_000L;
 
   private final Run run;
@@ -29,8 +30,8 @@ final class Lanes {
   }
 
   /**
-   * @param spacing faults that begin within so many seconds stand in different rows, so that their
-   *     names have room where nobody can zoom
+   * @param spacing faults that begin within so many seconds are in different rows, so that their
+   *     names have room in a picture that cannot be zoomed
    */
   static List<Lane> of(Run run, double spacing) {
     var lanes = new Lanes(run);
@@ -42,14 +43,14 @@ final class Lanes {
     return all;
   }
 
-  /** Overlapping faults stand in different rows. */
+  /** Overlapping faults are in different rows. */
   private List<List<Stretch>> faults(double spacing) {
     List<List<Stretch>> rows = new ArrayList<>();
     for (FaultSpan fault : run.faults()) {
       long toNs =
           fault.healedNs().orElse(fault.failure().isPresent() ? fault.askedNs() : run.endNs());
-      String words = fault.words() + fault.failure().map(why -> " (failed)").orElse("");
-      Stretch bar = Stretch.of(fault.askedNs(), toNs, Kind.FAULT, words);
+      String text = fault.words() + fault.failure().map(why -> " (failed)").orElse("");
+      Stretch bar = Stretch.of(fault.askedNs(), toNs, Kind.FAULT, text);
       rows.stream()
           .filter(row -> row.getLast().to() <= bar.from())
           .filter(row -> row.getLast().from() + spacing <= bar.from())
@@ -64,18 +65,18 @@ final class Lanes {
   }
 
   private Lane node(String node) {
-    List<Stretch> leads =
+    List<Stretch> leaderKey =
         run.leaders().spans().stream()
             .filter(span -> span.node().equals(node))
-            .map(span -> Stretch.of(span.fromNs(), span.toNs(), Kind.LEADS, "leader key"))
+            .map(span -> Stretch.of(span.fromNs(), span.toNs(), Kind.LEADER, "leader key"))
             .toList();
     List<Stretch> commits =
         run.writeSpans().stream()
             .filter(span -> span.node().equals(node))
             .map(span ->
-                Stretch.of(span.firstSentNs(), span.lastAtNs(), Kind.COMMITS, "takes writes"))
+                Stretch.of(span.firstSentNs(), span.lastAtNs(), Kind.COMMITS, "accepts writes"))
             .toList();
-    return new Lane(node, List.of(leads, commits, roles(node)));
+    return new Lane(node, List.of(leaderKey, commits, roles(node)));
   }
 
   private List<Stretch> roles(String node) {
@@ -84,15 +85,17 @@ final class Lanes {
         .of(Event.ServerSample.class)
         .filter(sample -> sample.node().equals(node))
         .forEach(sample -> {
-          String role = sample.role().orElse("no role").toLowerCase(Locale.ROOT);
-          Kind kind = role.equals("primary") ? Kind.PRIMARY : Kind.REPLICA;
+          String role = sample.role().orElse("no role");
+          Kind kind = role.equalsIgnoreCase(Role.PRIMARY.name()) ? Kind.PRIMARY : Kind.REPLICA;
           boolean answered = sample.reach() == Reach.ANSWERED;
           boolean refused = sample.reach() == Reach.REFUSED;
           states.add(
               sample.sentNs(),
               sample.atNs(),
               answered ? kind : refused ? Kind.CLOSED : Kind.SILENT,
-              answered ? role : refused ? "refuses connections" : "no answer");
+              answered
+                  ? role.toLowerCase(Locale.ROOT)
+                  : refused ? "refuses connections" : "no answer");
         });
     return states.all();
   }
@@ -131,7 +134,7 @@ final class Lanes {
           atNs,
           atNs,
           up.isEmpty() ? Kind.CLOSED : Kind.ROUTES,
-          up.isEmpty() ? "writes go nowhere" : "writes to " + String.join(", ", up));
+          up.isEmpty() ? "no node for writes" : "routes writes to " + String.join(", ", up));
     }
   }
 
@@ -153,7 +156,7 @@ final class Lanes {
               probe.atNs(),
               silent.isEmpty() ? Kind.ANSWERS : Kind.SILENT,
               silent.isEmpty()
-                  ? "answers"
+                  ? "all members answer"
                   : silent.size() == members.size()
                       ? "no answer"
                       : "no answer from " + String.join(", ", silent));

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  * The lines of the logs, each at its time in the run. If they are too many for a page, those
  * closest to the turning points of the run are kept, and those of Toxiproxy last.
  *
- * @param omitted how many lines were left out
+ * @param omitted how many lines were omitted
  */
 record LogLines(List<Moment> lines, int omitted) {
-  /** The logs of Ordeal's own containers, which say nothing about the environment under test. */
+  /** The logs of Ordeal's own containers, which are not part of the environment under test. */
   static final List<String> OF_THE_HARNESS = List.of("ordeal-toxiproxy", "toxiproxy");
 
   private static final int MOST_CHARACTERS = 700_000;
@@ -62,21 +62,21 @@ record LogLines(List<Moment> lines, int omitted) {
       throws IOException {
     String source = logs.relativize(log).toString().replaceFirst("\\.log$", "");
     // Logs may contain any bytes; invalid UTF-8 is replaced.
-    String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+    String content = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
     double last = 0;
-    for (String line : text.lines().toList()) {
+    for (String line : content.lines().toList()) {
       int space = line.indexOf(' ');
       Optional<Double> time = time(space < 0 ? line : line.substring(0, space), start);
       last = time.orElse(last);
-      String words = time.isEmpty() ? line : space < 0 ? "" : line.substring(space + 1);
-      if (!words.isBlank()) {
-        all.add(new Moment(last, source, true, shortened(words)));
+      String text = time.isEmpty() ? line : space < 0 ? "" : line.substring(space + 1);
+      if (!text.isBlank()) {
+        all.add(new Moment(last, source, true, shortened(text)));
       }
     }
   }
 
-  private static String shortened(String words) {
-    return words.length() <= LONGEST_LINE ? words : words.substring(0, LONGEST_LINE) + "…";
+  private static String shortened(String text) {
+    return text.length() <= LONGEST_LINE ? text : text.substring(0, LONGEST_LINE) + "…";
   }
 
   /**
@@ -105,7 +105,7 @@ record LogLines(List<Moment> lines, int omitted) {
     int kept = 0;
     int characters = 0;
     for (Moment line : byDistance) {
-      characters += line.words().length() + OVERHEAD;
+      characters += line.text().length() + OVERHEAD;
       if (characters > MOST_CHARACTERS) {
         break;
       }

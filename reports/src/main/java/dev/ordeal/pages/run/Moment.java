@@ -11,5 +11,5 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param logged whether it is a line of a log
  */
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-@JsonPropertyOrder({"at", "source", "logged", "words"})
-record Moment(double at, String source, boolean logged, String words) {}
+@JsonPropertyOrder({"at", "source", "logged", "text"})
+record Moment(double at, String source, boolean logged, String text) {}

@@ -2,7 +2,7 @@ package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.FaultMarkText;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.TargetWords;
+import dev.ordeal.analysis.TargetText;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
@@ -33,8 +33,8 @@ final class Moments {
     for (Lane lane : lanes) {
       for (List<Stretch> row : lane.rows()) {
         for (Stretch state : row) {
-          if (state.kind() != Stretch.Kind.FAULT && state.kind() != Stretch.Kind.LEADS) {
-            moments.add(new Moment(state.from(), lane.name(), false, state.words()));
+          if (state.kind() != Stretch.Kind.FAULT && state.kind() != Stretch.Kind.LEADER) {
+            moments.add(new Moment(state.from(), lane.name(), false, state.text()));
           }
         }
       }
@@ -54,27 +54,32 @@ final class Moments {
       case Event.StepEnded step ->
           step.done()
               ? Optional.empty()
-              : of(event, "run", "step %d not done: %s".formatted(step.index() + 1, step.words()));
+              : of(
+                  event,
+                  "run",
+                  "step %d did not complete: %s".formatted(step.index() + 1, step.words()));
       case Event.FaultMarked fault ->
-          fault.mark() == FaultMark.ASKED ? Optional.empty() : of(event, "faults", words(fault));
+          fault.mark() == FaultMark.ASKED ? Optional.empty() : of(event, "faults", describe(fault));
       case Event.LeaderKeyChanged key ->
           of(
               event,
               "store",
-              key.leader().map(node -> node + " took the leader key").orElse("leader key free"));
+              key.leader()
+                  .map(node -> node + " acquired the leader key")
+                  .orElse("leader key released or expired"));
       case Event.Note note -> of(event, "run", note.words());
       case Event.RunEnded ended ->
-          of(event, "run", ended.completed() ? "end" : "cut short: " + ended.reason());
+          of(event, "run", ended.completed() ? "run finished" : "cut short: " + ended.reason());
       default -> Optional.empty();
     };
   }
 
-  private static Optional<Moment> of(Event event, String source, String words) {
-    return Optional.of(new Moment(Stretch.seconds(event.atNs()), source, false, words));
+  private static Optional<Moment> of(Event event, String source, String text) {
+    return Optional.of(new Moment(Stretch.seconds(event.atNs()), source, false, text));
   }
 
-  private static String words(Event.FaultMarked fault) {
-    String targets = fault.targets().isEmpty() ? "" : " of " + TargetWords.brief(fault.targets());
+  private static String describe(Event.FaultMarked fault) {
+    String targets = fault.targets().isEmpty() ? "" : " of " + TargetText.brief(fault.targets());
     String details = fault.words().isEmpty() ? "" : ": " + fault.words().strip();
     return fault.fault() + targets + " " + FaultMarkText.of(fault.mark()) + details;
   }
@@ -85,11 +90,11 @@ final class Moments {
     for (Event.ClientOperation operation : run.operations()) {
       if (operation.outcome() != ClientOutcome.OK) {
         String what =
-            "%s through %s failed: %s"
+            "%s via %s failed: %s"
                 .formatted(
                     operation.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                     operation.path(),
-                    operation.error().orElse("no reason"));
+                    operation.error().orElse("unknown error"));
         Failures last = current.get(what);
         if (last == null || operation.atNs() - last.sinceNs >= INTERVAL_NS) {
           last = new Failures(operation.atNs(), what);

@@ -20,7 +20,7 @@ final class OutageBlock {
     }
     Outage found = outage.get();
     var html = new StringBuilder("<section class=\"outage\">\n<p class=\"figure\">");
-    html.append(Html.element("b", words(found)));
+    html.append(Html.element("b", length(found)));
     html.append(" without writes");
     html.append(
         limit
@@ -33,7 +33,7 @@ final class OutageBlock {
   }
 
   /** The length of the outage; one that lasted to the end of the run was longer. */
-  static String words(Outage outage) {
+  static String length(Outage outage) {
     return (outage.ended() ? "" : "at least ") + DurationText.of(outage.lengthNs());
   }
 

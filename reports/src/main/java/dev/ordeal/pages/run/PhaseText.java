@@ -7,12 +7,12 @@ final class PhaseText {
   /** The event that ends the phase, after the word “until”. */
   static String end(String phase) {
     return switch (phase) {
-      case "detection" -> "the old leader's key was gone from the store";
-      case "election" -> "a new leader was chosen";
-      case "promotion" -> "the new leader could write";
-      case "routing" -> "the proxy knew the new leader";
+      case "detection" -> "the old leader's key expired or was released";
+      case "election" -> "a new leader was elected";
+      case "promotion" -> "the new leader accepted writes";
+      case "routing" -> "the proxy routed to the new leader";
       case "client" -> "a client's write succeeded again";
-      default -> phase + " was over";
+      default -> phase + "  ended";
     };
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The page of a run: one HTML file that needs no server and no other file. Its first screen says
+ * The page of a run: one HTML file that needs no server and no other file. Its first screen shows
  * whether the promises held, how long writes were out, and why.
  */
 public final class RunPage {
@@ -69,18 +69,6 @@ public final class RunPage {
       List<Check> promises,
       List<Verdict> verdicts,
       Expected expected,
-      String repeat) {
-    return of(
-        folder, evidence, promises, verdicts, expected, repeat, new Details(false, List.of()));
-  }
-
-  /** The same with {@code details}. */
-  public static String of(
-      RunFolder folder,
-      Evidence evidence,
-      List<Check> promises,
-      List<Verdict> verdicts,
-      Expected expected,
       String repeat,
       Details details) {
     return new RunPage(folder, evidence, verdicts, expected, details).write(promises, repeat);
@@ -114,13 +102,13 @@ public final class RunPage {
     RunDescription run = evidence.run();
     html.append(
         "<header class=\"%s\">\n"
-            .formatted(style(SafetyFinding.colour(why.outcome(), details.safety()))));
+            .formatted(SafetyFinding.colour(why.outcome(), details.safety()).text()));
     html.append(Html.element("p", "title", run.scenario()));
     html.append("\n<h1>").append(Html.text(headline(why))).append("</h1>\n");
     html.append(Html.element("p", "why", why.why())).append('\n');
     for (SafetyFinding finding : details.safety()) {
       html.append("<p>").append(Html.text(finding.name())).append(": ");
-      html.append(Html.element("strong", style(finding.outcome()), finding.text()));
+      html.append(Html.element("strong", finding.outcome().text(), finding.text()));
       html.append("</p>\n");
     }
     html.append(Html.element("p", "setting", setting(run))).append('\n');
@@ -143,23 +131,19 @@ public final class RunPage {
                 : details.quorum() ? "quorum" : "synchronous");
   }
 
-  private static String style(Outcome outcome) {
-    return outcome.text();
-  }
-
   private void promises() {
     html.append("<section>\n").append(Html.heading("Promises")).append("<ul class=\"promises\">\n");
     List<VerdictTable.Row> rows = VerdictTable.of(verdicts).rows();
     for (int i = 0; i < rows.size(); i++) {
       VerdictTable.Row row = rows.get(i);
       html.append("<li>")
-          .append(Html.element("strong", style(row.outcome()), row.outcome().text()));
+          .append(Html.element("strong", row.outcome().text(), row.outcome().text()));
       html.append(' ').append(Html.element("b", row.promise())).append(' ');
       html.append(Html.text(row.bound() + expectation(verdicts.get(i))));
       html.append(Html.element("p", row.words()));
       String measured =
           Stream.of(PromiseMeaning.of(row.promise()), row.measured())
-              .filter(words -> !words.isEmpty())
+              .filter(text -> !text.isEmpty())
               .collect(Collectors.joining(": "));
       if (!measured.isEmpty()) {
         html.append(Html.element("small", "Measured: " + measured + "."));
@@ -186,20 +170,24 @@ public final class RunPage {
         run.agentTiming().entrySet().stream()
             .map(time -> time.getKey() + " " + new Figure("", time.getValue(), "s").text())
             .collect(Collectors.joining(", "));
-    html.append(Html.definition("led by", run.agent() + (times.isEmpty() ? "" : ": " + times)));
+    html.append(Html.definition("HA agent", run.agent() + (times.isEmpty() ? "" : ": " + times)));
     html.append(Html.definition("environment", run.environment()));
     html.append(
         Html.definition(
-            "played in",
+            "run in",
             run.world().equals("simulated") ? "a simulation, without real servers" : run.world()));
-    html.append(Html.definition("began", run.startedAt()));
+    html.append(Html.definition("started", run.startedAt()));
     if (!run.incident().isEmpty()) {
-      html.append("<dt>known from</dt><dd>").append(incident(run.incident())).append("</dd>\n");
+      html.append("<dt>based on incident</dt><dd>")
+          .append(incident(run.incident()))
+          .append("</dd>\n");
     }
-    html.append("<dt>repeat it</dt><dd>").append(Html.element("code", repeat)).append("</dd>\n");
+    html.append("<dt>to repeat</dt><dd>").append(Html.element("code", repeat)).append("</dd>\n");
     run.versions().forEach((name, version) -> html.append(Html.definition(name, version)));
-    run.machine().forEach((name, words) -> html.append(Html.definition(name, words)));
-    html.append("<dt>evidence</dt><dd>beside this page: ").append(files()).append("</dd>\n");
+    run.machine().forEach((name, text) -> html.append(Html.definition(name, text)));
+    html.append("<dt>evidence</dt><dd>in the folder of this page: ")
+        .append(files())
+        .append("</dd>\n");
     html.append("</dl>\n</section>\n");
   }
 

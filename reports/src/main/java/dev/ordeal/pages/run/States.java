@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Joins successive samples of the same state. A state lasts until another one is asked for; without
- * samples for long, the state is unknown.
+ * Joins successive samples of the same state. A state lasts until the request that found another
+ * one; without samples for long, the state is unknown.
  */
 final class States {
   /** As for the checks, a sensor may be silent for so long. */
@@ -17,7 +17,7 @@ final class States {
   private long fromNs = -1;
   private long toNs;
   private Kind kind = Kind.SILENT;
-  private String words = "";
+  private String text = "";
 
   States() {
     this(GAP_NS);
@@ -31,9 +31,9 @@ final class States {
   }
 
   /** The state was seen at {@code atNs}, by a sample that was requested at {@code sentNs}. */
-  void add(long sentNs, long atNs, Kind seen, String seenWords) {
+  void add(long sentNs, long atNs, Kind seen, String seenText) {
     boolean known = fromNs >= 0 && sentNs - toNs <= gapNs;
-    if (known && kind == seen && words.equals(seenWords)) {
+    if (known && kind == seen && text.equals(seenText)) {
       toNs = Math.max(toNs, atNs);
       return;
     }
@@ -44,12 +44,12 @@ final class States {
     fromNs = known ? toNs : sentNs;
     toNs = Math.max(fromNs, atNs);
     kind = seen;
-    words = seenWords;
+    text = seenText;
   }
 
   private void end() {
     if (fromNs >= 0) {
-      ended.add(Stretch.of(fromNs, toNs, kind, words));
+      ended.add(Stretch.of(fromNs, toNs, kind, text));
     }
   }
 

@@ -8,11 +8,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  *
  * @param from in seconds since the start of the run, as {@code to}
  * @param kind the state, for its style
- * @param words the state, for readers
+ * @param text the state, for readers
  */
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-@JsonPropertyOrder({"from", "to", "kind", "words"})
-record Stretch(double from, double to, Kind kind, String words) {
+@JsonPropertyOrder({"from", "to", "kind", "text"})
+record Stretch(double from, double to, Kind kind, String text) {
   /** The states, with a style each. */
   enum Kind {
     SUCCEEDED,
@@ -20,7 +20,7 @@ record Stretch(double from, double to, Kind kind, String words) {
     OUT,
     PHASE,
     FAULT,
-    LEADS,
+    LEADER,
     COMMITS,
     PRIMARY,
     REPLICA,
@@ -31,11 +31,11 @@ record Stretch(double from, double to, Kind kind, String words) {
     BROKEN
   }
 
-  static Stretch of(long fromNs, long toNs, Kind kind, String words) {
-    return new Stretch(seconds(fromNs), seconds(toNs), kind, words);
+  static Stretch of(long fromNs, long toNs, Kind kind, String text) {
+    return new Stretch(seconds(fromNs), seconds(toNs), kind, text);
   }
 
-  /** Rounded to a tenth of a millisecond, which no reader can tell apart and which saves space. */
+  /** Rounded to a tenth of a millisecond, to save space. */
   static double seconds(long ns) {
     return Math.round(ns / 1e5) / 1e4;
   }

@@ -7,7 +7,6 @@ import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.Witness;
-import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunFolder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  *     the outage and what broke a promise
  * @param pointed the moment whose events readers see first
  * @param violations the observations that broke promises
- * @param gaps the missing observations that leave promises open
+ * @param gaps the missing observations that make promises inconclusive
  * @param moments events and log lines, in order of time
  * @param hiddenLogs the logs that readers see only on request
  * @param omittedLines how many log lines the page lacks
@@ -52,16 +51,16 @@ record Timeline(
   /**
    * The longest outage of writes.
    *
-   * @param words its length, for readers
+   * @param length formatted for readers
    * @param limit when it would have broken its promise; empty if none was made
    */
   record OutageTimes(
-      double from, double to, String words, Optional<Double> limit, List<Phase> phases) {
+      double from, double to, String length, Optional<Double> limit, List<Phase> phases) {
     static OutageTimes of(Outage outage, Optional<Duration> limit) {
       return new OutageTimes(
           Stretch.seconds(outage.fromNs()),
           Stretch.seconds(outage.toNs()),
-          OutageBlock.words(outage),
+          OutageBlock.length(outage),
           limit.map(most -> Stretch.seconds(outage.fromNs() + most.toNanos())),
           outage.phases().stream().map(Phase::of).toList());
     }
@@ -75,15 +74,15 @@ record Timeline(
     }
   }
 
-  /** An observation that broke a promise, or a missing one that leaves it open. */
-  record Violation(String promise, double from, double to, List<String> nodes, String words) {}
+  /** An observation that broke a promise, or a missing one that makes it inconclusive. */
+  record Violation(String promise, double from, double to, List<String> nodes, String text) {}
 
   private static final int MOST_VIOLATIONS = 200;
 
   /** A view that shows an outage or a violation as less than this share of it is too wide. */
   private static final double LEAST_SHARE = 0.12;
 
-  /** In seconds; a shorter one is no reason to look at it. */
+  /** In seconds; the first view does not focus on a shorter outage. */
   private static final double LEAST_OUTAGE = 0.1;
 
   private static final double LEAST_MARGIN = 0.25;
@@ -113,7 +112,7 @@ record Timeline(
             .findFirst()
             .orElseGet(() -> run.firstFaultNs().map(Stretch::seconds).orElse(0.0)),
         outage,
-        ClientRates.of(run.operations(), Timeline::isWrite, edges),
+        ClientRates.of(run.operations(), Run::isPrimaryWrite, edges),
         ClientRates.of(run.operations(), operation -> !WriteSpan.isWrite(operation.kind()), edges),
         violations,
         gaps(verdicts),
@@ -125,12 +124,8 @@ record Timeline(
         logs.omitted());
   }
 
-  static boolean isWrite(Event.ClientOperation operation) {
-    return operation.path().equals(Run.PRIMARY) && WriteSpan.isWrite(operation.kind());
-  }
-
   static double writesPerSecond(Run run) {
-    long count = run.operations().stream().filter(Timeline::isWrite).count();
+    long count = run.operations().stream().filter(Run::isPrimaryWrite).count();
     return count / Math.max(1e-3, run.endNs() / 1e9);
   }
 
@@ -143,7 +138,7 @@ record Timeline(
         .toList();
   }
 
-  /** Undecided verdicts explain only what is missing; their other witnesses are no gaps. */
+  /** Inconclusive verdicts explain only what is missing; their other witnesses are no gaps. */
   private static List<Violation> gaps(List<Verdict> verdicts) {
     return verdicts.stream()
         .filter(verdict -> verdict.outcome() == Outcome.INCONCLUSIVE)

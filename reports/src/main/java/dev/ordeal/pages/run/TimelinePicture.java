@@ -178,7 +178,7 @@ public final class TimelinePicture {
     }
   }
 
-  /** Marks the times in which two nodes took writes at once. */
+  /** Marks the times in which two nodes accepted writes at once. */
   private void markConflicts(XYPlot plot) {
     WritersAtOnce.of(run).forEach(span -> plot.addDomainMarker(conflict(span), Layer.FOREGROUND));
   }
@@ -189,15 +189,15 @@ public final class TimelinePicture {
     return labelled(marker, "two writers at once", FAULT);
   }
 
-  /** Where writes had to be back. */
+  /** The instant by which writes had to resume. */
   private static Marker limit(double at) {
     float[] dashes = {6, 4};
     var stroke = new BasicStroke(2f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL, 1, dashes, 0);
-    return labelled(new ValueMarker(at, Color.BLACK, stroke), "writes promised back", Color.BLACK);
+    return labelled(new ValueMarker(at, Color.BLACK, stroke), "promised outage limit", Color.BLACK);
   }
 
-  private static Marker labelled(Marker marker, String words, Color colour) {
-    marker.setLabel(words);
+  private static Marker labelled(Marker marker, String text, Color colour) {
+    marker.setLabel(text);
     marker.setLabelFont(FONT.deriveFont(Font.BOLD));
     marker.setLabelPaint(colour);
     marker.setLabelBackgroundColor(Color.WHITE);
@@ -215,10 +215,10 @@ public final class TimelinePicture {
         .filter(style -> !style.legend().isEmpty())
         .forEach(style -> styles.putIfAbsent(style.legend(), style));
     var items = new LegendItemCollection();
-    styles.forEach((words, style) ->
+    styles.forEach((text, style) ->
         items.add(
             new LegendItem(
-                words, null, null, null, new Rectangle2D.Double(0, 0, 12, 9), style.colour())));
+                text, null, null, null, new Rectangle2D.Double(0, 0, 12, 9), style.colour())));
     return items;
   }
 }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The times in which two nodes certainly took writes at once. */
+/** The times in which two nodes certainly accepted writes at once. */
 final class WritersAtOnce {
   private WritersAtOnce() {}
 

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Trials that are drawn together; groups of one section stand side by side, on the same scale.
+ * Trials that are drawn together; groups of one section are shown side by side, on the same scale.
  *
  * @param section what they have in common with other groups, such as the scenario
  * @param name what they differ in, such as the agent with its times
  * @param limit what was promised; empty if nothing was
- * @param spread the measured values in words; empty if there are none
- * @param unplayed how many trials could not be played
+ * @param spread a summary of the measured values; empty if there are none
+ * @param notRun how many trials could not be run
  * @param repeat the command that repeats one of the trials; empty if the page of each has its own
  */
 public record TrialGroup(
@@ -21,15 +21,15 @@ public record TrialGroup(
     Optional<Limit> limit,
     String spread,
     List<ShownTrial> trials,
-    int unplayed,
+    int notRun,
     Optional<String> repeat) {
   /**
    * A promised bound.
    *
    * @param value in the unit of the trials' figures
-   * @param words {@code at most 5 s}
+   * @param text {@code at most 5 s}
    */
-  public record Limit(double value, String words) {}
+  public record Limit(double value, String text) {}
 
   public TrialGroup {
     trials = List.copyOf(trials);

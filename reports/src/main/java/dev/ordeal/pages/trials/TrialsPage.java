@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The page of many runs: distributions side by side, every trial as a column that leads to its own
+ * The page of many runs: distributions side by side, every trial as a column that links to its own
  * page. Outages are divided into their phases.
  */
 public final class TrialsPage {
@@ -36,8 +36,8 @@ public final class TrialsPage {
     String title = "%d trials: %s".formatted(page.count(), counts(groups));
     return page.write(
         new TrialsResult(page.worst(), title, List.of()),
-        "Each column is one trial: how long clients could not write, and what that time went into."
-            + " The shortest come first. A column leads to the page of its trial.");
+        "Each column is one trial: how long clients could not write, divided into phases."
+            + " The shortest come first. Click a column to open the page of its trial.");
   }
 
   /**
@@ -49,9 +49,10 @@ public final class TrialsPage {
     return new TrialsPage(groups)
         .write(
             result,
-            "Each column is one trial, the least value first; a dashed line is the promised bound,"
-                + " if it is near. Outages show what their time went into. A column leads to the"
-                + " page of its trial; pale ones have none, since their runs were not kept.");
+            "Each column is one trial, the lowest value first. A dashed line marks the promised"
+                + " limit if it is in range. Outages are divided into phases. Click a column to"
+                + " open the page of its trial; pale columns have no page, because their run"
+                + " folders were not kept.");
   }
 
   private String write(TrialsResult result, String explanation) {
@@ -92,7 +93,7 @@ public final class TrialsPage {
   }
 
   private int count() {
-    return groups.stream().mapToInt(group -> group.trials().size() + group.unplayed()).sum();
+    return groups.stream().mapToInt(group -> group.trials().size() + group.notRun()).sum();
   }
 
   private Outcome worst() {
@@ -105,7 +106,7 @@ public final class TrialsPage {
 
   /** {@code 38 held, 2 broken}. */
   private static String counts(List<TrialGroup> groups) {
-    List<String> words =
+    List<String> counts =
         Arrays.stream(Outcome.values())
             .filter(outcome -> groups.stream().anyMatch(group -> group.count(outcome) > 0))
             .map(outcome ->
@@ -113,11 +114,11 @@ public final class TrialsPage {
                     + " "
                     + outcome.text())
             .collect(Collectors.toCollection(ArrayList::new));
-    int unplayed = groups.stream().mapToInt(TrialGroup::unplayed).sum();
-    if (unplayed > 0) {
-      words.add(unplayed + " could not be played");
+    int notRun = groups.stream().mapToInt(TrialGroup::notRun).sum();
+    if (notRun > 0) {
+      counts.add(notRun + " could not be run");
     }
-    return String.join(", ", words);
+    return String.join(", ", counts);
   }
 
   private void section(String name, List<TrialGroup> side) {
@@ -133,7 +134,7 @@ public final class TrialsPage {
             .mapToDouble(TrialGroup.Limit::value)
             .filter(limit -> limit <= greatest * FARTHEST_LIMIT)
             .reduce(greatest, Math::max);
-    html.append("<section>\n").append(Html.heading(name)).append("<div class=\"players\">\n");
+    html.append("<section>\n").append(Html.heading(name)).append("<div class=\"groups\">\n");
     side.forEach(group -> group(group, top));
     html.append("</div>\n</section>\n");
   }
@@ -141,7 +142,7 @@ public final class TrialsPage {
   private void group(TrialGroup group, double top) {
     html.append("<div>\n").append(Html.element("h3", group.name()));
     html.append(Html.element("p", counts(List.of(group))));
-    String limit = group.limit().map(each -> "; " + each.words() + " promised").orElse("");
+    String limit = group.limit().map(each -> "; " + each.text() + " promised").orElse("");
     html.append(
         Html.element(
             "p", "spread", group.spread().isEmpty() ? "nothing measured" : group.spread() + limit));
@@ -152,18 +153,18 @@ public final class TrialsPage {
     group
         .repeat()
         .ifPresent(command ->
-            html.append("<p>This command repeats one trial, and the others by their seeds:<br>")
+            html.append("<p>This command repeats one trial; change the seed to repeat another:<br>")
                 .append(Html.element("code", command))
                 .append("</p>\n"));
     html.append("<ul>\n");
     for (ShownTrial trial : group.trials()) {
-      String words = Html.text(words(trial));
+      String text = Html.text(describe(trial));
       html.append("<li>")
           .append(
               trial
                   .page()
-                  .map(page -> "<a href=\"%s\">%s</a>".formatted(Html.text(page), words))
-                  .orElse(words))
+                  .map(page -> "<a href=\"%s\">%s</a>".formatted(Html.text(page), text))
+                  .orElse(text))
           .append("</li>\n");
     }
     html.append("</ul></details>\n</div>\n");
@@ -205,7 +206,7 @@ public final class TrialsPage {
                 element,
                 trial.outcome().text(),
                 link,
-                Html.text(words(trial)),
+                Html.text(describe(trial)),
                 percent(value / top)));
     double rest = value;
     for (Figure part : trial.measured().stream().skip(1).filter(Figure::hasValue).toList()) {
@@ -243,7 +244,7 @@ public final class TrialsPage {
     return String.format(Locale.ROOT, "%.3f%%", share * 100);
   }
 
-  private static String words(ShownTrial trial) {
+  private static String describe(ShownTrial trial) {
     return "seed %d: %s%s%s"
         .formatted(
             trial.seed(),

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param outcome decides the colour of the title
  * @param title one sentence
- * @param findings one for each promise; empty if the title says it all
+ * @param findings one for each promise; empty if the title is enough
  * @param note a line below the title; may be empty
  */
 public record TrialsResult(Outcome outcome, String title, List<Finding> findings, String note) {

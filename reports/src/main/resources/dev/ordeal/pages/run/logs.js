@@ -36,7 +36,7 @@ function logPane(element, data) {
     .attr("aria-label", "filter by text")
     .on("input", filter);
   if (data.omittedLines) {
-    pane.append("small").text(`${data.omittedLines} more log lines are only in the folder logs.`);
+    pane.append("small").text(`${data.omittedLines} more log lines are not shown here; see the logs folder of the run.`);
   }
 
   function filter() {

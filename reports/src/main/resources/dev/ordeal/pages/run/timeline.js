@@ -3,11 +3,11 @@
 (() => {
   const data = JSON.parse(document.getElementById("data").textContent);
   const chart = document.getElementById("chart");
-  const tell = logPane(document.getElementById("moment"), data);
+  const showLogs = logPane(document.getElementById("moment"), data);
   const ROW = 17;
   const GAP = 7;
   const RIGHT = 12;
-  const DARK = new Set(["fault", "leads", "commits", "broken", "undecided", "detection", "election"]);
+  const DARK = new Set(["fault", "leader", "commits", "broken", "undecided", "detection", "election"]);
   const pen = document.createElement("canvas").getContext("2d");
   const seconds = d3.format(".3f");
 
@@ -32,32 +32,32 @@
     return event.type === "wheel" ? event.ctrlKey || event.metaKey : !event.button;
   }
 
-  function textWidth(words, bold) {
+  function textWidth(caption, bold) {
     pen.font = (bold ? "600 " : "") + '12px system-ui, "Liberation Sans", Arial, sans-serif';
-    return pen.measureText(words).width;
+    return pen.measureText(caption).width;
   }
 
   /** As much of the text as fits. */
-  function fitted(words, room, bold) {
-    if (textWidth(words, bold) <= room) {
-      return words;
+  function truncated(caption, room, bold) {
+    if (textWidth(caption, bold) <= room) {
+      return caption;
     }
     if (room < 20) {
       return "";
     }
-    const lengths = d3.range(1, words.length);
-    const tooLong = d3.bisector((length) => textWidth(words.slice(0, length) + "…", bold)).right(lengths, room);
-    return tooLong > 2 ? words.slice(0, lengths[tooLong - 1]) + "…" : "";
+    const lengths = d3.range(1, caption.length);
+    const tooLong = d3.bisector((length) => textWidth(caption.slice(0, length) + "…", bold)).right(lengths, room);
+    return tooLong > 2 ? caption.slice(0, lengths[tooLong - 1]) + "…" : "";
   }
 
-  function name(words, y, style) {
+  function name(caption, y, style) {
     names
       .append("text")
       .attr("class", "name " + (style || ""))
       .attr("y", y)
-      .text(fitted(words, left - 8, true))
+      .text(truncated(caption, left - 8, true))
       .append("title")
-      .text(words);
+      .text(caption);
   }
 
   function box(x, y, w, h, style) {
@@ -70,13 +70,13 @@
       .attr("height", h);
   }
 
-  function text(words, x, y, style) {
-    return plot.append("text").attr("class", style || null).attr("x", x).attr("y", y).text(words);
+  function text(caption, x, y, style) {
+    return plot.append("text").attr("class", style || null).attr("x", x).attr("y", y).text(caption);
   }
 
   /**
-   * One row of bars, each with its words inside, or behind it if there is room before the next.
-   * Where there are rows over each other, words stay inside, and clear of the bars that cover theirs.
+   * One row of bars, each with its caption inside, or behind it if there is room before the next.
+   * Where there are rows over each other, captions stay inside, and clear of the bars that cover theirs.
    */
   function bars(row, y, h, covering) {
     const inView = (bar) => shown(bar[1]) >= left && shown(bar[0]) <= left + width;
@@ -92,7 +92,7 @@
         start = other[0] <= start + 4 ? Math.max(start, other[1]) : start;
       });
       const room = Math.min(to, d3.min(above.filter((other) => other[0] > start), (other) => other[0]) ?? to) - start;
-      const inside = fitted(bar[3], room - 8);
+      const inside = truncated(bar[3], room - 8);
       const next = i + 1 < visible.length ? shown(visible[i + 1][0]) : left + width;
       const behind = !covering && textWidth(bar[3]) + 8 <= next - to;
       if (inside === bar[3] || !behind) {
@@ -127,13 +127,13 @@
 
   /**
    * Names every phase, however short: names move aside, and lines lead to what they name. In a narrow
-   * window they stand in two rows.
+   * window they are in two rows.
    */
   function phaseNames(phases, y) {
     const labels = phases
       .filter((phase) => shown(phase.to) >= left && shown(phase.from) <= left + width)
       .map((phase) => ({
-        words: phase.name,
+        text: phase.name,
         width: textWidth(phase.name) + 10,
         at: (Math.max(left, shown(phase.from)) + Math.min(left + width, shown(phase.to))) / 2,
       }));
@@ -144,7 +144,7 @@
       names.forEach((label) => {
         const middle = label.x + label.width / 2;
         plot.append("path").attr("class", "leader-line").attr("d", `M${label.at},${y}L${middle},${y + 7 + 14 * row}`);
-        text(label.words, label.x + 5, y + 18 + 14 * row, "over");
+        text(label.text, label.x + 5, y + 18 + 14 * row, "over");
       });
     });
     return 20 + 14 * (rows - 1);
@@ -174,24 +174,24 @@
     return ROW - 4 + (out.phases.length ? phaseNames(out.phases, y + ROW - 4) : 0);
   }
 
-  function outageWords(y) {
+  function outageLabel(y) {
     const out = data.outage;
     const from = Math.max(left, shown(out.from));
     const to = Math.min(left + width, shown(out.to));
-    const words = out.words + " without writes";
-    if (to > from && textWidth(words, true) + 8 <= to - from) {
-      text(words, (from + to) / 2, y, "name over").attr("text-anchor", "middle");
+    const caption = out.length + " without writes";
+    if (to > from && textWidth(caption, true) + 8 <= to - from) {
+      text(caption, (from + to) / 2, y, "name over").attr("text-anchor", "middle");
     }
   }
 
-  /** Where writes had to be back; at the edge if that is further on. */
+  /** The instant by which writes had to resume; at the edge if it is out of view. */
   function limit(top, bottom) {
     const at = data.outage && data.outage.limit;
     if (at == null) {
       return;
     }
     const x = shown(at);
-    const words = "writes promised back" + (x > left + width ? ` at ${seconds(at)} s →` : "");
+    const caption = "promised outage limit" + (x > left + width ? ` at ${seconds(at)} s →` : "");
     if (x < left) {
       return;
     }
@@ -199,8 +199,8 @@
     if (x <= left + width) {
       plot.append("line").attr("class", "limit").attr("x1", x).attr("x2", x).attr("y1", top).attr("y2", bottom);
     }
-    const fits = end - textWidth(words) >= left;
-    text(words, fits ? end : x + 5, top + 11, "over").attr("text-anchor", fits ? "end" : "start");
+    const fits = end - textWidth(caption) >= left;
+    text(caption, fits ? end : x + 5, top + 11, "over").attr("text-anchor", fits ? "end" : "start");
   }
 
   function axisOfTime() {
@@ -217,14 +217,14 @@
     axisOfTime();
     let y = 22;
     const top = y;
-    const lane = (words, h, style) => {
+    const lane = (caption, h, style) => {
       box(left, y, width, h, "band");
-      name(words, y + Math.min(h, ROW) - 4, style);
+      name(caption, y + Math.min(h, ROW) - 4, style);
     };
     lane("writes", 64);
     rates(data.writes, y, 64);
     if (data.outage) {
-      outageWords(y + 30);
+      outageLabel(y + 30);
     }
     y += 64;
     if (data.outage) {
@@ -241,7 +241,7 @@
     const promises = (observations, style) =>
       d3.group(observations.filter((each) => each.promise !== "writes-out"), (each) => each.promise).forEach(
         (found, promise) => {
-          const rows = apart(found.map((each) => [each.from, each.to, style, each.words]));
+          const rows = apart(found.map((each) => [each.from, each.to, style, each.text]));
           lane(promise, ROW * rows.length, style);
           rows.forEach((row) => {
             bars(row, y, ROW - 1);
@@ -255,7 +255,7 @@
     const places = new Map();
     data.lanes.forEach((each, i) => {
       const begin = y;
-      // The role of a node stands behind its other two rows.
+      // The role of a node is drawn behind its other two rows.
       if (isNode(each, i)) {
         lane(each.name, 2 * ROW);
         bars(each.rows[2], y, 2 * ROW, each.rows[1]);
@@ -279,7 +279,7 @@
     point(pointed);
   }
 
-  /** Frames nodes that broke a promise together, such as two that took writes at once. */
+  /** Frames nodes that broke a promise together, such as two that accepted writes at once. */
   function conflicts(places) {
     data.violations
       .filter((each) => each.promise === "leaders-at-once" && each.nodes.length > 1)
@@ -290,7 +290,7 @@
           const x = shown(each.from);
           const h = d3.max(rows, (row) => row[1]) + 2 - y;
           const to = Math.max(x + 3, shown(each.to));
-          box(x, y, to - x, h, "conflict").append("title").text(each.words);
+          box(x, y, to - x, h, "conflict").append("title").text(each.text);
           conflictName(Math.max(left, x), Math.min(left + width, to), y + h - ROW - 6);
         }
       });
@@ -298,16 +298,16 @@
 
   /** In the frame if it fits, else beside it. */
   function conflictName(from, to, y) {
-    const words = "two writers at once";
-    const needs = textWidth(words, true) + 8;
+    const caption = "two writers at once";
+    const needs = textWidth(caption, true) + 8;
     if (to > from && from < left + width && to > left) {
       const inside = to - from >= needs;
       const after = inside || to + needs <= left + width;
-      text(words, inside ? to - 4 : after ? to + 4 : from - 4, y, "name broken over").attr("text-anchor", inside || !after ? "end" : "start");
+      text(caption, inside ? to - 4 : after ? to + 4 : from - 4, y, "name broken over").attr("text-anchor", inside || !after ? "end" : "start");
     }
   }
 
-  /** Bars that overlap stand in different rows; of many only the first few rows are drawn. */
+  /** Bars that overlap are in different rows; of many only the first few rows are drawn. */
   function apart(all) {
     const rows = [];
     d3.sort(all, (bar) => bar[0]).forEach((bar) => {
@@ -321,25 +321,25 @@
     return rows.slice(0, 6);
   }
 
-  /** The rows of a node: whether it has the leader key, whether it takes writes, and its role. */
+  /** The rows of a node: whether it has the leader key, whether it accepts writes, and its role. */
   function isNode(lane, i) {
     return i > 0 && lane.rows.length === 3;
   }
 
-  /** One state for each node: taking writes says more than the role, which is asked for less often. */
+  /** One state for each node: observed commits take precedence over the role, which is polled less often. */
   function states(at) {
-    const wordsOf = (row) => row.filter((bar) => bar[0] <= at && at < bar[1]).map((bar) => bar[3]);
-    const leaders = data.lanes.filter((lane, i) => isNode(lane, i) && wordsOf(lane.rows[0]).length);
+    const captionsOf = (row) => row.filter((bar) => bar[0] <= at && at < bar[1]).map((bar) => bar[3]);
+    const leaders = data.lanes.filter((lane, i) => isNode(lane, i) && captionsOf(lane.rows[0]).length);
     return data.lanes
       .map((lane, i) => {
-        const words = isNode(lane, i)
-          ? lane.rows.slice(1).flatMap(wordsOf).slice(0, 1)
-          : [...new Set(lane.rows.flatMap(wordsOf))];
-        return [lane.name, words];
+        const captions = isNode(lane, i)
+          ? lane.rows.slice(1).flatMap(captionsOf).slice(0, 1)
+          : [...new Set(lane.rows.flatMap(captionsOf))];
+        return [lane.name, captions];
       })
       .concat([["leader key", leaders.map((lane) => lane.name)]])
-      .filter(([, words]) => words.length)
-      .map(([name, words]) => `${name}: ${words.join(", ")}`)
+      .filter(([, captions]) => captions.length)
+      .map(([name, captions]) => `${name}: ${captions.join(", ")}`)
       .join(" · ");
   }
 
@@ -365,7 +365,7 @@
       waiting = true;
       requestAnimationFrame(() => {
         waiting = false;
-        tell(pointed, pinned ? " (pinned; click the timeline to release it)" : "", states(pointed));
+        showLogs(pointed, pinned ? " (pinned; click the timeline to unpin)" : "", states(pointed));
       });
     }
   }
@@ -383,7 +383,7 @@
   function resize() {
     const view = width ? shown.domain() : [data.view.from, data.view.to];
     const room = chart.clientWidth;
-    const widest = d3.max(["writes", "outage", ...data.lanes.map((lane) => lane.name), ...[...data.violations, ...data.gaps].map((each) => each.promise)], (words) => textWidth(words, true));
+    const widest = d3.max(["writes", "outage", ...data.lanes.map((lane) => lane.name), ...[...data.violations, ...data.gaps].map((each) => each.promise)], (caption) => textWidth(caption, true));
     left = Math.ceil(Math.min(widest + 10, room * 0.24));
     width = Math.max(50, room - left - RIGHT);
     svg.attr("width", room);

@@ -43,9 +43,9 @@ class ExplanationTest {
     assertThat(held.headline()).isEqualTo("Held");
     assertThat(held.why())
         .isEqualTo(
-            "Both promises held. Clients could not write for 3.402 s. Most of that time, 2 s,"
-                + " passed until the old leader's key was gone from the store, where it expires 5 s"
-                + " after its last renewal.");
+            "Both promises held. Clients could not write for 3.402 s. Most of that time (2 s) was"
+                + " spent waiting until the old leader's key expired or was released; the key"
+                + " expires 5 s after its last renewal.");
   }
 
   @Test
@@ -102,8 +102,8 @@ class ExplanationTest {
                     List.of(late), Expected.HOLDS, Outage.longest(Run.of(evidence)), Map.of())
                 .why())
         .isEqualTo(
-            "Clients could not write for 3.402 s. Most of that time, 2 s, passed until the old"
-                + " leader's key was gone from the store. Promised: at most 3 s.");
+            "Clients could not write for 3.402 s. Most of that time (2 s) was spent waiting until"
+                + " the old leader's key expired or was released. Promised: at most 3 s.");
   }
 
   @Test

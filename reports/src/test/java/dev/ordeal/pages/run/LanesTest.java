@@ -26,7 +26,7 @@ class LanesTest {
   @Test
   void a_fault_lasts_until_it_is_healed_and_a_failed_one_has_no_length() {
     assertThat(lane(POWER_LOSS, "faults").rows().stream().flatMap(List::stream))
-        .extracting(Stretch::words, Stretch::from, Stretch::to)
+        .extracting(Stretch::text, Stretch::from, Stretch::to)
         .containsExactly(
             tuple("power-off node1", 10.0, 16.0), tuple("stop node3/agent (failed)", 14.0, 14.0));
   }
@@ -49,7 +49,7 @@ class LanesTest {
     assertThat(lane(POWER_LOSS, "node1").rows())
         .extracting(row -> row.stream().map(Stretch::kind).toList())
         .containsExactly(
-            List.of(Kind.LEADS),
+            List.of(Kind.LEADER),
             List.of(Kind.COMMITS),
             List.of(Kind.PRIMARY, Kind.SILENT, Kind.REPLICA));
   }
@@ -82,10 +82,10 @@ class LanesTest {
     assertThat(rows.get(0).getFirst().to()).isBetween(9.9, 10.1);
     assertThat(rows.get(1)).extracting(Stretch::kind).containsExactly(Kind.FAILED);
     assertThat(rows.get(2))
-        .extracting(Stretch::words)
+        .extracting(Stretch::text)
         .containsExactly("3.402 s without writes, at most 5 s promised");
     assertThat(rows.get(3))
-        .extracting(Stretch::words)
+        .extracting(Stretch::text)
         .containsExactly("detection", "election", "promotion", "routing", "client");
   }
 }

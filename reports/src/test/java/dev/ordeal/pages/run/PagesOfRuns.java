@@ -56,7 +56,8 @@ final class PagesOfRuns {
         PROMISES,
         Judge.judge(PROMISES, evidence),
         expected,
-        "./ordeal run made-by-hand.yaml --seed 7");
+        "./ordeal run made-by-hand.yaml --seed 7",
+        new RunPage.Details(false, List.of()));
   }
 
   /** The run with another title, and with other names of its nodes. */

@@ -114,7 +114,7 @@ class RunPageInBrowserTest {
     assertThat(browser.evaluate("document.querySelector('#moment h3').textContent").asString())
         .matches("Events and logs at 1[12]\\.\\d{3} s");
     assertThat(browser.evaluate("document.querySelector('#moment ol').textContent").asString())
-        .contains("leader key free", "node2 took the leader key");
+        .contains("leader key released or expired", "node2 acquired the leader key");
     assertThat(browser.evaluate("document.querySelector('#moment .states').textContent").asString())
         .containsPattern("node1: [a-z ]+ · node2: [a-z ]+ · ");
     assertThat(

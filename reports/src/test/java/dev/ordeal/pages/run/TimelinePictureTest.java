@@ -63,8 +63,8 @@ class TimelinePictureTest {
 
   @Test
   void the_promised_limit_is_drawn_where_the_run_reaches_it() {
-    assertThat(svg(PowerLoss.run())).contains(">writes promised back<");
+    assertThat(svg(PowerLoss.run())).contains(">promised outage limit<");
     assertThat(TimelinePicture.svg(PowerLoss.run().build(), List.of()))
-        .doesNotContain("promised back");
+        .doesNotContain("promised outage limit");
   }
 }

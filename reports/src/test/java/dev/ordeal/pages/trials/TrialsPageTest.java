@@ -49,7 +49,7 @@ class TrialsPageTest {
                         trial(2, Outcome.PASS, 2, 1, 0.5, 0.25),
                         trial(3, Outcome.INCONCLUSIVE)))));
     assertThat(page)
-        .contains("<h1>4 trials: 1 held, 1 inconclusive, 1 broken, 1 could not be played</h1>")
+        .contains("<h1>4 trials: 1 held, 1 inconclusive, 1 broken, 1 could not be run</h1>")
         .contains("median 3 s; at most 4 s promised")
         .contains("<i class=\"limit\" style=\"bottom:80.000%\"></i>")
         .containsSubsequence(

@@ -219,10 +219,10 @@ class VerifyCommandTest {
     SigningKey other = SigningKey.at(folder.resolve("other.pem"));
     assertChanged(
         Called.with("verify", "" + page, "--key", "" + folder.resolve("other.pub")),
-        "it was signed with another key");
+        "was signed with another key");
     assertChanged(
         Called.with("verify", "" + page, "--key", other.publicKey().fingerprint()),
-        "it was signed with another key");
+        "was signed with another key");
     assertChanged(
         Called.with("verify", "" + page, "--key", "no.pub"), "no.pub:1:1: there is no such file");
   }
@@ -256,7 +256,7 @@ class VerifyCommandTest {
   void a_changed_page_is_named() throws IOException {
     Path page = certificate();
     change(page, "at most 20 s", "at most 10 s");
-    assertChanged(verify(page), page + ":", "the page does not show what its signed data says");
+    assertChanged(verify(page), page + ":", "the page does not match its signed data");
   }
 
   @Test
@@ -273,11 +273,11 @@ class VerifyCommandTest {
     Path events = run.resolve("events.jsonl");
     String before = Files.readString(events);
     change(events, "node1", "node3");
-    assertChanged(verify(page), events + ":1:1: it was changed after the run");
+    assertChanged(verify(page), events + ":1:1: the file was changed after the run");
     Files.writeString(events, before);
     Path verdict = run.resolve("verdict.json");
     change(verdict, "FAIL", "PASS");
-    assertChanged(verify(page), verdict + ":1:1: it was changed after the run");
+    assertChanged(verify(page), verdict + ":1:1: the file was changed after the run");
     change(run.resolve("SHA256SUMS"), "verdict.json", "verdict.jso");
     assertChanged(verify(page), run + ":1:1: SHA256SUMS was modified");
   }

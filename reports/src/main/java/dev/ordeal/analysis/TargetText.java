@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 
 /** Abbreviates the targets of a fault, since a cut may affect many links. */
-public final class TargetWords {
+public final class TargetText {
   private static final String LINK = "link ";
   private static final int SHOWN = 2;
 
-  private TargetWords() {}
+  private TargetText() {}
 
   /**
    * Up to two targets in full. More links as {@code 14 links of node3}, or as {@code 14 links
@@ -27,7 +27,7 @@ public final class TargetWords {
       return String.join(", ", targets.subList(0, SHOWN))
           + " and %d more".formatted(targets.size() - SHOWN);
     }
-    List<Set<String>> ends = targets.stream().map(TargetWords::ends).toList();
+    List<Set<String>> ends = targets.stream().map(TargetText::ends).toList();
     Set<String> common = new LinkedHashSet<>(ends.getFirst());
     ends.forEach(common::retainAll);
     Set<String> all = new LinkedHashSet<>();
