@@ -223,7 +223,9 @@ class CertifiedClaimsTest {
     Files.write(file, lines);
     assertThat(sample.certify(sample.state()).output())
         .contains("4 of 5 planned trials", "omitted      1 of the planned trials");
-    assertThat(sample.state().resolve("certificate.html")).content().contains("<dt>left out</dt>");
+    assertThat(sample.state().resolve("certificate.html"))
+        .content()
+        .contains("<dt>missing trials</dt>");
   }
 
   @Test

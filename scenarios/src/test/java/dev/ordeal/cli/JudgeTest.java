@@ -145,7 +145,7 @@ class JudgeTest {
     var called = Called.with("judge", played.toString());
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(called.error())
-        .startsWith(played.resolve("run.json") + ":1:1: it was changed after the run")
+        .startsWith(played.resolve("run.json") + ":1:1: the file was changed after the run")
         .hasLineCount(1);
   }
 

@@ -54,7 +54,7 @@ class TakenOverConfigurationTest {
 
     assertThat(called.exitCode()).isZero();
     assertThat(called.output())
-        .contains("note: " + folder.resolve("etc/patroni.yml") + ": taken over: ttl 30, ")
+        .contains("note: " + folder.resolve("etc/patroni.yml") + ": imported: ttl 30, ")
         .contains("note: " + folder.resolve("etc/haproxy.cfg") + ": ignored: ");
     assertThat(called.output().lines()).hasSize(7);
   }
@@ -73,7 +73,7 @@ class TakenOverConfigurationTest {
             folder.resolve("runs").toString());
 
     assertThat(run.error()).isEmpty();
-    assertThat(run.output().lines().filter(line -> line.contains(": taken over: "))).hasSize(2);
+    assertThat(run.output().lines().filter(line -> line.contains(": imported: "))).hasSize(2);
   }
 
   @Test
@@ -92,7 +92,7 @@ class TakenOverConfigurationTest {
 
     assertThat(run.error()).isEmpty();
     assertThat(run.output())
-        .contains("reference:30/10/10", "/etc/haproxy.cfg: taken over: servers 3, inter 3s");
+        .contains("reference:30/10/10", "/etc/haproxy.cfg: imported: servers 3, inter 3s");
     assertThat(run.exitCode()).as(run.output()).isZero();
 
     Files.delete(folder.resolve("etc/patroni.yml"));

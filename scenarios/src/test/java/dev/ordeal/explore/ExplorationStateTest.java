@@ -109,6 +109,6 @@ class ExplorationStateTest {
     Path file = Files.writeString(folder.resolve("exploration.json"), "");
     assertThatThrownBy(() -> ExplorationState.read(folder))
         .isInstanceOf(UnreadableEvidence.class)
-        .hasMessage(file + ":1:1: it is empty");
+        .hasMessage(file + ":1:1: the file is empty; restore it from a copy");
   }
 }

@@ -55,7 +55,7 @@ class RunPageTest {
     JsonNode gaps = data(PagesOfRuns.page(PowerLoss.run(), folder)).get("gaps");
     assertThat(gaps).hasSize(1);
     assertThat(gaps.at("/0/promise").asString()).isEqualTo("leaders-at-once");
-    assertThat(gaps.at("/0/words").asString()).isEqualTo("No test write on node3 was recorded");
+    assertThat(gaps.at("/0/text").asString()).isEqualTo("No test write on node3 was recorded");
   }
 
   @Test
@@ -90,13 +90,13 @@ class RunPageTest {
     String page = PagesOfRuns.page(run, folder);
     assertThat(page).doesNotContain("<script>alert", "<img", "<b>node2", "\u202e");
     assertThat(page.split("</script>", -1)).hasSize(3);
-    List<String> words =
+    List<String> texts =
         data(page).get("moments").valueStream().map(line -> line.get(3).asString()).toList();
-    assertThat(words)
+    assertThat(texts)
         .filteredOn(line -> line.startsWith("</script><script>alert(1)"))
         .hasSize(2)
         .allMatch(line -> line.contains("\\u202e %s & \""));
-    assertThat(words).contains("and more");
+    assertThat(texts).contains("and more");
   }
 
   @Test

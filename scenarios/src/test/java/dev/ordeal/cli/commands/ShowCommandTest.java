@@ -69,7 +69,7 @@ class ShowCommandTest {
     Files.writeString(folder.resolve("events.jsonl"), "");
     var changed = Called.with("show", folder.toString());
     assertThat(changed.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-    assertThat(changed.error()).contains("it was changed after the run").hasLineCount(1);
+    assertThat(changed.error()).contains("the file was changed after the run").hasLineCount(1);
     assertThat(folder.resolve("page.html")).doesNotExist();
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.containers.engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.ExecCreateCmdResponse;
+import com.github.dockerjava.api.command.ExecStartCmd;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
@@ -10,8 +11,10 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.world.DurationText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +32,7 @@ public final class ContainerEngine {
   /** The label of everything that Ordeal creates; its value names the environment. */
   public static final String LABEL = "dev.ordeal";
 
-  /** Long, because a busy engine must not cut short what explains a run. */
+  /** Long, so that a busy engine does not truncate the logs. */
   private static final Duration LOG_LIMIT = Duration.ofMinutes(1);
 
   private static final Logger LOG = Logger.getLogger(ContainerEngine.class.getName());
@@ -51,7 +54,7 @@ public final class ContainerEngine {
       return new ContainerEngine(DockerClientFactory.instance().client());
     } catch (RuntimeException e) {
       throw new EnvironmentFailed(
-          "the engine at %s does not run the reaper, which removes what killed runs leave: %s"
+          "could not start the cleanup container (reaper) on the engine at %s: %s; run docker/setup"
               .formatted(address, firstCause(e)),
           e);
     }
@@ -66,7 +69,7 @@ public final class ContainerEngine {
   }
 
   /**
-   * Where the engine listens, for messages; asks it without starting the reaper.
+   * Where the engine listens, for messages; queries it without starting the reaper.
    *
    * @throws EnvironmentFailed when no engine answers
    */
@@ -75,7 +78,8 @@ public final class ContainerEngine {
     try {
       return DockerClientFactory.instance().getTransportConfig().getDockerHost();
     } catch (RuntimeException e) {
-      throw new EnvironmentFailed("no container engine answers; run docker/setup", e);
+      throw new EnvironmentFailed(
+          "could not connect to a container engine; start Docker, or run docker/setup", e);
     }
   }
 
@@ -135,16 +139,10 @@ public final class ContainerEngine {
             .exec();
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    try (var frames = client.execStartCmd(exec.getId()).exec(new Collector(output, errors))) {
-      if (!frames.awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new EnvironmentFailed(
-            "'" + String.join(" ", command) + "' did not end within " + DurationText.of(limit));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new EnvironmentFailed("interrupted", e);
-    } catch (IOException e) {
-      throw new EnvironmentFailed("exec failed", e);
+    if (!await(client.execStartCmd(exec.getId()), new Collector(output, errors), limit, command)) {
+      throw new EnvironmentFailed(
+          "the command '%s' did not finish within %s"
+              .formatted(String.join(" ", command), DurationText.of(limit)));
     }
     Long code = client.inspectExecCmd(exec.getId()).exec().getExitCodeLong();
     return new ExecAnswer(
@@ -157,23 +155,27 @@ public final class ContainerEngine {
   public void execDetached(String container, String user, String... command) {
     ExecCreateCmdResponse exec =
         client.execCreateCmd(container).withUser(user).withCmd(command).exec();
-    try (var callback =
-        client
-            .execStartCmd(exec.getId())
-            .withDetach(true)
-            .exec(new ResultCallback.Adapter<Frame>())) {
-      callback.awaitCompletion(10, TimeUnit.SECONDS);
+    ExecStartCmd start = client.execStartCmd(exec.getId()).withDetach(true);
+    await(start, new ResultCallback.Adapter<>(), Duration.ofSeconds(10), command);
+  }
+
+  /** Starts a command; whether its output ended within {@code limit}. */
+  private static boolean await(
+      ExecStartCmd start, ResultCallback.Adapter<Frame> output, Duration limit, String[] command) {
+    try (var frames = start.exec(output)) {
+      return frames.awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new EnvironmentFailed("interrupted", e);
+      throw new EnvironmentFailed("interrupted while running " + command[0] + " in a container", e);
     } catch (IOException e) {
-      throw new EnvironmentFailed("exec failed", e);
+      throw new EnvironmentFailed("could not run " + command[0] + " in a container: " + e, e);
     }
   }
 
   /** Writes the container's log since {@code since}, cut to the second, into {@code file}. */
   public void log(String container, Instant since, Path file) {
-    try (ContainerLogFile log = new ContainerLogFile(file)) {
+    try (OutputStream out = Files.newOutputStream(file);
+        var log = new Collector(out, out)) {
       boolean complete =
           client
               .logContainerCmd(container)
@@ -194,7 +196,7 @@ public final class ContainerEngine {
     } catch (NotFoundException e) {
       // A container that is gone has no log any more; this must not prevent the logs of the others.
     } catch (IOException e) {
-      throw new EnvironmentFailed("cannot write " + file, e);
+      throw new EnvironmentFailed("could not write " + file, e);
     }
   }
 
@@ -219,22 +221,26 @@ public final class ContainerEngine {
       versions.put("image " + image, String.valueOf(inspected.getId()));
       return versions;
     } catch (NotFoundException e) {
-      throw new EnvironmentFailed("no image '" + image + "'; run docker/setup", e);
+      throw new EnvironmentFailed("could not find the image '" + image + "'; run docker/setup", e);
     }
   }
 
   private static final class Collector extends ResultCallback.Adapter<Frame> {
-    private final ByteArrayOutputStream output;
-    private final ByteArrayOutputStream errors;
+    private final OutputStream output;
+    private final OutputStream errors;
 
-    Collector(ByteArrayOutputStream output, ByteArrayOutputStream errors) {
+    Collector(OutputStream output, OutputStream errors) {
       this.output = output;
       this.errors = errors;
     }
 
     @Override
     public void onNext(Frame frame) {
-      (frame.getStreamType() == StreamType.STDERR ? errors : output).writeBytes(frame.getPayload());
+      try {
+        (frame.getStreamType() == StreamType.STDERR ? errors : output).write(frame.getPayload());
+      } catch (IOException e) {
+        onError(e);
+      }
     }
   }
 }

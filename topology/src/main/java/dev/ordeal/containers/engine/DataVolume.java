@@ -14,10 +14,10 @@ public record DataVolume(ContainerEngine engine, String name) {
   /** The user that owns it, {@code postgres} in the image. */
   private static final int OWNER = 999;
 
-  /** What Podman before 4.8 says to a size: it looks for quotas of its own disk. */
+  /** The error of Podman before 4.8 for the size option, which it takes for a disk quota. */
   private static final String NO_SIZE = "Project Quota";
 
-  /** Of most machines; where it is larger, so is the volume. */
+  /** For pages of 4 KiB; with larger pages the volume is larger too. */
   private static final int PAGES_PER_MEGABYTE = 256;
 
   public static DataVolume create(

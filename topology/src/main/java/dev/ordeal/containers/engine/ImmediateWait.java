@@ -1,5 +1,7 @@
 package dev.ordeal.containers.engine;
 
+import com.github.dockerjava.api.DockerClient;
+import java.time.Duration;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.startupcheck.StartupCheckStrategy;
 import org.testcontainers.containers.wait.strategy.WaitStrategy;
@@ -19,8 +21,7 @@ final class ImmediateWait {
     }
 
     @Override
-    public StartupStatus checkStartupState(
-        com.github.dockerjava.api.DockerClient client, String containerId) {
+    public StartupStatus checkStartupState(DockerClient client, String containerId) {
       return StartupStatus.SUCCESSFUL;
     }
   }
@@ -30,7 +31,7 @@ final class ImmediateWait {
     public void waitUntilReady(WaitStrategyTarget target) {}
 
     @Override
-    public WaitStrategy withStartupTimeout(java.time.Duration limit) {
+    public WaitStrategy withStartupTimeout(Duration limit) {
       return this;
     }
   }

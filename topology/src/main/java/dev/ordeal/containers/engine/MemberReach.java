@@ -29,7 +29,7 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
  * virtual one.
  *
  * <p>Beside the engine its socket and its bridges belong to the network namespace of this process,
- * which costs nothing to see. Elsewhere a container is started and called, once per process and
+ * which costs nothing to see. Elsewhere a container is started and contacted, once per process and
  * before the reaper, whose port may be out of reach too.
  */
 public final class MemberReach {
@@ -58,7 +58,7 @@ public final class MemberReach {
 
   private static @Nullable Finding finding;
 
-  /** What is known about the way to members. */
+  /** Whether members can be reached. */
   public enum Finding {
     /**
      * Something beside this process listens at the engine's socket: the engine, or what passes
@@ -87,7 +87,7 @@ public final class MemberReach {
       // A rootless engine may listen here, but its networks are never here.
       boolean likely = isBeside(ContainerEngine.address()) && !RootlessEngine.is(engineInfo());
       known = likely ? Finding.LIKELY : tryOut(toxiproxyImage);
-      // What prevented an answer, a missing image say, may be gone at the next call.
+      // What prevented an answer, such as a missing image, may be gone at the next call.
       finding = known == Finding.UNKNOWN ? null : known;
     }
     return known;
@@ -125,8 +125,10 @@ public final class MemberReach {
           + " restart the service, and use ./ordeal";
     }
     return "here".equals(place)
-        ? "ORDEAL_WHERE=here keeps this run from any other place, and Podman without root has none"
-        : "run Ordeal beside them: type docker/ordeal/run-beside-engine instead of ./ordeal";
+        ? "unset ORDEAL_WHERE=here so that Ordeal can run in a container next to them; rootless"
+            + " Podman is not supported"
+        : "use docker/ordeal/run-beside-engine instead of ./ordeal, which runs on the engine's"
+            + " machine";
   }
 
   /** As {@link #find}, but what is only likely is tried out too, which takes a network. */
@@ -192,7 +194,7 @@ public final class MemberReach {
             DockerClientFactory.instance().getTransportConfig())) {
       return tryOut(new ContainerEngine(client), image);
     } catch (DockerException | EnvironmentFailed | IOException e) {
-      // Whatever prevents this says more clearly what is wrong when the environment starts.
+      // The same cause gives a clearer error when the environment starts.
       return Finding.UNKNOWN;
     }
   }
@@ -231,8 +233,8 @@ public final class MemberReach {
   }
 
   /**
-   * Whether the container can be called. Only after it listens does silence mean anything; and only
-   * a proxy that it alone has tells it from whatever else has its address around here.
+   * Whether the container can be called. It waits until the container listens, and adds a uniquely
+   * named proxy to distinguish it from another host with the same address.
    */
   private static boolean call(
       ContainerEngine engine, String container, String name, String address) {
@@ -243,7 +245,7 @@ public final class MemberReach {
         && answer(address).contains(name);
   }
 
-  /** The names of Toxiproxy's proxies among other words; empty if there is no answer. */
+  /** Toxiproxy's response with its list of proxies; empty if there is no answer. */
   private static String answer(String address) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(address, PORT), CALL_MILLIS);

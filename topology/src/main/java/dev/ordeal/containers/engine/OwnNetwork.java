@@ -44,7 +44,10 @@ public final class OwnNetwork implements Network {
     return create(engine, name, labels, false);
   }
 
-  /** As {@link #create}, without a way out: its containers reach each other and this machine. */
+  /**
+   * As {@link #create}, without outside access: its containers reach only each other and this
+   * machine.
+   */
   public static OwnNetwork createInternal(
       ContainerEngine engine, String name, Map<String, String> labels) {
     return create(engine, name, labels, true);
@@ -60,7 +63,7 @@ public final class OwnNetwork implements Network {
     for (String cidr : taken(engine)) {
       if (Ipv4Range.parse(cidr).overlaps(range)) {
         throw new EnvironmentFailed(
-            "the file fixes addresses in %s, which overlaps a network that exists: %s"
+            "the compose file has fixed addresses in %s, which overlaps the existing network %s; remove that network, for example with `docker compose down`"
                 .formatted(range, cidr));
       }
     }
@@ -68,7 +71,8 @@ public final class OwnNetwork implements Network {
       String id = create(engine, name, labels, range.toString(), range.address(1), true);
       return new OwnNetwork(engine, name, id, range);
     } catch (DockerException e) {
-      throw new EnvironmentFailed("no network on " + range + ": " + e.getMessage(), e);
+      throw new EnvironmentFailed(
+          "could not create a network on " + range + ": " + e.getMessage(), e);
     }
   }
 
@@ -90,8 +94,8 @@ public final class OwnNetwork implements Network {
       }
     }
     throw new EnvironmentFailed(
-        "no subnet of 198.18.64.0/18 is free for a network; docker/setup removes those that runs"
-            + " left behind. "
+        "could not create a network: no subnet of 198.18.64.0/18 is free; run docker/setup to"
+            + " remove the networks that earlier runs left behind. "
             + String.join("; ", refusals));
   }
 
@@ -169,7 +173,7 @@ public final class OwnNetwork implements Network {
       }
       MISCOUNTED.add(id);
       LOG.warning(
-          "The engine has miscounted the endpoints of the empty network %s and does not remove it; docker/setup does, as soon as the engine can be restarted (docker/README.md)"
+          "could not remove the empty network %s: the engine has miscounted its endpoints; run docker/setup when the engine can be restarted (see docker/README.md)"
               .formatted(name));
     }
   }

@@ -30,7 +30,7 @@ public final class Parallel {
         throw new EnvironmentFailed(String.valueOf(e.getCause()), e);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new EnvironmentFailed("interrupted", e);
+        throw new EnvironmentFailed("interrupted while waiting for the container engine", e);
       }
     }
   }

@@ -70,7 +70,8 @@ public final class ReaperBinding implements CreateContainerCmdModifier {
       return List.of(
           new PortBinding(Ports.Binding.bindIpAndPort(LOOPBACK, port), ExposedPort.tcp(PORT)));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot listen at " + address + " for the reaper", e);
+      throw new UncheckedIOException(
+          "could not listen on " + address + " for the cleanup container (reaper)", e);
     }
   }
 
@@ -90,7 +91,7 @@ public final class ReaperBinding implements CreateContainerCmdModifier {
   }
 
   /**
-   * The address on the engine's machine that {@code hostName} stands for; empty when the engine is
+   * The address on the engine's machine that {@code hostName} resolves to; empty when the engine is
    * remote or the name is no address, so that the engine chooses.
    */
   static Optional<String> address(@Nullable URI engine, String hostName) {

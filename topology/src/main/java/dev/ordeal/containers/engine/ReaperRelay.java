@@ -29,7 +29,7 @@ final class ReaperRelay {
   /**
    * Listens at {@code address}, on a port that is free at every address of this machine.
    *
-   * @param reaper asked for each connection, since the reaper starts after the relay
+   * @param reaper called for each connection, since the reaper starts after the relay
    */
   static ReaperRelay open(InetAddress address, Callable<InetSocketAddress> reaper)
       throws IOException {
@@ -56,7 +56,7 @@ final class ReaperRelay {
         start(() -> serve(client, reaper));
       }
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "the reaper's relay has ended", e);
+      LOG.log(Level.WARNING, "the relay to the cleanup container (reaper) has stopped", e);
     }
   }
 
@@ -68,7 +68,7 @@ final class ReaperRelay {
       copy(client, upstream);
     } catch (Exception e) {
       // Testcontainers connects again, until its own time limit.
-      LOG.warning("cannot connect to the reaper: " + e);
+      LOG.warning("could not connect to the cleanup container (reaper): " + e);
     }
   }
 

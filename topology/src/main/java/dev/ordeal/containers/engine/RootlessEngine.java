@@ -10,7 +10,7 @@ public final class RootlessEngine {
 
   private RootlessEngine() {}
 
-  /** Whether the engine says that it runs without root; Podman 4.3 does not tell. */
+  /** Whether the engine reports that it runs without root; Podman 4.3 does not. */
   public static boolean is(Info engine) {
     List<String> security = engine.getSecurityOptions();
     return security != null && security.contains(SECURITY_OPTION);

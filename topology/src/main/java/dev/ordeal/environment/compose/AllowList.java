@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Everything that a copy may take from a compose project. A key that is not named here is left out
+ * Everything that a copy may take from a compose project. A key that is not named here is omitted
  * and reported, including those that later versions of Compose add.
  */
 final class AllowList {
@@ -47,13 +47,14 @@ final class AllowList {
   private static final Rule LABELS =
       omit("programs on this machine act on labels, such as Traefik and autoheal");
 
-  private static final Rule ONE_CONTAINER = only("[01]", "the copy runs one container of it");
+  private static final Rule ONE_CONTAINER =
+      only("[01]", "the copy runs only one container per service");
 
   private static final Rule BUILD =
       keys("context", "dockerfile", "dockerfile_inline", "target", "args", "additional_contexts")
           .with(KEEP, "secrets", "ssh", "extra_hosts", "platforms", "shm_size", "ulimits")
           .with(KEEP, "cache_from", "no_cache")
-          .with(only("default|none|host", "a build joins no existing network"), "network")
+          .with(only("default|none|host", "a build must not join an existing network"), "network")
           .with(omit("it would change your images or caches"), "tags", "cache_to", "pull")
           .with(omit(MACHINE), "privileged", "entitlements")
           .with(LABELS, "labels");
@@ -71,7 +72,7 @@ final class AllowList {
   private static final Rule HEALTH_CHECK =
       keys("test", "interval", "timeout", "retries", "start_period", "start_interval", "disable");
 
-  /** {@link MountSources} then looks at what is mounted. */
+  /** {@link MountSources} then checks what is mounted. */
   private static final Rule MOUNT =
       keys("type", "source", "target", "read_only")
           .with(
@@ -79,7 +80,8 @@ final class AllowList {
                   .with(IGNORE, "create_host_path")
                   .with(
                       omit(
-                          "the copy relabels no file, and runs the service without SELinux labels"),
+                          "the copy does not relabel files, and runs the service without SELinux"
+                              + " labels"),
                       "selinux"),
               "bind")
           .with(keys("nocopy", "subpath"), "volume")

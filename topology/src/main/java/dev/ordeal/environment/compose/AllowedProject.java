@@ -17,7 +17,7 @@ public final class AllowedProject {
   private final JsonNode model;
 
   /**
-   * @param original what Compose says that the file means
+   * @param original the model that Compose resolved from the file
    */
   public AllowedProject(JsonNode original) {
     var top = new Place(List.of(), omissions);
@@ -34,7 +34,9 @@ public final class AllowedProject {
     }
   }
 
-  /** A service with a provider is no container: Compose runs a program on this machine for it. */
+  /**
+   * A service with a provider is not a container: Compose runs a program on this machine for it.
+   */
   private static JsonNode withoutProviders(JsonNode original, Place top) {
     JsonNode model = original.deepCopy();
     for (var entry : original.path("services").properties()) {
@@ -43,7 +45,7 @@ public final class AllowedProject {
         top.below("services")
             .below(name)
             .below("provider")
-            .omit("", "it runs a program on this machine; the copy lacks the whole service");
+            .omit("", "it runs a program on this machine; the whole service is omitted");
         ((ObjectNode) model.path("services")).remove(name);
         for (JsonNode other : model.path("services")) {
           if (other.path("depends_on") instanceof ObjectNode needed) {

@@ -22,7 +22,7 @@ public final class ComposeCommand {
   private ComposeCommand() {}
 
   /**
-   * The words before the arguments of Compose, such as {@code docker compose}.
+   * The command without its arguments, such as {@code docker compose}.
    *
    * @throws ComposeFailed if no such command answers
    */
@@ -31,13 +31,14 @@ public final class ComposeCommand {
     if (known != null) {
       return known;
     }
-    for (List<String> words : candidates()) {
-      if (answers(words)) {
-        found = words;
-        return words;
+    for (List<String> command : candidates()) {
+      if (answers(command)) {
+        found = command;
+        return command;
       }
     }
-    throw new ComposeFailed("there is no Docker Compose, version 2; docker/compose fetches it");
+    throw new ComposeFailed(
+        "could not find Docker Compose v2; install it, or run docker/compose to download it");
   }
 
   private static List<List<String>> candidates() {
@@ -51,8 +52,8 @@ public final class ComposeCommand {
   }
 
   /** The first version, written in Python, answers too, but has no {@code --format}. */
-  private static boolean answers(List<String> words) throws ComposeFailed {
-    List<String> call = new ArrayList<>(words);
+  private static boolean answers(List<String> command) throws ComposeFailed {
+    List<String> call = new ArrayList<>(command);
     call.addAll(List.of("version", "--short"));
     try {
       Answer answer = run(call, "");
@@ -74,7 +75,7 @@ public final class ComposeCommand {
     try {
       return run(call, input);
     } catch (IOException e) {
-      throw new ComposeFailed("cannot run " + call.getFirst() + ": " + e.getMessage());
+      throw new ComposeFailed("could not run " + call.getFirst() + ": " + e.getMessage());
     }
   }
 
@@ -93,13 +94,13 @@ public final class ComposeCommand {
       if (!process.waitFor(LONGEST_CALL_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new ComposeFailed(
-            "no answer within %d s from: %s"
+            "Compose did not finish within %d s: %s"
                 .formatted(LONGEST_CALL_SECONDS, String.join(" ", call)));
       }
       return new Answer(process.exitValue(), text(out), text(err));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ComposeFailed("interrupted");
+      throw new ComposeFailed("interrupted while waiting for Compose");
     } finally {
       Files.delete(out);
       Files.delete(err);

@@ -37,9 +37,9 @@ public final class ComposeFiles {
 
   /**
    * The compose file itself, those that it names, and what services mount read-only from its folder
-   * or beside that. The machine's own files, such as its time zone, are left out.
+   * or beside that. The machine's own files, such as its time zone, are omitted.
    *
-   * @param model what Compose says that the file means
+   * @param model the model that Compose resolved from the file
    */
   public static SortedSet<Path> of(ComposeProject project, JsonNode model) {
     Path file = project.file().toAbsolutePath().normalize();
@@ -85,7 +85,7 @@ public final class ComposeFiles {
       try (Stream<Path> inside = Files.walk(source, DEPTH)) {
         inside.filter(Files::isRegularFile).limit(MOST_FILES).forEach(this::add);
       } catch (IOException | UncheckedIOException unreadable) {
-        // Whoever may not read it cannot say what is in it.
+        // An unreadable folder contributes no files.
       }
     }
   }
@@ -106,7 +106,7 @@ public final class ComposeFiles {
         files.add(file);
       }
     } catch (IOException gone) {
-      // It went away at this moment.
+      // The file was just deleted.
     }
   }
 }

@@ -8,7 +8,7 @@ import dev.ordeal.yaml.TextFile;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where things stand in a compose file: Compose's model has no lines. */
+/** Finds positions in a compose file, since Compose's model has none. */
 public final class ComposePlaces {
   private final Position start;
   private final Optional<LocatedNode> root;

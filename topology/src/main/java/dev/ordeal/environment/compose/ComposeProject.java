@@ -50,7 +50,9 @@ public record ComposeProject(Path file, List<String> profiles, Optional<Path> va
     try {
       return new Model(JSON.readTree(answer.out()), warnings(answer.err()));
     } catch (JacksonException unreadable) {
-      throw new ComposeFailed("Compose printed no JSON: " + unreadable.getOriginalMessage());
+      throw new ComposeFailed(
+          "could not parse the output of `compose config` as JSON: "
+              + unreadable.getOriginalMessage());
     }
   }
 
@@ -81,14 +83,15 @@ public record ComposeProject(Path file, List<String> profiles, Optional<Path> va
     return arguments;
   }
 
-  /** The last line that is no warning. */
+  /** The last line that is not a warning. */
   private static String reason(String err) {
     return err.lines()
         .map(String::strip)
         .filter(line -> !line.isEmpty() && !line.contains("level=warning"))
         .reduce((_, last) -> last)
         .map(line -> line.replaceAll("\\s+", " "))
-        .orElse("Compose refused the file without a reason");
+        .orElse(
+            "Compose rejected the file without a message; check it with `docker compose config`");
   }
 
   private static List<String> warnings(String err) {
@@ -115,7 +118,7 @@ public record ComposeProject(Path file, List<String> profiles, Optional<Path> va
     /**
      * The value of a variable in the environment of a service.
      *
-     * @param first the services that are asked before all others, in order
+     * @param first the services that are searched before all others, in order
      */
     public Optional<String> variable(List<String> first, String name) {
       JsonNode services = root.path("services");

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.stream.Stream;
 
-/** What a path of this machine is that a project mounts. */
+/** The kind of host path that a project mounts. */
 public enum MountSource {
   FILE,
   FOLDER,
@@ -16,7 +16,7 @@ public enum MountSource {
   /** A socket, a pipe or a device: it can be written even through a read-only mount. */
   SPECIAL,
   MISSING,
-  /** This user may not look; the engine may. */
+  /** This user has no access to it, but the engine may have. */
   UNKNOWN;
 
   /**

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Leaves out the mounts of a service whose source a copy must not get, and reports them. */
+/** Omits the mounts of a service whose source a copy must not get, and reports them. */
 final class MountSources {
   private static final String EMPTY_FOLDER = "; the copy has an empty folder there";
 
@@ -57,7 +57,7 @@ final class MountSources {
     return switch (text(mount, "type")) {
       case "volume", "tmpfs", "image" -> Optional.of(mount);
       case "bind" -> allowedBind(mount, place);
-      default -> place.omit(text(mount, "target"), "the copy has no mounts of this type");
+      default -> place.omit(text(mount, "target"), "Ordeal does not support this type of mount");
     };
   }
 

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
  * Something in a compose project that its copy does not get.
  *
  * @param keys its place in the model, from the top; the index of an element of a list, from 0
- * @param value the value that is left out; empty if it is the whole key. Never a value that could
+ * @param value the value that is omitted; empty if it is the whole key. Never a value that could
  *     hold a password.
  * @param reason why, or what the copy has instead
  */

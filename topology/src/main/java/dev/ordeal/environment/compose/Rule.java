@@ -20,14 +20,14 @@ interface Rule {
   /** For a value that has no effect on containers, so that its absence needs no report. */
   Rule IGNORE = (_, _) -> Optional.empty();
 
-  /** The copy's value; empty if it has none. Reports at {@code place} what it leaves out. */
+  /** The copy's value; empty if it has none. Reports at {@code place} what it omits. */
   Optional<JsonNode> apply(JsonNode value, Place place);
 
   /**
    * A place in the model.
    *
    * @param keys from the top; the index of an element of a list, from 0
-   * @param omissions receives what is left out
+   * @param omissions receives what is omitted
    */
   record Place(List<String> keys, List<Omission> omissions) {
     Place below(String key) {
@@ -43,7 +43,7 @@ interface Rule {
     }
   }
 
-  /** Leaves the value out, with a report unless it is empty or false. */
+  /** Omits the value, with a report unless it is empty or false. */
   static Rule omit(String reason) {
     return (value, place) -> isUnset(value) ? Optional.empty() : place.omit("", reason);
   }
@@ -80,7 +80,7 @@ interface Rule {
 
   /** A mapping of which the copy gets {@code names}, and no key that is not added. */
   static Keys keys(String... names) {
-    return new Keys(Map.of(), omit("it is not among the settings that a copy takes"))
+    return new Keys(Map.of(), omit("Ordeal does not support this setting in a copy"))
         .with(KEEP, names);
   }
 

@@ -38,7 +38,8 @@ public final class ConfigurationFiles {
   private ConfigurationFiles() {}
 
   private interface Reader {
-    Optional<TakenOver> read(String file, String text, List<String> nodes, Problems problems);
+    Optional<ImportedSettings> read(
+        String file, String text, List<String> nodes, Problems problems);
   }
 
   /**
@@ -46,7 +47,7 @@ public final class ConfigurationFiles {
    * these files.
    *
    * @param environment the root of an environment file
-   * @param problems receives notes on what was taken over, too
+   * @param problems receives notes on what was imported, too
    */
   public static LocatedNode merged(LocatedNode environment, Problems problems) {
     if (!(environment instanceof LocatedNode.Mapping written)) {
@@ -57,10 +58,11 @@ public final class ConfigurationFiles {
       Optional<LocatedNode> path = path(written, reader.getKey());
       if (path.isPresent()) {
         merged = without(merged, reader.getKey(), KEY);
-        Optional<TakenOver> taken = takenOver(written, reader.getValue(), path.get(), problems);
-        if (taken.isPresent()) {
-          taken.get().notes(written).forEach(problems::note);
-          merged = merged(merged, settings(taken.get(), written));
+        Optional<ImportedSettings> imported =
+            imported(written, reader.getValue(), path.get(), problems);
+        if (imported.isPresent()) {
+          imported.get().notes(written).forEach(problems::note);
+          merged = merged(merged, settings(imported.get(), written));
         }
       }
     }
@@ -71,7 +73,7 @@ public final class ConfigurationFiles {
    * The text of an environment file that needs no other file: it has the settings of the files that
    * it named, without the addresses, paths and passwords in them.
    *
-   * @param file from whose folder paths lead
+   * @param file relative paths are resolved against its folder
    */
   public static String expanded(Path file, String text) {
     var problems = new Problems();
@@ -90,7 +92,7 @@ public final class ConfigurationFiles {
         : text;
   }
 
-  /** A comment for each file, by which its owner knows it again. */
+  /** A comment for each file, that identifies it. */
   private static String origins(Path environment, LocatedNode.Mapping written) {
     return READERS.keySet().stream()
         .flatMap(group -> path(written, group).stream())
@@ -107,7 +109,7 @@ public final class ConfigurationFiles {
     try {
       return Sha256.of(Files.readAllBytes(file));
     } catch (IOException unreadable) {
-      throw new UncheckedIOException("cannot read " + file, unreadable);
+      throw new UncheckedIOException("could not read " + file, unreadable);
     }
   }
 
@@ -115,13 +117,13 @@ public final class ConfigurationFiles {
     return environment.at(group + "." + KEY);
   }
 
-  private static Optional<TakenOver> takenOver(
+  private static Optional<ImportedSettings> imported(
       LocatedNode.Mapping environment, Reader reader, LocatedNode path, Problems problems) {
     if (environment.entry("compose").isPresent()) {
       return problems.none(
           path.position(),
-          "`" + KEY + "` cannot be set for the copy of a compose file",
-          "its own configuration decides");
+          "`" + KEY + "` is not supported for Compose environments",
+          "remove it: the copy uses the configuration of the Compose project");
     }
     return Scalars.TEXT
         .read(path, problems)
@@ -133,8 +135,7 @@ public final class ConfigurationFiles {
 
   /** The names of nodes in the environment file; none if it only has their number. */
   private static List<String> nodes(LocatedNode.Mapping environment) {
-    return environment.entry("nodes").map(LocatedNode.Entry::value).orElse(null)
-            instanceof LocatedNode.Sequence names
+    return environment.at("nodes").orElse(null) instanceof LocatedNode.Sequence names
         ? names.items().stream()
             .filter(LocatedNode.Scalar.class::isInstance)
             .map(name -> ((LocatedNode.Scalar) name).text())
@@ -152,12 +153,15 @@ public final class ConfigurationFiles {
       // No file can have this name.
     }
     return problems.none(
-        position, "there is no file `" + name + "`", "a path from the folder of this file");
+        position,
+        "there is no file `" + name + "`",
+        "use a path relative to the folder of this file");
   }
 
   /** Without the number of standbys if the environment file sets another mode than the file. */
-  private static LocatedNode.Mapping settings(TakenOver taken, LocatedNode.Mapping environment) {
-    LocatedNode.Mapping settings = taken.settings();
+  private static LocatedNode.Mapping settings(
+      ImportedSettings imported, LocatedNode.Mapping environment) {
+    LocatedNode.Mapping settings = imported.settings();
     return environment.at("replication.mode").isPresent()
         ? without(settings, "replication", "standbys")
         : settings;

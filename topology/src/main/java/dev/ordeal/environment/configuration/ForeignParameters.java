@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Tells which PostgreSQL parameters of a user's machines make no sense in Ordeal's images: they
- * name addresses, paths, certificates and libraries, move the log, or ask for memory and disk that
- * a container lacks.
+ * The PostgreSQL parameters of a user's machines that make no sense in Ordeal's images: they name
+ * addresses, paths, certificates and libraries, move the log, or ask for memory and disk that a
+ * container lacks.
  */
 final class ForeignParameters {
   private static final Pattern FOREIGN =
       Pattern.compile(
-          // Parameters of extensions have a point in their names.
+          // Parameters of extensions have a dot in their names.
           ".*\\..*"
               + "|listen_addresses|port|cluster_name|bonjour.*|unix_socket_.*"
               + "|.*_file|.*_file_name|.*_pid_file|.*_director(y|ies)|.*_tablespaces?|.*_path"
@@ -24,7 +24,7 @@ final class ForeignParameters {
               + "|min_wal_size|max_wal_size|wal_keep_size|wal_keep_segments"
               + "|lc_.*|timezone.*");
 
-  private static final Set<String> FITTING = Set.of("search_path");
+  private static final Set<String> PORTABLE = Set.of("search_path");
 
   /** Patroni takes these from the dynamic configuration only. */
   private static final Set<String> ONLY_DYNAMIC =
@@ -45,7 +45,7 @@ final class ForeignParameters {
   /** Whether Ordeal replaces the parameter. */
   static boolean contain(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
-    return FOREIGN.matcher(lower).matches() && !FITTING.contains(lower);
+    return FOREIGN.matcher(lower).matches() && !PORTABLE.contains(lower);
   }
 
   /** Whether Patroni ignores the parameter in a local file. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What the health check of a section asks the agents for: it tells where the section leads. */
+/** Classifies a section by the path that its health check requests from the agents. */
 public final class HaproxyChecks {
   private static final Set<String> PRIMARY =
       Set.of("/", "/primary", "/master", "/leader", "/read-write");
@@ -38,7 +38,7 @@ public final class HaproxyChecks {
         .orElse("");
   }
 
-  /** The path that the check asks for: of {@code http-check send}, or of {@code option httpchk}. */
+  /** The path that the check requests: of {@code http-check send}, or of {@code option httpchk}. */
   static String path(Section section) {
     return checkedPath(section).map(Word::text).orElse("/");
   }
@@ -72,7 +72,7 @@ public final class HaproxyChecks {
     return asksAgents(section) && paths.contains(path(section).replaceFirst("\\?.*", ""));
   }
 
-  /** Whether a section with this name leads to the primary, where its check does not tell. */
+  /** Whether a section with this name routes to the primary, if its check does not show that. */
   public static boolean isNameOfPrimary(String name) {
     return PRIMARY_NAME.matcher(name).matches();
   }

@@ -86,7 +86,7 @@ public final class HaproxyFile {
   /**
    * A section.
    *
-   * @param lines those that it inherits, then its own: the last of several has the last word
+   * @param lines those that it inherits, then its own: the last of several wins
    */
   public record Section(Position position, String kind, String name, List<Line> lines) {
     /** The last line that begins with {@code keywords}. */
@@ -191,7 +191,9 @@ public final class HaproxyFile {
     }
     if (quote != 0) {
       problems.add(
-          new Position(file, number, quoteStart + 1), "the quote has no end on this line", "");
+          new Position(file, number, quoteStart + 1),
+          "unterminated quoted string",
+          "add the closing quote");
     }
     if (start >= 0) {
       words.add(new Word(new Position(file, number, start + 1), word.toString()));

@@ -21,8 +21,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Takes from a {@code haproxy.cfg} what decides about a failover. The section for writes is the one
- * whose check asks the agents for the primary, that for reads the one that asks for replicas.
+ * Imports the settings of a {@code haproxy.cfg} that affect a failover. The section for writes is
+ * the one whose check asks the agents for the primary, that for reads the one that asks for
+ * replicas.
  */
 final class HaproxyReader {
   /** HAProxy's own defaults. */
@@ -47,7 +48,7 @@ final class HaproxyReader {
           "source",
           "source");
 
-  /** Words of server lines that change where connections go, and that Ordeal's proxy lacks. */
+  /** Options of server lines that change where connections go, and that Ordeal's proxy lacks. */
   private static final List<String> IGNORED_OF_SERVERS =
       List.of(
           "backup",
@@ -76,20 +77,21 @@ final class HaproxyReader {
 
   private final List<Section> sections;
   private final Problems problems;
-  private final TakenOver result;
+  private final ImportedSettings result;
 
   private HaproxyReader(List<Section> sections, Position start, Problems problems) {
     this.sections = sections;
     this.problems = problems;
-    this.result = new TakenOver(start);
+    this.result = new ImportedSettings(start);
   }
 
   /**
-   * What {@code text} says; empty, with the problem noted, if no section leads to the primary.
+   * The settings of {@code text}; empty, with the problem noted, if no section routes to the
+   * primary.
    *
    * @param file the name of the file in problems
    */
-  static Optional<TakenOver> read(String file, String text, Problems problems) {
+  static Optional<ImportedSettings> read(String file, String text, Problems problems) {
     int before = problems.size();
     var start = new Position(file, 1, 1);
     List<Section> sections = HaproxyFile.read(file, text, problems);
@@ -98,14 +100,16 @@ final class HaproxyReader {
     }
     if (HaproxyFile.withServers(sections).findAny().isEmpty()) {
       return problems.none(
-          start, "no `listen` or `backend` section has servers here", "HAProxy's configuration");
+          start,
+          "no `listen` or `backend` section has servers",
+          "specify an HAProxy configuration file");
     }
     var reader = new HaproxyReader(sections, start, problems);
     return reader.writes().map(reader::read).filter(_ -> problems.size() == before);
   }
 
   private Optional<Section> writes() {
-    Optional<Section> found = leadingTo(HaproxyChecks::asksForPrimary);
+    Optional<Section> found = checkedSection(HaproxyChecks::asksForPrimary);
     if (found.isPresent()) {
       return found;
     }
@@ -124,8 +128,8 @@ final class HaproxyReader {
         || all.stream().anyMatch(HaproxyChecks::asksAgents)) {
       return problems.none(
           unusual.orElse(all.getFirst()).position(),
-          "no section asks the agents which node is the primary",
-          "`option httpchk` with the path /primary, and `check port 8008` for each server");
+          "no section has a health check that finds the primary",
+          "add `option httpchk` with the path /primary, and `check port 8008` for each server");
     }
     return byTcp.stream()
         .filter(section -> HaproxyChecks.isNameOfPrimary(section.name()))
@@ -146,27 +150,27 @@ final class HaproxyReader {
     return line.is("default-server") ? 1 : 3;
   }
 
-  private Optional<Section> leadingTo(Predicate<Section> role) {
+  private Optional<Section> checkedSection(Predicate<Section> role) {
     return HaproxyFile.withServers(sections)
         .filter(HaproxyReader::isChecked)
         .filter(role)
         .findFirst();
   }
 
-  private TakenOver read(Section writes) {
+  private ImportedSettings read(Section writes) {
     if (!HaproxyChecks.asksAgents(writes)) {
       result.take(
           "proxy.check",
           writes.position(),
           "tcp",
-          "checks by TCP alone in `" + writes.name() + "`, which any running server passes");
+          "TCP-only checks in `" + writes.name() + "`, which any running server passes");
     }
     Line first = writes.servers().getFirst();
     if (first.is("server")) {
       String count = Integer.toString(writes.servers().size());
       result.take("nodes", first.position(), count, "servers " + count);
     }
-    Optional<Section> reads = leadingTo(HaproxyChecks::asksForReplicas);
+    Optional<Section> reads = checkedSection(HaproxyChecks::asksForReplicas);
     times(writes);
     connections(writes);
     reads.ifPresent(found -> {
@@ -174,7 +178,7 @@ final class HaproxyReader {
       reads(found);
     });
     if (reads.isEmpty()) {
-      result.replace(List.of("the port for reads, which the file has not"));
+      result.replace(List.of("the port for reads (the file has none)"));
     }
     var used = new ArrayList<>(List.of(writes));
     reads.ifPresent(used::add);
@@ -290,13 +294,13 @@ final class HaproxyReader {
             .orElseGet(() -> new Word(reads.position(), "roundrobin"));
     String known = BALANCES.get(balance.text());
     if (known == null) {
-      result.replace(List.of("balance " + balance.text() + " by roundrobin"));
+      result.replace(List.of("balance " + balance.text() + " (with roundrobin)"));
     } else {
       result.take("proxy.balance", balance.position(), known, "balance " + balance.text());
     }
     String path = HaproxyChecks.path(reads);
     if (path.startsWith("/read-only")) {
-      result.replace(List.of("/read-only by /replica: the primary gets no reads"));
+      result.replace(List.of("/read-only (with /replica, so the primary gets no reads)"));
     }
     Matcher query = Pattern.compile("[?&]([^=&]+)=?([^&]*)").matcher(path);
     Position position =
@@ -310,7 +314,9 @@ final class HaproxyReader {
             found -> result.take("proxy.maximum-lag", position, found + "B", "lag " + size),
             () ->
                 problems.add(
-                    position, "expected a lag, not `" + size + "`", "such as lag=1MB, or bytes"));
+                    position,
+                    "invalid lag `" + size + "`",
+                    "use a size such as lag=1MB, or a number of bytes"));
       } else {
         result.ignore(List.of(query.group(1) + " in " + path));
       }
@@ -330,7 +336,12 @@ final class HaproxyReader {
     if (differing.isPresent()) {
       Line server = section.servers().get(differing.getAsInt());
       result.ignore(
-          List.of("times of `" + server.text(1) + "` in `" + section.name() + "`, which differ"));
+          List.of(
+              "the different check timing of `"
+                  + server.text(1)
+                  + "` in `"
+                  + section.name()
+                  + "`"));
     }
   }
 
@@ -351,7 +362,7 @@ final class HaproxyReader {
     result.take("proxy." + key, word.position(), word.text(), key + " " + word.text());
   }
 
-  private void time(String key, Word written, String words) {
+  private void time(String key, Word written, String option) {
     duration(written)
         .ifPresentOrElse(
             time ->
@@ -359,12 +370,12 @@ final class HaproxyReader {
                     "proxy." + key,
                     written.position(),
                     time.toMillis() + "ms",
-                    words + " " + Quantity.words(time)),
+                    option + " " + Quantity.words(time)),
             () ->
                 problems.add(
                     written.position(),
-                    "expected a time of HAProxy, not `" + written.text() + "`",
-                    "such as 3s or 500ms"));
+                    "invalid HAProxy time `" + written.text() + "`",
+                    "use a value such as 3s or 500ms"));
   }
 
   /** A number of milliseconds, unless there is a unit. */

@@ -2,7 +2,7 @@ package dev.ordeal.environment.configuration;
 
 import java.util.Set;
 
-/** The keys of Patroni's configuration, by what an environment makes of them. */
+/** The keys of Patroni's configuration, by how they are imported. */
 final class PatroniKeys {
   /** Keys that only a local file has. */
   static final Set<String> LOCAL =
@@ -43,7 +43,7 @@ final class PatroniKeys {
           "permanent_slots",
           "permanent_replication_slots");
 
-  /** Keys of {@code postgresql} that decide how a node comes back. */
+  /** Keys of {@code postgresql} that decide how a node rejoins. */
   static final Set<String> RETURNING =
       Set.of(
           "use_pg_rewind",

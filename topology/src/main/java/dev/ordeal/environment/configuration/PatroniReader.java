@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Takes from a {@code patroni.yml}, or from the output of {@code patronictl show-config}, what
- * decides about a failover. Keys that are absent have Patroni's own defaults, not Ordeal's.
+ * Imports from a {@code patroni.yml}, or from the output of {@code patronictl show-config}, the
+ * settings that affect a failover. Keys that are absent have Patroni's own defaults, not Ordeal's.
  */
 final class PatroniReader {
   private static final Set<String> FALSE = Set.of("off", "false", "no", "0");
@@ -25,23 +25,25 @@ final class PatroniReader {
   private final LocatedNode.Mapping dynamic;
   private final List<String> nodes;
   private final Problems problems;
-  private final TakenOver result;
+  private final ImportedSettings result;
 
   private PatroniReader(LocatedNode.Mapping root, List<String> nodes, Problems problems) {
     this.root = root;
     this.dynamic = dynamic(root);
     this.nodes = nodes;
     this.problems = problems;
-    this.result = new TakenOver(root.position());
+    this.result = new ImportedSettings(root.position());
   }
 
   /**
-   * What {@code text} says; empty, with the problem noted, if it is no configuration of Patroni.
+   * The settings of {@code text}; empty, with the problem noted, if it is not a Patroni
+   * configuration.
    *
    * @param file the name of the file in problems
    * @param nodes the names of nodes that the environment gives; one may be that of this file
    */
-  static Optional<TakenOver> read(String file, String text, List<String> nodes, Problems problems) {
+  static Optional<ImportedSettings> read(
+      String file, String text, List<String> nodes, Problems problems) {
     int before = problems.size();
     Optional<LocatedNode> read = LocatedYaml.read(file, text, problems);
     if (read.isEmpty() || problems.size() > before) {
@@ -50,8 +52,8 @@ final class PatroniReader {
     if (!(read.get() instanceof LocatedNode.Mapping root) || !isPatroni(root)) {
       return problems.none(
           read.get().position(),
-          "this is no configuration of Patroni",
-          "patroni.yml, or the output of `patronictl show-config`");
+          "this is not a Patroni configuration",
+          "specify patroni.yml, or the output of `patronictl show-config`");
     }
     return Optional.of(new PatroniReader(root, nodes, problems).read())
         .filter(_ -> problems.size() == before);
@@ -75,14 +77,13 @@ final class PatroniReader {
   /** The mapping under {@code key}; an empty one if there is none. */
   private static LocatedNode.Mapping mapping(LocatedNode.Mapping parent, String key) {
     return parent
-        .entry(key)
-        .map(LocatedNode.Entry::value)
+        .at(key)
         .filter(LocatedNode.Mapping.class::isInstance)
         .map(LocatedNode.Mapping.class::cast)
         .orElseGet(() -> new LocatedNode.Mapping(parent.position(), List.of()));
   }
 
-  private TakenOver read() {
+  private ImportedSettings read() {
     result.take("agent.kind", root.position(), "patroni", "");
     seconds("agent.ttl", "ttl", "30");
     seconds("agent.loop-wait", "loop_wait", "10");
@@ -101,7 +102,7 @@ final class PatroniReader {
         continue;
       }
       if (PatroniKeys.PASSED_ON.contains(key)) {
-        result.take("agent.configuration." + key, passedOn(entry), words(entry));
+        result.take("agent.configuration." + key, passedOn(entry), describe(entry));
       } else {
         result.ignore(List.of(key));
       }
@@ -119,7 +120,7 @@ final class PatroniReader {
         && List.of("", "~", "null").contains(scalar.text());
   }
 
-  private static String words(LocatedNode.Entry entry) {
+  private static String describe(LocatedNode.Entry entry) {
     String key = entry.key().text();
     return switch (entry.value()) {
       case LocatedNode.Scalar scalar -> key + " " + scalar.text();
@@ -139,8 +140,7 @@ final class PatroniReader {
 
   /** The whole number under {@code key} of the dynamic configuration. */
   private Optional<LocatedNode.Scalar> number(String key, String usual) {
-    Optional<LocatedNode> value =
-        dynamic.entry(key).map(LocatedNode.Entry::value).filter(node -> !isNull(node));
+    Optional<LocatedNode> value = dynamic.at(key).filter(node -> !isNull(node));
     if (value.isEmpty()) {
       return Optional.of(new LocatedNode.Scalar(dynamic.position(), usual, false));
     }
@@ -148,7 +148,9 @@ final class PatroniReader {
       return Optional.of(scalar);
     }
     return problems.none(
-        value.get().position(), "expected a whole number for `" + key + "`", "such as " + usual);
+        value.get().position(),
+        "expected a whole number for `" + key + "`",
+        "use a value such as " + usual);
   }
 
   private void synchronousMode() {
@@ -186,8 +188,7 @@ final class PatroniReader {
 
   private static Optional<LocatedNode.Scalar> scalar(LocatedNode.Mapping parent, String key) {
     return parent
-        .entry(key)
-        .map(LocatedNode.Entry::value)
+        .at(key)
         .filter(LocatedNode.Scalar.class::isInstance)
         .map(LocatedNode.Scalar.class::cast);
   }
@@ -258,7 +259,7 @@ final class PatroniReader {
         return;
       }
       if (PatroniKeys.RETURNING.contains(key)) {
-        result.take("agent.configuration.postgresql." + key, entry.value(), words(entry));
+        result.take("agent.configuration.postgresql." + key, entry.value(), describe(entry));
       } else if (PatroniKeys.REPLACED_OF_POSTGRESQL.contains(key)) {
         result.replace(List.of("postgresql." + key));
       } else {
@@ -304,7 +305,7 @@ final class PatroniReader {
     for (LocatedNode.Entry entry : root.entries()) {
       String key = entry.key().text();
       if (PatroniKeys.STORES.contains(key)) {
-        result.replace(List.of(key.startsWith("etcd") ? key : key + " by etcd"));
+        result.replace(List.of(key));
       } else if (PatroniKeys.REPLACED.contains(key)) {
         result.replace(List.of(key));
       } else if (key.equals("tags")) {
@@ -329,7 +330,7 @@ final class PatroniReader {
             .isPresent();
   }
 
-  /** Tags hold for the node whose file this is; the environment may have one of its name. */
+  /** Tags apply to the node whose file this is; the environment may have one of its name. */
   private void tags(LocatedNode.Mapping tags) {
     List<LocatedNode.Entry> set =
         tags.entries().stream()
@@ -348,7 +349,7 @@ final class PatroniReader {
           "agent.tags." + name.get().text(),
           new LocatedNode.Mapping(tags.position(), deciding),
           deciding.stream()
-              .map(entry -> "tags." + words(entry))
+              .map(entry -> "tags." + describe(entry))
               .collect(Collectors.joining(", ", "", " of " + name.get().text())));
     }
     result.ignore(

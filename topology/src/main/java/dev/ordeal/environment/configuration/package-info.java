@@ -1,4 +1,4 @@
-/** Takes the settings that decide about a failover from users' own configuration files. */
+/** Imports the settings that affect a failover from users' own configuration files. */
 @NullMarked
 package dev.ordeal.environment.configuration;
 

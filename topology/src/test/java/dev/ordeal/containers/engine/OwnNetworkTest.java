@@ -83,8 +83,9 @@ class OwnNetworkTest {
     assertThatThrownBy(
             () -> OwnNetwork.createInternal(new ContainerEngine(client), "copy", Map.of(), range))
         .hasMessage(
-            "the file fixes addresses in 172.28.5.0/24, which overlaps a network that exists:"
-                + " 172.28.0.0/16");
+            "the compose file has fixed addresses in 172.28.5.0/24, which overlaps the existing"
+                + " network 172.28.0.0/16; remove that network, for example with `docker compose"
+                + " down`");
   }
 
   @Test

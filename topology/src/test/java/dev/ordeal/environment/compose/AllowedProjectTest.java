@@ -150,13 +150,13 @@ class AllowedProjectTest {
     assertThat(report(project))
         .containsExactly(
             "compose.yml:3:5: `provider` of service cloud is not copied: it runs a program on this"
-                + " machine; the copy lacks the whole service",
+                + " machine; the whole service is omitted",
             "compose.yml:5:10: `external` of network lan is not copied: the copy has isolated"
                 + " networks of its own",
             "compose.yml:7:11: `driver_opts` of volume data is not copied: the copy has volumes of"
                 + " its own",
-            "compose.yml:8:1: `models` is not copied: it is not among the settings that a copy"
-                + " takes");
+            "compose.yml:8:1: `models` is not copied: Ordeal does not support this setting in"
+                + " a copy");
   }
 
   @Test

@@ -39,7 +39,7 @@ class ConfigurationFilesTest {
     String text = "compose: { file: mine.yaml }\nproxy: { configuration-file: a.cfg }\n";
     assertThat(ConfiguredPlan.of(text).errors())
         .contains(
-            "mine.yaml:2:30: `configuration-file` cannot be set for the copy of a compose file;"
-                + " its own configuration decides");
+            "mine.yaml:2:30: `configuration-file` is not supported for Compose environments;"
+                + " remove it: the copy uses the configuration of the Compose project");
   }
 }

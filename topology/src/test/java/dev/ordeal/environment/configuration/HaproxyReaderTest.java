@@ -60,7 +60,7 @@ class HaproxyReaderTest {
                 new Connections(Duration.ofSeconds(4), 2, false, Duration.ofMinutes(30))));
     assertThat(read.notes())
         .containsExactly(
-            "percona/haproxy.cfg: taken over: servers 3, inter 3s, fastinter 3s, downinter 3s,"
+            "percona/haproxy.cfg: imported: servers 3, inter 3s, fastinter 3s, downinter 3s,"
                 + " timeout check 5s, fall 3, rise 2, on-marked-down shutdown-sessions,"
                 + " timeout connect 4s, retries 2, no option redispatch,"
                 + " timeout client and server 30m, balance roundrobin",
@@ -92,8 +92,8 @@ class HaproxyReaderTest {
     assertThat(proxy.checkTimes()).isEqualTo(times(1, 5, 3));
     assertThat(read.notes())
         .contains(
-            "pigsty/haproxy.cfg: replaced by Ordeal's own: /read-only by /replica: the primary"
-                + " gets no reads, addresses and ports",
+            "pigsty/haproxy.cfg: replaced by Ordeal's own: /read-only (with /replica, so the"
+                + " primary gets no reads), addresses and ports",
             "pigsty/haproxy.cfg: ignored: weight, slowstart, maxconn, maxqueue, backup");
   }
 
@@ -137,7 +137,7 @@ class HaproxyReaderTest {
 
     assertThat(read.plan().proxy().check()).isEqualTo(Check.TCP);
     assertThat(read.notes().getFirst())
-        .contains("checks by TCP alone in `pg-rw`, which any running server passes");
+        .contains("TCP-only checks in `pg-rw`, which any running server passes");
   }
 
   @ParameterizedTest
@@ -145,11 +145,11 @@ class HaproxyReaderTest {
       delimiter = '|',
       textBlock =
           """
-          inter 3sec  | haproxy.cfg:3:24: expected a time of HAProxy, not `3sec`; such as 3s or 500ms
-          inter ${I}  | haproxy.cfg:3:24: expected a time of HAProxy, not `${I}`; such as 3s or 500ms
+          inter 3sec  | haproxy.cfg:3:24: invalid HAProxy time `3sec`; use a value such as 3s or 500ms
+          inter ${I}  | haproxy.cfg:3:24: invalid HAProxy time `${I}`; use a value such as 3s or 500ms
           inter 0     | haproxy.cfg:3:24: a duration must be greater than zero; use a value such as 5s or 250ms
           fall 0      | haproxy.cfg:3:23: expected a whole number, not `0`; valid values are from 1 to 100
-          fall "3     | haproxy.cfg:3:23: the quote has no end on this line
+          fall "3     | haproxy.cfg:3:23: unterminated quoted string; add the closing quote
           """)
   void a_mistake_has_its_place_in_the_configuration(String options, String expected)
       throws IOException {
@@ -170,7 +170,7 @@ class HaproxyReaderTest {
   void a_proxy_that_finds_no_primary_is_refused(String option, String check) throws IOException {
     assertThat(written("listen pg\n  " + option + "\n  server a a:5432 " + check).errors())
         .containsExactly(
-            "haproxy.cfg:1:1: no section asks the agents which node is the primary;"
+            "haproxy.cfg:1:1: no section has a health check that finds the primary; add"
                 + " `option httpchk` with the path /primary, and `check port 8008` for each"
                 + " server");
   }

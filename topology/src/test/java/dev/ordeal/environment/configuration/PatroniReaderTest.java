@@ -74,7 +74,7 @@ class PatroniReaderTest {
             "hot_standby_feedback");
     assertThat(read.notes())
         .containsExactly(
-            "autobase/patroni.yml: taken over: ttl 30, loop_wait 10, retry_timeout 10,"
+            "autobase/patroni.yml: imported: ttl 30, loop_wait 10, retry_timeout 10,"
                 + " maximum_lag_on_failover 1048576, synchronous_mode true,"
                 + " synchronous_node_count 1, master_start_timeout 300, failsafe_mode true,"
                 + " slots debezium, use_pg_rewind true, use_slots true,"
@@ -197,11 +197,11 @@ class PatroniReaderTest {
       textBlock =
           """
           ttl: 10                                 | patroni.yml:1:6: Patroni refuses a ttl of less than 20s; at least 20s
-          ttl: __TTL__                            | patroni.yml:1:6: expected a whole number for `ttl`; such as 30
+          ttl: __TTL__                            | patroni.yml:1:6: expected a whole number for `ttl`; use a value such as 30
           '{ttl: 30, retry_timeout: 20}'          | patroni.yml:1:7: the ttl is shorter than loop-wait + 2 * retry-timeout, which Patroni would change; a ttl of at least 50s, or lower values of the others
           '{synchronous_mode: on, synchronous_node_count: 3}' | patroni.yml:1:48: 3 synchronous standbys are too many for 3 nodes; at most 2
-          services: {}                            | patroni.yml:1:1: this is no configuration of Patroni; patroni.yml, or the output of `patronictl show-config`
-          just words                              | patroni.yml:1:1: this is no configuration of Patroni; patroni.yml, or the output of `patronictl show-config`
+          services: {}                            | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
+          just words                              | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
           'ttl: {{ ttl }}'                        | patroni.yml:1:7: a key must be a scalar, not a list or mapping
           """)
   void a_mistake_has_its_place_in_the_configuration(String configuration, String expected)
@@ -215,11 +215,11 @@ class PatroniReaderTest {
       delimiter = '|',
       textBlock =
           """
-          agent: { configuration-file: patroni.yaml }     | mine.yaml:1:30: there is no file `patroni.yaml`; a path from the folder of this file
-          agent: { configuration-file: . }                | mine.yaml:1:30: there is no file `.`; a path from the folder of this file
-          agent: { configuration-file: "a\\0b" }          | mine.yaml:1:30: there is no file `a\\u0000b`; a path from the folder of this file
+          agent: { configuration-file: patroni.yaml }     | mine.yaml:1:30: there is no file `patroni.yaml`; use a path relative to the folder of this file
+          agent: { configuration-file: . }                | mine.yaml:1:30: there is no file `.`; use a path relative to the folder of this file
+          agent: { configuration-file: "a\\0b" }          | mine.yaml:1:30: there is no file `a\\u0000b`; use a path relative to the folder of this file
           agent: { configuration-file: [patroni.yml] }    | mine.yaml:1:30: expected a string, not a list; write at least one character
-          proxy: { configuration-file: patroni.yml }      | patroni.yml:1:1: no `listen` or `backend` section has servers here; HAProxy's configuration
+          proxy: { configuration-file: patroni.yml }      | patroni.yml:1:1: no `listen` or `backend` section has servers; specify an HAProxy configuration file
           """)
   void a_wrong_path_has_its_place_in_the_environment(String environment, String expected)
       throws IOException {

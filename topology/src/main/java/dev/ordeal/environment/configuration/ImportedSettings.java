@@ -12,10 +12,10 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * What was taken over from one configuration file: settings in the words of environment files, each
+ * What was imported from one configuration file: settings under the keys of environment files, each
  * with its position in the configuration file, and what a user should know about the rest.
  */
-final class TakenOver {
+final class ImportedSettings {
   private final Position start;
   private final SequencedMap<String, LocatedNode> settings = new LinkedHashMap<>();
   private final SequencedMap<String, String> taken = new LinkedHashMap<>();
@@ -25,24 +25,25 @@ final class TakenOver {
   /**
    * @param start where the configuration file begins
    */
-  TakenOver(Position start) {
+  ImportedSettings(Position start) {
     this.start = start;
   }
 
   /**
-   * Takes over a setting.
+   * Imports a setting.
    *
    * @param path its keys in an environment file, {@code agent.ttl}
-   * @param words the setting in the words of the configuration file; empty if another line tells it
+   * @param description the setting as the configuration file names it; empty if another one covers
+   *     it
    */
-  void take(String path, LocatedNode value, String words) {
+  void take(String path, LocatedNode value, String description) {
     settings.put(path, value);
-    taken.put(path, words);
+    taken.put(path, description);
   }
 
   /** The same for a scalar. */
-  void take(String path, Position position, String value, String words) {
-    take(path, new LocatedNode.Scalar(position, value, true), words);
+  void take(String path, Position position, String value, String description) {
+    take(path, new LocatedNode.Scalar(position, value, true), description);
   }
 
   /** Notes names for which Ordeal has values of its own. */
@@ -82,7 +83,7 @@ final class TakenOver {
   }
 
   /**
-   * At most three lines: what was taken over, replaced and ignored.
+   * At most three lines: what was imported, replaced and ignored.
    *
    * @param environment the environment file, whose own keys win
    */
@@ -90,7 +91,7 @@ final class TakenOver {
     List<String> lines = new ArrayList<>();
     add(
         lines,
-        "taken over",
+        "imported",
         taken.entrySet().stream()
             .filter(entry -> !entry.getValue().isEmpty() && !has(environment, entry.getKey()))
             .map(Map.Entry::getValue)
