@@ -13,7 +13,6 @@ import dev.ordeal.sensors.Sensors;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
-import io.qameta.allure.model.StepResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -8,7 +8,6 @@ import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.sensors.Sensors;
 import dev.ordeal.world.DurationText;
-import io.qameta.allure.model.StepResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
