@@ -22,8 +22,8 @@ import javax.crypto.spec.PBEKeySpec;
  *
  * <p>The PEM readers of Netty, Vert.x and the JDBC driver do not support {@link
  * TraditionalEncryption}, and the JDK's is a preview API. Bouncy Castle supports everything, but
- * reading one key with it costs about 19 MiB and 0.4 s of CPU time, which exceeds the memory budget
- * of the agent.
+ * reading one key with it costs at least 13 MiB and about 0.4 s of CPU time, more than the agent
+ * has to spare.
  */
 final class PemKey {
   private PemKey() {}

@@ -21,8 +21,8 @@ import java.nio.file.Path;
  * TCP options have no effect.
  *
  * <p>The JDK has only channels for Unix sockets. junixsocket provides such a class, but its first
- * connection costs about 7 MiB, nearly all of the agent's remaining memory budget, and it has to
- * extract a native library into a directory that is writable and executable.
+ * connection costs up to 7 MiB and about 0.2 s of CPU time, which the agent can hardly spare, and
+ * it has to extract a native library into a directory that is writable and executable.
  */
 final class UnixSocket extends Socket {
   private static final int BUFFER = 8192;
