@@ -89,20 +89,14 @@ final class ActionExecutor {
       case Action.MoveLeaderKey() -> took(seen, dcs.moveLeaderKey(me, lease(seen)));
       case Action.ReleaseLeaderKey() -> {
         work.releaseKey(me);
-        wakes.put(new WakeReason.Requested());
-        yield true;
+        yield wake(true);
       }
-      case Action.CreateInitialize(String value) -> {
-        boolean created = dcs.createInitialize(me, value);
-        wakes.put(new WakeReason.Requested());
-        yield created;
-      }
+      case Action.CreateInitialize(String value) -> wake(dcs.createInitialize(me, value));
       case Action.WriteInitialize(String value) -> done(() -> dcs.writeInitialize(value));
       case Action.RestoreConfiguration() -> restoreConfiguration(seen);
       case Action.AskForSwitchover() -> {
         dcs.writeFailover(Map.of("leader", me));
-        wakes.put(new WakeReason.Requested());
-        yield true;
+        yield wake(true);
       }
       case Action.ClearFailover(long revision) -> dcs.clearFailover(revision);
       case Action.WriteSync(var state) -> dcs.writeSync(state, me).isPresent();
@@ -115,7 +109,7 @@ final class ActionExecutor {
         yield done(() -> postgres.setSynchronousNames(names));
       }
       case Action.Follow(var upstream) -> done(() -> postgres.follow(upstream));
-      case Action.WakeUp() -> done(() -> wakes.put(new WakeReason.Requested()));
+      case Action.WakeUp() -> wake(true);
       case Action.Exit(int code) -> done(() -> parts.onExit().accept(code));
       case Action.Bootstrap() ->
           begin(
@@ -239,6 +233,12 @@ final class ActionExecutor {
       keeper.releaseServer();
       work.rejoin(seen, Optional.empty());
     }
+  }
+
+  /** Starts the next cycle at once, whatever the result. */
+  private boolean wake(boolean result) {
+    wakes.put(new WakeReason.Requested());
+    return result;
   }
 
   private static boolean done(Runnable action) {

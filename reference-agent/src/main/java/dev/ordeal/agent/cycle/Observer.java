@@ -318,9 +318,10 @@ final class Observer {
         new PeerReport(
             answers, agentState.failsafeLeader(parts.world().monotonic()), failsafeAgreed),
         busy.or(jobs::current),
-        pending
-            .wanted(parts.canBootstrap(), server.isReplica())
-            .restoring(server.isWithoutData() && parts.postgres().copiesWithoutLeader()),
+        pending.wanted(
+            parts.canBootstrap(),
+            server.isWithoutData() && parts.postgres().copiesWithoutLeader(),
+            server.isReplica()),
         agentState.memory);
   }
 

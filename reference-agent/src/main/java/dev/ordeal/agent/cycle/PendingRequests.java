@@ -17,9 +17,11 @@ final class PendingRequests {
    * @param isReplica whether the server is a replica; restarts that only a replica needs are
    *     dropped otherwise
    */
-  synchronized Observation.Wanted wanted(boolean canBootstrap, boolean isReplica) {
+  synchronized Observation.Wanted wanted(
+      boolean canBootstrap, boolean canRestore, boolean isReplica) {
     restartOfReplica &= isReplica;
-    return new Observation.Wanted(restart || restartOfReplica, reinitialize, canBootstrap, stop);
+    return new Observation.Wanted(
+        restart || restartOfReplica, reinitialize, canBootstrap, canRestore, stop);
   }
 
   synchronized void restart(boolean wanted) {

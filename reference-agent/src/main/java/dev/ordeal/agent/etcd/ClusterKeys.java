@@ -16,8 +16,4 @@ record ClusterKeys(String prefix) {
   String key(String name) {
     return prefix + name;
   }
-
-  String member(String name) {
-    return key(MEMBERS + name);
-  }
 }

@@ -190,8 +190,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   @Override
   public void writeMember(String name, Map<String, Object> value, long lease) {
-    Write.Put write = new Write.Put(keys.member(name), Json.text(value), lease);
-    requests.inTurn("write the member key", (member, time) -> put(member, write, time), limit);
+    write(ClusterKeys.MEMBERS + name, Json.text(value), lease);
   }
 
   @Override
@@ -236,12 +235,12 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   @Override
   public void writeConfiguration(Map<String, Object> configuration) {
-    write("config", Json.text(configuration));
+    write("config", Json.text(configuration), 0);
   }
 
   @Override
   public void writeFailover(Map<String, Object> request) {
-    write("failover", Json.text(request));
+    write("failover", Json.text(request), 0);
   }
 
   @Override
@@ -313,15 +312,15 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
     changes.ifPresent(each -> followed.forEach(member -> member.follow(keys.prefix(), each)));
   }
 
-  private void write(String key, String value) {
-    Write.Put write = put(key, value);
-    requests.inTurn("write /" + key, (member, time) -> put(member, write, time), limit);
-  }
-
-  private static boolean put(EtcdMemberApi member, Write.Put write, Duration time)
-      throws MemberFailure {
-    member.put(write, time);
-    return true;
+  private void write(String key, String value, long lease) {
+    Write.Put write = put(key, value, lease);
+    requests.inTurn(
+        "write /" + key,
+        (member, time) -> {
+          member.put(write, time);
+          return true;
+        },
+        limit);
   }
 
   private boolean commit(String what, List<Condition> when, List<Write> then) {

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.etcd;
 
+import dev.ordeal.agent.cycle.Timestamps;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Entry;
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
@@ -14,9 +15,6 @@ import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.Lsn;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,7 +125,7 @@ final class StoreDecoding {
             new ManualFailover(
                 leader,
                 candidate,
-                text(value.get(), "scheduled_at").flatMap(StoreDecoding::instant),
+                text(value.get(), "scheduled_at").flatMap(Timestamps::parse),
                 entry.modRevision()));
   }
 
@@ -144,14 +142,6 @@ final class StoreDecoding {
             Optional.of(value.substring(colon + 1)).filter(name -> !name.isEmpty()),
             Optional.empty(),
             entry.modRevision()));
-  }
-
-  private static Optional<Instant> instant(String text) {
-    try {
-      return Optional.of(OffsetDateTime.parse(text.replace(' ', 'T')).toInstant());
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
   }
 
   private static Optional<List<HistoryLine>> history(String text) {

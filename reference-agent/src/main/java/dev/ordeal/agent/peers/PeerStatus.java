@@ -1,5 +1,6 @@
 package dev.ordeal.agent.peers;
 
+import dev.ordeal.agent.cycle.Timestamps;
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.MemberRole;
@@ -7,8 +8,6 @@ import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Lsn;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,12 +59,7 @@ final class PeerStatus {
   }
 
   private static Optional<Instant> time(Map<String, Object> object, String field) {
-    try {
-      return Optional.ofNullable(object.get(field))
-          .map(value -> OffsetDateTime.parse(Coercion.text(value).replace(' ', 'T')).toInstant());
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(object.get(field)).map(Coercion::text).flatMap(Timestamps::parse);
   }
 
   private static Optional<Lsn> greater(Map<String, Object> wal, String one, String other) {

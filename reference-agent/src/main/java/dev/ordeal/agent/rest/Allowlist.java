@@ -1,7 +1,7 @@
 package dev.ordeal.agent.rest;
 
+import java.math.BigInteger;
 import java.net.InetAddress;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class Allowlist {
           && sameNetwork(address.get(), caller, Integer.parseInt(entry.substring(slash + 1)));
     }
     return address.map(List::of).orElseGet(() -> resolver.apply(entry)).stream()
-        .anyMatch(candidate -> sameAddress(candidate, caller));
+        .anyMatch(caller::equals);
   }
 
   private static Optional<InetAddress> literal(String text) {
@@ -47,22 +47,10 @@ final class Allowlist {
     }
   }
 
-  private static boolean sameAddress(InetAddress one, InetAddress other) {
-    return Arrays.equals(one.getAddress(), other.getAddress());
-  }
-
   private static boolean sameNetwork(InetAddress network, InetAddress caller, int bits) {
     byte[] wanted = network.getAddress();
     byte[] actual = caller.getAddress();
-    if (wanted.length != actual.length || bits > wanted.length * Byte.SIZE) {
-      return false;
-    }
-    for (int bit = 0; bit < bits; bit++) {
-      int mask = 0x80 >> bit % Byte.SIZE;
-      if (((wanted[bit / Byte.SIZE] ^ actual[bit / Byte.SIZE]) & mask) != 0) {
-        return false;
-      }
-    }
-    return true;
+    int differentBits = new BigInteger(1, wanted).xor(new BigInteger(1, actual)).bitLength();
+    return wanted.length == actual.length && differentBits <= wanted.length * Byte.SIZE - bits;
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.agent.rest;
 
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
+import dev.ordeal.agent.cycle.Timestamps;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
@@ -47,7 +48,7 @@ final class ClusterBody {
         .scheduledAt()
         .map(at -> {
           Map<String, Object> plan = new LinkedHashMap<>();
-          plan.put("at", IsoTime.of(at));
+          plan.put("at", Timestamps.compact(at));
           failover.leader().ifPresent(name -> plan.put("from", name));
           failover.candidate().ifPresent(name -> plan.put("to", name));
           return plan;

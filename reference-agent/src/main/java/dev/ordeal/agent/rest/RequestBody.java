@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a required or optional JSON object from the body of a request. */
@@ -23,42 +22,37 @@ final class RequestBody {
 
   private RequestBody() {}
 
-  /** 411 without a length, 413 if too long, 400 if empty or not a JSON object. */
-  static RestResponse required(
-      RestRequest request, Function<Map<String, Object>, RestResponse> command) {
-    return required(request, MAXIMUM, command);
+  /** Rejects with 411 without a length, 413 if too long, 400 if empty or not a JSON object. */
+  static Map<String, Object> required(RestRequest request) {
+    return required(request, MAXIMUM);
   }
 
   /** As {@link #required}, with the greater limit of a configuration. */
-  static RestResponse configuration(
-      RestRequest request, Function<Map<String, Object>, RestResponse> command) {
-    return required(request, MAXIMUM_CONFIGURATION, command);
+  static Map<String, Object> configuration(RestRequest request) {
+    return required(request, MAXIMUM_CONFIGURATION);
   }
 
-  private static RestResponse required(
-      RestRequest request, int maximum, Function<Map<String, Object>, RestResponse> command) {
+  private static Map<String, Object> required(RestRequest request, int maximum) {
     if (request.body().length().isEmpty()) {
-      return RestResponse.error(411);
+      throw new RequestRejected(411);
     }
-    if (request.body().length().getAsLong() > maximum) {
-      return RestResponse.error(413);
-    }
-    return Json.object(request.body().text())
+    return object(request, maximum)
         .filter(body -> !body.isEmpty())
-        .map(command)
-        .orElseGet(() -> RestResponse.error(400));
+        .orElseThrow(() -> new RequestRejected(400));
   }
 
-  /** 413 if too long, 400 if there is a body that is not a JSON object. */
-  static RestResponse optional(
-      RestRequest request, Function<Map<String, Object>, RestResponse> command) {
-    long length = request.body().length().orElse(0);
-    if (length > MAXIMUM) {
-      return RestResponse.error(413);
+  /** Rejects with 413 if too long, 400 if there is a body that is not a JSON object. */
+  static Map<String, Object> optional(RestRequest request) {
+    return request.body().length().orElse(0) == 0
+        ? Map.of()
+        : object(request, MAXIMUM).orElseThrow(() -> new RequestRejected(400));
+  }
+
+  private static Optional<Map<String, Object>> object(RestRequest request, int maximum) {
+    if (request.body().length().orElse(0) > maximum) {
+      throw new RequestRejected(413);
     }
-    Optional<Map<String, Object>> body =
-        length == 0 ? Optional.of(Map.of()) : Json.object(request.body().text());
-    return body.map(command).orElseGet(() -> RestResponse.error(400));
+    return Json.object(request.body().text());
   }
 
   /** Whether a value is true, as a boolean or as text. */

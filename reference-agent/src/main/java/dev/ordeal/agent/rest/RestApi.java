@@ -58,6 +58,8 @@ public final class RestApi {
   public RestResponse handle(RestRequest request) {
     try {
       return answer(request);
+    } catch (RequestRejected rejected) {
+      return rejected.response();
     } catch (PortFailure failure) {
       LOG.warn("{} {} failed: {}", request.method(), request.path(), failure.getMessage());
       return RestResponse.error(503);
@@ -181,11 +183,9 @@ public final class RestApi {
           case "delete restart" -> this::deleteRestart;
           case "post reinitialize" -> this::reinitialize;
           case "post switchover" ->
-              received ->
-                  RequestBody.required(received, body -> switchover.run(Action.SWITCHOVER, body));
+              received -> switchover.run(Action.SWITCHOVER, RequestBody.required(received));
           case "post failover" ->
-              received ->
-                  RequestBody.required(received, body -> switchover.run(Action.FAILOVER, body));
+              received -> switchover.run(Action.FAILOVER, RequestBody.required(received));
           case "delete switchover" -> this::deleteSwitchover;
           case "post failsafe" -> this::failsafe;
           case "post sigterm" -> received -> RestResponse.text(202, "shutdown scheduled");
@@ -194,39 +194,33 @@ public final class RestApi {
   }
 
   private RestResponse patchConfiguration(RestRequest request) {
-    return RequestBody.configuration(
-        request,
-        patch -> {
-          StoreView view = dcs.read();
-          if (view.configuration().value().isEmpty()) {
-            return RestResponse.error(503);
-          }
-          Map<String, Object> before = view.configuration().value().get();
-          Map<String, Object> after = ConfigPatch.apply(before, patch);
-          if (!after.equals(before)
-              && !dcs.replaceConfiguration(after, view.configuration().revision())) {
-            return RestResponse.error(409);
-          }
-          requests.wake();
-          return RestResponse.json(200, after);
-        });
+    Map<String, Object> patch = RequestBody.configuration(request);
+    StoreView view = dcs.read();
+    if (view.configuration().value().isEmpty()) {
+      return RestResponse.error(503);
+    }
+    Map<String, Object> before = view.configuration().value().get();
+    Map<String, Object> after = ConfigPatch.apply(before, patch);
+    if (!after.equals(before)
+        && !dcs.replaceConfiguration(after, view.configuration().revision())) {
+      return RestResponse.error(409);
+    }
+    requests.wake();
+    return RestResponse.json(200, after);
   }
 
   private RestResponse putConfiguration(RestRequest request) {
-    return RequestBody.configuration(
-        request,
-        configuration -> {
-          try {
-            if (!dcs.read().configuration().value().equals(Optional.of(configuration))) {
-              dcs.writeConfiguration(configuration);
-            }
-          } catch (PortFailure failure) {
-            LOG.warn("PUT /config failed: {}", failure.getMessage());
-            return RestResponse.error(502);
-          }
-          requests.wake();
-          return RestResponse.json(200, configuration);
-        });
+    Map<String, Object> configuration = RequestBody.configuration(request);
+    try {
+      if (!dcs.read().configuration().value().equals(Optional.of(configuration))) {
+        dcs.writeConfiguration(configuration);
+      }
+    } catch (PortFailure failure) {
+      LOG.warn("PUT /config failed: {}", failure.getMessage());
+      return RestResponse.error(502);
+    }
+    requests.wake();
+    return RestResponse.json(200, configuration);
   }
 
   private RestResponse reload(RestRequest request) {
@@ -235,22 +229,18 @@ public final class RestApi {
   }
 
   private RestResponse restart(RestRequest request) {
-    return RequestBody.optional(
-        request,
-        body ->
-            switch (RestartRules.read(
-                body, requests.snapshot().settings().paused(), world.wallClock())) {
-              case RestartRules.Reading.Refused(int code, String text) ->
-                  RestResponse.text(code, text);
-              case RestartRules.Reading.Later(var at, var filters) ->
-                  requests.scheduleRestart(at, filters)
-                      ? RestResponse.text(202, "Restart scheduled")
-                      : RestResponse.text(409, "Another restart is already scheduled");
-              case RestartRules.Reading.Now(var filters, var timeout) -> {
-                Requests.Outcome outcome = requests.restart(filters, timeout);
-                yield RestResponse.text(outcome.done() ? 200 : 503, outcome.text());
-              }
-            });
+    RestartRules.Restart restart =
+        RestartRules.read(
+            RequestBody.optional(request),
+            requests.snapshot().settings().paused(),
+            world.wallClock());
+    if (restart.at().isPresent()) {
+      return requests.scheduleRestart(restart.at().get(), restart.filters())
+          ? RestResponse.text(202, "Restart scheduled")
+          : RestResponse.text(409, "Another restart is already scheduled");
+    }
+    Requests.Outcome outcome = requests.restart(restart.filters(), restart.timeout());
+    return RestResponse.text(outcome.done() ? 200 : 503, outcome.text());
   }
 
   private RestResponse deleteRestart(RestRequest request) {
@@ -260,16 +250,13 @@ public final class RestApi {
   }
 
   private RestResponse reinitialize(RestRequest request) {
-    return RequestBody.optional(
-        request,
-        body -> {
-          Requests.Outcome outcome =
-              requests.reinitialize(
-                  RequestBody.truth(body.get("force")), RequestBody.truth(body.get("from_leader")));
-          return outcome.done()
-              ? RestResponse.text(200, "reinitialize started")
-              : RestResponse.text(503, outcome.text());
-        });
+    Map<String, Object> body = RequestBody.optional(request);
+    Requests.Outcome outcome =
+        requests.reinitialize(
+            RequestBody.truth(body.get("force")), RequestBody.truth(body.get("from_leader")));
+    return outcome.done()
+        ? RestResponse.text(200, "reinitialize started")
+        : RestResponse.text(503, outcome.text());
   }
 
   private RestResponse deleteSwitchover(RestRequest request) {
@@ -288,21 +275,18 @@ public final class RestApi {
     if (!snapshot.settings().failsafeMode()) {
       return RestResponse.error(502);
     }
-    return RequestBody.required(
-        request,
-        leader -> {
-          Requests.Outcome outcome = requests.failsafe(leader);
-          if (!outcome.done()) {
-            return RestResponse.text(500, outcome.text());
-          }
-          RestResponse accepted = RestResponse.text(200, "Accepted");
-          return snapshot
-              .server()
-              .wal()
-              .position()
-              .map(Lsn::bytes)
-              .map(position -> accepted.withHeader("lsn", Long.toString(position)))
-              .orElse(accepted);
-        });
+
+    Requests.Outcome outcome = requests.failsafe(RequestBody.required(request));
+    if (!outcome.done()) {
+      return RestResponse.text(500, outcome.text());
+    }
+    RestResponse accepted = RestResponse.text(200, "Accepted");
+    return snapshot
+        .server()
+        .wal()
+        .position()
+        .map(Lsn::bytes)
+        .map(position -> accepted.withHeader("lsn", Long.toString(position)))
+        .orElse(accepted);
   }
 }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A request, independent of its connection.
@@ -98,27 +97,20 @@ public record RestRequest(
 
   /** The first value of each query parameter. */
   static Map<String, String> queryOf(String target) {
-    int end = end(target);
-    return parseQuery(end == target.length() ? null : target.substring(end + 1));
-  }
-
-  private static int end(String target) {
-    int mark = target.indexOf('?');
-    return mark < 0 ? target.length() : mark;
-  }
-
-  private static Map<String, String> parseQuery(@Nullable String raw) {
     Map<String, String> query = new LinkedHashMap<>();
-    if (raw == null) {
-      return query;
-    }
-    for (String part : raw.split("&", -1)) {
+    for (String part :
+        target.substring(Math.min(end(target) + 1, target.length())).split("&", -1)) {
       int equals = part.indexOf('=');
       if (equals > 0 && equals < part.length() - 1) {
         query.putIfAbsent(decode(part.substring(0, equals)), decode(part.substring(equals + 1)));
       }
     }
     return query;
+  }
+
+  private static int end(String target) {
+    int mark = target.indexOf('?');
+    return mark < 0 ? target.length() : mark;
   }
 
   private static String decode(String text) {

@@ -20,21 +20,16 @@ final class RestartRules {
 
   private RestartRules() {}
 
-  /** The parsed request. */
-  sealed interface Reading {
-    /** Restart as soon as possible, if all filters match. */
-    record Now(Map<String, Object> filters, Optional<Duration> timeout) implements Reading {}
+  /**
+   * A valid request: restart if all filters match.
+   *
+   * @param at empty for now; otherwise the filters include the timeout in seconds, if any
+   */
+  record Restart(Optional<Instant> at, Map<String, Object> filters, Optional<Duration> timeout) {}
 
-    /** Restart at a given time; the filters include the timeout in seconds, if any. */
-    record Later(Instant at, Map<String, Object> filters) implements Reading {}
-
-    /** An invalid request, with its response. */
-    record Refused(int code, String text) implements Reading {}
-  }
-
-  static Reading read(Map<String, Object> body, boolean paused, Instant now) {
+  static Restart read(Map<String, Object> body, boolean paused, Instant now) {
     if (paused && body.containsKey("schedule")) {
-      return new Reading.Refused(500, "Can't schedule restart in the paused state");
+      throw new RequestRejected(500, "Can't schedule restart in the paused state");
     }
     Map<String, Object> filters = new LinkedHashMap<>();
     Optional<Instant> at = Optional.empty();
@@ -42,51 +37,41 @@ final class RestartRules {
     for (Map.Entry<String, Object> entry : body.entrySet()) {
       Object value = entry.getValue();
       switch (entry.getKey()) {
-        case "schedule" -> {
-          switch (ScheduleText.parse(value, "restart", now)) {
-            case ScheduleText.Wrong(int code, String text) -> {
-              return new Reading.Refused(code, text);
-            }
-            case ScheduleText.At(Instant time) -> at = Optional.of(time);
-          }
-        }
+        case "schedule" -> at = Optional.of(ScheduleText.parse(value, "restart", now));
         case "role" -> {
           if (!ROLES.contains(String.valueOf(value))) {
-            return refused("PostgreSQL role should be either primary, standby_leader, or replica");
+            throw new RequestRejected(
+                400, "PostgreSQL role should be either primary, standby_leader, or replica");
           }
           filters.put("role", value);
         }
         case "postgres_version" -> {
           String version = String.valueOf(value);
           if (!NUMBERS.matcher(version).matches()) {
-            return refused("Invalid PostgreSQL version: " + version);
+            throw new RequestRejected(400, "Invalid PostgreSQL version: " + version);
           }
           if (!VERSION.matcher(version).matches()) {
-            return refused(
-                "Invalid PostgreSQL version format: X.Y or X.Y.Z is accepted: " + version);
+            throw new RequestRejected(
+                400, "Invalid PostgreSQL version format: X.Y or X.Y.Z is accepted: " + version);
           }
           filters.put("postgres_version", version);
         }
         case "timeout" -> {
           timeout = DurationText.of(value).filter(time -> time.toSeconds() > 0);
           if (timeout.isEmpty()) {
-            return refused("Timeout should be a positive number of seconds");
+            throw new RequestRejected(400, "Timeout should be a positive number of seconds");
           }
         }
         case "restart_pending" -> filters.put("restart_pending", true);
         default -> {
-          return refused("Unknown filter for the scheduled restart: " + entry.getKey());
+          throw new RequestRejected(
+              400, "Unknown filter for the scheduled restart: " + entry.getKey());
         }
       }
     }
-    if (at.isEmpty()) {
-      return new Reading.Now(filters, timeout);
+    if (at.isPresent()) {
+      timeout.ifPresent(limit -> filters.put("timeout", limit.toSeconds()));
     }
-    timeout.ifPresent(limit -> filters.put("timeout", limit.toSeconds()));
-    return new Reading.Later(at.get(), filters);
-  }
-
-  private static Reading refused(String text) {
-    return new Reading.Refused(400, text);
+    return new Restart(at, filters, timeout);
   }
 }

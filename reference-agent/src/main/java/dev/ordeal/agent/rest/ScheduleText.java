@@ -12,15 +12,9 @@ import java.time.temporal.TemporalAccessor;
 import java.util.Locale;
 
 /** A scheduled time as a client writes it: ISO 8601 with an offset. */
-sealed interface ScheduleText {
-  /** A time that is not in the past. */
-  record At(Instant time) implements ScheduleText {}
-
-  /** An invalid or past time, with its response. */
-  record Wrong(int code, String text) implements ScheduleText {}
-
+final class ScheduleText {
   /** Accepts a blank for the {@code T}, a missing time of day or seconds, and {@code UTC}. */
-  DateTimeFormatter FORMAT =
+  private static final DateTimeFormatter FORMAT =
       new DateTimeFormatterBuilder()
           .parseCaseInsensitive()
           .append(DateTimeFormatter.ISO_LOCAL_DATE)
@@ -36,10 +30,13 @@ sealed interface ScheduleText {
           .optionalEnd()
           .toFormatter(Locale.ROOT);
 
+  private ScheduleText() {}
+
   /**
    * @param what is scheduled, {@code switchover} or {@code restart}
+   * @throws RequestRejected if the time is invalid or in the past
    */
-  static ScheduleText parse(Object value, String what, Instant now) {
+  static Instant parse(Object value, String what, Instant now) {
     TemporalAccessor parsed;
     try {
       parsed =
@@ -49,18 +46,19 @@ sealed interface ScheduleText {
               LocalDateTime::from,
               LocalDate::from);
     } catch (DateTimeParseException e) {
-      return new Wrong(
+      throw new RequestRejected(
           422,
           "Unable to parse scheduled timestamp. It should be in an unambiguous format, e.g. ISO"
               + " 8601");
     }
     if (!parsed.isSupported(ChronoField.OFFSET_SECONDS)) {
-      return new Wrong(400, "Timezone information is mandatory for the scheduled " + what);
+      throw new RequestRejected(400, "Timezone information is mandatory for the scheduled " + what);
     }
     Instant time = Instant.from(parsed);
-    return time.isBefore(now)
-        ? new Wrong(422, "Cannot schedule " + what + " in the past")
-        : new At(time);
+    if (time.isBefore(now)) {
+      throw new RequestRejected(422, "Cannot schedule " + what + " in the past");
+    }
+    return time;
   }
 
   private static String normal(String text) {

@@ -4,11 +4,11 @@ import dev.ordeal.agent.configuration.TagRules;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.cycle.Timestamps;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ final class StatusBody {
     node.answer()
         .map(ServerStatus::replication)
         .filter(lines -> !lines.isEmpty())
-        .ifPresent(lines -> body.put("replication", replication(lines)));
+        .ifPresent(lines -> body.put("replication", lines.stream().map(StatusBody::line).toList()));
     addFlag(body, "pause", snapshot.settings().paused());
     addFlag(body, "cluster_unlocked", node.isUnlocked());
     addFlag(body, "failsafe_mode_is_active", snapshot.leadership().failsafeActive());
@@ -89,10 +89,6 @@ final class StatusBody {
     return wal;
   }
 
-  private static List<Map<String, @Nullable Object>> replication(List<ServerStatus.Replica> lines) {
-    return lines.stream().map(StatusBody::line).toList();
-  }
-
   private static Map<String, @Nullable Object> line(ServerStatus.Replica replica) {
     Map<String, @Nullable Object> line = new LinkedHashMap<>();
     line.put("usename", replica.user());
@@ -106,7 +102,7 @@ final class StatusBody {
 
   private static Map<String, Object> scheduledRestart(NodeSnapshot.ScheduledRestart restart) {
     Map<String, Object> scheduled = new LinkedHashMap<>();
-    scheduled.put("schedule", IsoTime.of(restart.schedule()));
+    scheduled.put("schedule", Timestamps.compact(restart.schedule()));
     scheduled.putAll(restart.filters());
     return scheduled;
   }

@@ -8,12 +8,11 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Requests;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.rest.SwitchoverRules.Action;
-import dev.ordeal.agent.rest.SwitchoverRules.Candidates;
-import dev.ordeal.agent.rest.SwitchoverRules.Reading;
 import dev.ordeal.agent.rest.SwitchoverRules.Request;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -42,17 +41,13 @@ final class Switchover {
 
   RestResponse run(Action action, Map<String, Object> body) {
     NodeSnapshot snapshot = requests.snapshot();
-    return switch (SwitchoverRules.read(
-        action, body, snapshot.settings().paused(), world.wallClock())) {
-      case Reading.Refused(int code, String text) -> RestResponse.text(code, text);
-      case Reading.Understood(Request request) -> begin(request, snapshot);
-    };
-  }
-
-  private RestResponse begin(Request request, NodeSnapshot snapshot) {
+    Request request =
+        SwitchoverRules.read(action, body, snapshot.settings().paused(), world.wallClock());
     StoreView view = dcs.read();
     if (request.scheduledAt().isEmpty()) {
-      Optional<String> refusal = refusal(request, view, snapshot);
+      List<String> names = SwitchoverRules.candidates(request, view, snapshot.settings());
+      Optional<String> refusal =
+          SwitchoverRules.refusal(request, requests.askPeers(names, PEER_TIMEOUT).values());
       if (refusal.isPresent()) {
         return RestResponse.text(412, refusal.get());
       }
@@ -68,14 +63,6 @@ final class Switchover {
     return request.scheduledAt().isPresent()
         ? RestResponse.text(202, request.action().title() + " scheduled")
         : awaitResult(request, view.leader().map(key -> key.name()), snapshot);
-  }
-
-  private Optional<String> refusal(Request request, StoreView view, NodeSnapshot snapshot) {
-    return switch (SwitchoverRules.candidates(request, view, snapshot.settings())) {
-      case Candidates.None(String text) -> Optional.of(text);
-      case Candidates.Named(var names) ->
-          SwitchoverRules.refusal(request, requests.askPeers(names, PEER_TIMEOUT).values());
-    };
   }
 
   private RestResponse awaitResult(

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.rest;
 
+import dev.ordeal.agent.cycle.Timestamps;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,19 +23,15 @@ final class SwitchoverRules {
 
   /** A switchover loses no write; a failover is for a cluster without leader. */
   enum Action {
-    SWITCHOVER("switchover", "Switchover", "Successfully switched", "Switched"),
-    FAILOVER("failover", "Failover", "Successfully failed", "Failed");
+    SWITCHOVER("Switchover", "Switched"),
+    FAILOVER("Failover", "Failed");
 
-    private final String noun;
     private final String title;
-    private final String success;
-    private final String successElsewhere;
+    private final String verb;
 
-    Action(String noun, String title, String success, String successElsewhere) {
-      this.noun = noun;
+    Action(String title, String verb) {
       this.title = title;
-      this.success = success;
-      this.successElsewhere = successElsewhere;
+      this.verb = verb;
     }
 
     String title() {
@@ -53,82 +51,61 @@ final class SwitchoverRules {
       Map<String, Object> value = new LinkedHashMap<>();
       leader.ifPresent(name -> value.put("leader", name));
       candidate.ifPresent(name -> value.put("member", name));
-      scheduledAt.ifPresent(time -> value.put("scheduled_at", IsoTime.of(time)));
+      scheduledAt.ifPresent(time -> value.put("scheduled_at", Timestamps.compact(time)));
       return value;
     }
   }
 
-  /** The parsed request. */
-  sealed interface Reading {
-    /** A valid request; unless scheduled, it is checked against the cluster next. */
-    record Understood(Request request) implements Reading {}
-
-    /** An invalid request, with its response. */
-    record Refused(int code, String text) implements Reading {}
-  }
-
   /** Validates the request regardless of the state of the cluster: 400 and 422. */
-  static Reading read(Action requested, Map<String, Object> body, boolean paused, Instant now) {
+  static Request read(Action requested, Map<String, Object> body, boolean paused, Instant now) {
     Optional<String> leader = text(body.get("leader"));
     Optional<String> candidate = text(body.get("candidate")).or(() -> text(body.get("member")));
     Optional<String> schedule = text(body.get("scheduled_at"));
     if (requested == Action.FAILOVER && candidate.isEmpty()) {
-      return refused("Failover could be performed only to a specific candidate");
+      throw new RequestRejected(400, "Failover could be performed only to a specific candidate");
     }
     if (requested == Action.SWITCHOVER && leader.isEmpty()) {
-      return refused("Switchover could be performed only from a specific leader");
+      throw new RequestRejected(400, "Switchover could be performed only from a specific leader");
     }
     Optional<Instant> time = Optional.empty();
     if (schedule.isPresent()) {
       if (requested == Action.FAILOVER) {
-        return refused("Failover can't be scheduled");
+        throw new RequestRejected(400, "Failover can't be scheduled");
       }
       if (paused) {
-        return refused("Can't schedule switchover in the paused state");
+        throw new RequestRejected(400, "Can't schedule switchover in the paused state");
       }
-      switch (ScheduleText.parse(schedule.get(), "switchover", now)) {
-        case ScheduleText.Wrong(int code, String text) -> {
-          return new Reading.Refused(code, text);
-        }
-        case ScheduleText.At(Instant at) -> time = Optional.of(at);
-      }
+      time = Optional.of(ScheduleText.parse(schedule.get(), "switchover", now));
     }
     if (paused && candidate.isEmpty()) {
-      return refused("Switchover is possible only to a specific candidate in a paused state");
+      throw new RequestRejected(
+          400, "Switchover is possible only to a specific candidate in a paused state");
     }
     if (leader.equals(candidate)) {
-      return refused("Switchover target and source are the same");
+      throw new RequestRejected(400, "Switchover target and source are the same");
     }
     Action action = leader.isPresent() ? Action.SWITCHOVER : requested;
-    return new Reading.Understood(new Request(action, leader, candidate, time));
+    return new Request(action, leader, candidate, time);
   }
 
-  /** The candidates, or the reason why there are none. */
-  sealed interface Candidates {
-    /** At least one of them must be eligible. */
-    record Named(List<String> names) implements Candidates {}
-
-    /** No candidate; the text of a 412. */
-    record None(String text) implements Candidates {}
-  }
-
-  /** The members that may take over. */
-  static Candidates candidates(Request request, StoreView view, DynamicSettings settings) {
+  /** The members that may take over; rejects the request with 412 if there are none. */
+  static List<String> candidates(Request request, StoreView view, DynamicSettings settings) {
     Optional<String> leader = view.leader().map(key -> key.name());
     boolean synchronous = settings.isSynchronous() && !settings.isQuorum();
     if (request.leader().isPresent() && !request.leader().equals(leader)) {
-      return new Candidates.None("leader name does not match");
+      throw new RequestRejected(412, "leader name does not match");
     }
     if (request.candidate().isPresent()) {
       String candidate = request.candidate().get();
       if (request.action() == Action.SWITCHOVER
           && synchronous
           && !view.sync().isStandby(candidate)) {
-        return new Candidates.None("candidate name does not match with sync_standby");
+        throw new RequestRejected(412, "candidate name does not match with sync_standby");
       }
-      return view.member(candidate).isPresent()
-          ? new Candidates.Named(List.of(candidate))
-          : new Candidates.None("candidate does not exists");
+      if (view.member(candidate).isEmpty()) {
+        throw new RequestRejected(412, "candidate does not exists");
+      }
+      return List.of(candidate);
     }
     List<String> names =
         view.members().values().stream()
@@ -139,11 +116,12 @@ final class SwitchoverRules {
             .map(Member::name)
             .toList();
     if (!names.isEmpty()) {
-      return new Candidates.Named(names);
+      return names;
     }
     String reason =
         synchronous ? "can not find sync_standby" : "cluster does not have members except leader";
-    return new Candidates.None(request.action().noun + " is not possible: " + reason);
+    throw new RequestRejected(
+        412, request.action().title.toLowerCase(Locale.ROOT) + " is not possible: " + reason);
   }
 
   /** Why none of the queried members can take over; empty when one can. */
@@ -151,7 +129,8 @@ final class SwitchoverRules {
     return answers.stream().anyMatch(PeerAnswer::isAble)
         ? Optional.empty()
         : Optional.of(
-            request.action().noun + " is not possible: no good candidates have been found");
+            request.action().title.toLowerCase(Locale.ROOT)
+                + " is not possible: no good candidates have been found");
   }
 
   /**
@@ -162,27 +141,20 @@ final class SwitchoverRules {
   static Optional<RestResponse> result(Request request, Optional<String> before, StoreView view) {
     Optional<String> leader = view.leader().map(key -> key.name());
     if (leader.isPresent() && !leader.equals(before)) {
-      String name = leader.get();
-      boolean asRequested =
-          request.candidate().filter(candidate -> !candidate.equals(name)).isEmpty();
+      String verb = request.action().verb;
+      String target = " over to \"" + leader.get() + "\"";
       return Optional.of(
           RestResponse.text(
               200,
-              asRequested
-                  ? "%s over to \"%s\"".formatted(request.action().success, name)
-                  : "%s over to \"%s\" instead of \"%s\""
-                      .formatted(
-                          request.action().successElsewhere,
-                          name,
-                          request.candidate().orElse(""))));
+              request
+                  .candidate()
+                  .filter(candidate -> !candidate.equals(leader.get()))
+                  .map(candidate -> verb + target + " instead of \"" + candidate + "\"")
+                  .orElse("Successfully " + verb.toLowerCase(Locale.ROOT) + target)));
     }
     return view.failover().isEmpty() && leader.equals(before)
         ? Optional.of(RestResponse.text(503, request.action().title + " failed"))
         : Optional.empty();
-  }
-
-  private static Reading refused(String text) {
-    return new Reading.Refused(400, text);
   }
 
   private static Optional<String> text(@Nullable Object value) {

@@ -88,9 +88,10 @@ class AgentRequestsTest {
         (requests, pending) -> {
           assertThat(requests.reinitialize(false, false))
               .isEqualTo(new Outcome(true, "reinitialize started"));
-          assertThat(pending.wanted(false, false).reinitialize()).contains(CopyOf.ANY_MEMBER);
+          assertThat(pending.wanted(false, false, false).reinitialize())
+              .contains(CopyOf.ANY_MEMBER);
           requests.reinitialize(false, true);
-          assertThat(pending.wanted(false, false).reinitialize()).contains(CopyOf.LEADER);
+          assertThat(pending.wanted(false, false, false).reinitialize()).contains(CopyOf.LEADER);
         });
   }
 
@@ -101,14 +102,14 @@ class AgentRequestsTest {
         (requests, pending) -> {
           assertThat(requests.reinitialize(true, false))
               .isEqualTo(new Outcome(false, "I am the leader, can not reinitialize"));
-          assertThat(pending.wanted(false, false).reinitialize()).isEmpty();
+          assertThat(pending.wanted(false, false, false).reinitialize()).isEmpty();
         });
     given(
         StoreView.EMPTY,
         (requests, pending) -> {
           assertThat(requests.reinitialize(true, false))
               .isEqualTo(new Outcome(false, "Cluster has no leader, can not reinitialize"));
-          assertThat(pending.wanted(false, false).reinitialize()).isEmpty();
+          assertThat(pending.wanted(false, false, false).reinitialize()).isEmpty();
         });
   }
 
@@ -119,7 +120,7 @@ class AgentRequestsTest {
         (requests, pending) -> {
           requests.reinitialize(false, false);
           requests.primary();
-          assertThat(pending.wanted(false, false).reinitialize()).isEmpty();
+          assertThat(pending.wanted(false, false, false).reinitialize()).isEmpty();
         });
   }
 }

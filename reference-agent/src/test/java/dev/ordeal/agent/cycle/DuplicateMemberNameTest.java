@@ -226,7 +226,8 @@ class DuplicateMemberNameTest {
                 Optional.empty(),
                 Tags.NONE,
                 false,
-                false)));
+                false,
+                PeerAnswer.Streamed.UNKNOWN)));
   }
 
   private Object store(World world, String method) {
@@ -255,7 +256,16 @@ class DuplicateMemberNameTest {
       Member.Replication unknown = Member.unknown("node1").replication();
       members.put(
           "node1",
-          new Member("node1", "", address, "running", MemberRole.PRIMARY, Tags.NONE, unknown)
+          new Member(
+                  "node1",
+                  "",
+                  address,
+                  "running",
+                  MemberRole.PRIMARY,
+                  Tags.NONE,
+                  unknown,
+                  Map.of(),
+                  0)
               .under(THEIRS));
     }
     StoreView rest = StoreView.onlyConfigured(Map.of());

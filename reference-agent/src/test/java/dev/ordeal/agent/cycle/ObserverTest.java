@@ -243,7 +243,9 @@ class ObserverTest {
                       MemberRole.PRIMARY,
                       Tags.NONE,
                       new Member.Replication(
-                          Optional.of(new Lsn(1000)), Optional.of(1), Optional.empty())))),
+                          Optional.of(new Lsn(1000)), Optional.of(1), Optional.empty()),
+                      Map.of(),
+                      0))),
           new StoreView.Configuration(Optional.empty(), 0),
           Optional.of("71"),
           Optional.empty(),

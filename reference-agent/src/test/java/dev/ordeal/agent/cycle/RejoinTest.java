@@ -136,7 +136,9 @@ class RejoinTest {
             "running",
             MemberRole.PRIMARY,
             Tags.NONE,
-            new Member.Replication(Optional.empty(), Optional.of(timeline), Optional.empty()));
+            new Member.Replication(Optional.empty(), Optional.of(timeline), Optional.empty()),
+            Map.of(),
+            0);
     StoreView rest = StoreView.EMPTY;
     return new StoreView(
         Optional.of(new LeaderKey("node2", 8, 5)),

@@ -84,7 +84,8 @@ public final class Seen {
   private boolean positionKnown = true;
   private Optional<Job> job = Optional.empty();
   private Optional<Stall> stall = Optional.empty();
-  private Observation.Wanted wanted = Observation.Wanted.NOTHING;
+  private Observation.Wanted wanted =
+      new Observation.Wanted(false, Optional.empty(), false, false, false);
   private AgentMemory memory = AgentMemory.NONE;
   private ServerState state = ServerState.RUNNING;
   private Server.DataDirectory data = Server.DataDirectory.VALID;
@@ -150,7 +151,9 @@ public final class Seen {
         MemberRole.REPLICA,
         tags,
         new Member.Replication(
-            Optional.of(new Lsn(1000)), Optional.of(1), Optional.of("streaming")));
+            Optional.of(new Lsn(1000)), Optional.of(1), Optional.of("streaming")),
+        Map.of(),
+        0);
   }
 
   public Seen offersItself(String name) {
@@ -427,23 +430,26 @@ public final class Seen {
             restart,
             reinitialize ? Optional.of(CopyOf.ANY_MEMBER) : Optional.empty(),
             bootstrap,
+            false,
             false);
     return this;
   }
 
   /** The configuration has a method that creates replicas without a leader. */
   public Seen restores() {
-    wanted = wanted.restoring(true);
+    wanted =
+        new Observation.Wanted(
+            wanted.restart(), wanted.reinitialize(), wanted.bootstrap(), true, wanted.stop());
     return this;
   }
 
   public Seen wantsCopy(CopyOf source) {
-    wanted = new Observation.Wanted(false, Optional.of(source), false, false);
+    wanted = new Observation.Wanted(false, Optional.of(source), false, false, false);
     return this;
   }
 
   public Seen wantsToStop() {
-    wanted = new Observation.Wanted(false, Optional.empty(), false, true);
+    wanted = new Observation.Wanted(false, Optional.empty(), false, false, true);
     return this;
   }
 
@@ -543,7 +549,15 @@ public final class Seen {
     peers.put(
         name,
         new PeerAnswer(
-            name, true, false, Optional.empty(), Optional.empty(), Tags.NONE, false, false));
+            name,
+            true,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Tags.NONE,
+            false,
+            false,
+            PeerAnswer.Streamed.UNKNOWN));
     return this;
   }
 

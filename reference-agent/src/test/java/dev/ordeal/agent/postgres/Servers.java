@@ -125,7 +125,8 @@ public final class Servers {
         "running",
         MemberRole.REPLICA,
         new Tags(tags),
-        new Member.Replication(
-            Optional.of(new Lsn(900)), Optional.of(1), Optional.of("streaming")));
+        new Member.Replication(Optional.of(new Lsn(900)), Optional.of(1), Optional.of("streaming")),
+        Map.of(),
+        0);
   }
 }

@@ -113,7 +113,9 @@ class AccessTest {
             node2.state(),
             node2.role(),
             node2.tags(),
-            node2.replication());
+            node2.replication(),
+            Map.of(),
+            0);
     return Nodes.withMembers(Nodes.cluster(), members -> Map.of("node2", there));
   }
 

@@ -36,9 +36,17 @@ final class FakeRequests implements Requests {
   final List<String> calls = Collections.synchronizedList(new ArrayList<>());
 
   /** A peer that could take over. */
-  static PeerAnswer fit(String name) {
+  static PeerAnswer eligible(String name) {
     return new PeerAnswer(
-        name, true, false, Optional.of(Nodes.LEADER_AT), Optional.of(3), Tags.NONE, false, false);
+        name,
+        true,
+        false,
+        Optional.of(Nodes.LEADER_AT),
+        Optional.of(3),
+        Tags.NONE,
+        false,
+        false,
+        PeerAnswer.Streamed.UNKNOWN);
   }
 
   @Override

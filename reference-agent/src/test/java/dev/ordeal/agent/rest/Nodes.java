@@ -152,7 +152,9 @@ final class Nodes {
         "running",
         role,
         Tags.NONE,
-        new Member.Replication(Optional.of(LEADER_AT), Optional.of(3), replicationState));
+        new Member.Replication(Optional.of(LEADER_AT), Optional.of(3), replicationState),
+        Map.of(),
+        0);
   }
 
   static StoreView withLeader(StoreView view, Optional<String> leader) {

@@ -1,9 +1,10 @@
 package dev.ordeal.agent.rest;
 
+import static dev.ordeal.agent.rest.Rejections.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.json.Json;
-import dev.ordeal.agent.rest.RestartRules.Reading;
+import dev.ordeal.agent.rest.RestartRules.Restart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -13,20 +14,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RestartRulesTest {
-  private static Reading read(String body, boolean paused) {
+  private static Restart read(String body, boolean paused) {
     return RestartRules.read(Json.object(body).orElseThrow(), paused, Nodes.WALL);
   }
 
   @Test
   void now() {
-    assertThat(read("{}", true)).isEqualTo(new Reading.Now(Map.of(), Optional.empty()));
+    assertThat(read("{}", true))
+        .isEqualTo(new Restart(Optional.empty(), Map.of(), Optional.empty()));
     assertThat(
             read(
                 "{\"role\":\"replica\",\"postgres_version\":\"15.2\",\"restart_pending\":false,"
                     + "\"timeout\":\"2min\"}",
                 false))
         .isEqualTo(
-            new Reading.Now(
+            new Restart(
+                Optional.empty(),
                 Map.of("role", "replica", "postgres_version", "15.2", "restart_pending", true),
                 Optional.of(Duration.ofMinutes(2))));
   }
@@ -35,13 +38,18 @@ class RestartRulesTest {
   void later() {
     assertThat(read("{\"schedule\":\"2026-11-25T03:00+00:00\",\"timeout\":60}", false))
         .isEqualTo(
-            new Reading.Later(Instant.parse("2026-11-25T03:00:00Z"), Map.of("timeout", 60L)));
+            new Restart(
+                Optional.of(Instant.parse("2026-11-25T03:00:00Z")),
+                Map.of("timeout", 60L),
+                Optional.of(Duration.ofSeconds(60))));
   }
 
   @Test
   void a_pause_allows_no_schedule() {
-    assertThat(read("{\"schedule\":\"2026-11-25T03:00+00:00\"}", true))
-        .isEqualTo(new Reading.Refused(500, "Can't schedule restart in the paused state"));
+    assertRejected(
+        () -> read("{\"schedule\":\"2026-11-25T03:00+00:00\"}", true),
+        500,
+        "Can't schedule restart in the paused state");
   }
 
   @ParameterizedTest
@@ -64,7 +72,7 @@ class RestartRulesTest {
             + " restart",
         "{\"schedule\":\"2026-11-24T00:00Z\"} | 422 | Cannot schedule restart in the past",
       })
-  void turned_down(String body, int code, String text) {
-    assertThat(read(body, false)).isEqualTo(new Reading.Refused(code, text));
+  void invalid_requests(String body, int code, String text) {
+    assertRejected(() -> read(body, false), code, text);
   }
 }

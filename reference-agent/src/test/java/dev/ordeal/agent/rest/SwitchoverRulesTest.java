@@ -1,5 +1,6 @@
 package dev.ordeal.agent.rest;
 
+import static dev.ordeal.agent.rest.Rejections.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.json.Json;
@@ -11,8 +12,6 @@ import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.rest.SwitchoverRules.Action;
-import dev.ordeal.agent.rest.SwitchoverRules.Candidates;
-import dev.ordeal.agent.rest.SwitchoverRules.Reading;
 import dev.ordeal.agent.rest.SwitchoverRules.Request;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SwitchoverRulesTest {
-  private static Reading read(Action action, String body, boolean paused) {
+  private static Request read(Action action, String body, boolean paused) {
     return SwitchoverRules.read(action, Json.object(body).orElseThrow(), paused, Nodes.WALL);
   }
 
@@ -64,20 +63,20 @@ class SwitchoverRulesTest {
             + " source are the same",
       })
   void invalid_requests(Action action, String body, boolean paused, int code, String text) {
-    assertThat(read(action, body, paused)).isEqualTo(new Reading.Refused(code, text));
+    assertRejected(() -> read(action, body, paused), code, text);
   }
 
   @Test
   void valid_requests() {
     assertThat(read(Action.SWITCHOVER, "{\"leader\":\"a\"}", false))
-        .isEqualTo(new Reading.Understood(request(Action.SWITCHOVER, "a", "")));
+        .isEqualTo(request(Action.SWITCHOVER, "a", ""));
     assertThat(read(Action.SWITCHOVER, "{\"leader\":\"a\",\"member\":\"b\"}", true))
-        .isEqualTo(new Reading.Understood(request(Action.SWITCHOVER, "a", "b")));
+        .isEqualTo(request(Action.SWITCHOVER, "a", "b"));
     assertThat(read(Action.FAILOVER, "{\"candidate\":\"b\"}", true))
-        .isEqualTo(new Reading.Understood(request(Action.FAILOVER, "", "b")));
+        .isEqualTo(request(Action.FAILOVER, "", "b"));
     assertThat(read(Action.FAILOVER, "{\"leader\":\"a\",\"candidate\":\"b\"}", false))
-        .isEqualTo(new Reading.Understood(request(Action.SWITCHOVER, "a", "b")));
-    Reading scheduled =
+        .isEqualTo(request(Action.SWITCHOVER, "a", "b"));
+    Request scheduled =
         read(
             Action.SWITCHOVER,
             "{\"leader\":\"a\",\"scheduled_at\":\"2026-11-26T01:00+01:00\"}",
@@ -88,7 +87,7 @@ class SwitchoverRulesTest {
             Optional.of("a"),
             Optional.empty(),
             Optional.of(Instant.parse("2026-11-26T00:00:00Z")));
-    assertThat(scheduled).isEqualTo(new Reading.Understood(later));
+    assertThat(scheduled).isEqualTo(later);
     assertThat(later.value().toString())
         .isEqualTo("{leader=a, scheduled_at=2026-11-26T00:00:00+00:00}");
     assertThat(request(Action.FAILOVER, "", "b").value()).isEqualTo(Map.of("member", "b"));
@@ -104,31 +103,37 @@ class SwitchoverRulesTest {
     return Nodes.withSync(Nodes.cluster(), SyncState.of("node1", List.of(standbys), 0, 4));
   }
 
-  private static Candidates candidates(
+  private static List<String> candidates(
       Action action, String leader, String candidate, StoreView view, DynamicSettings settings) {
     return SwitchoverRules.candidates(request(action, leader, candidate), view, settings);
   }
 
   @Test
   void the_named_leader_must_be_the_current_one() {
-    assertThat(candidates(Action.SWITCHOVER, "node2", "node3", Nodes.cluster(), ASYNCHRONOUS))
-        .isEqualTo(new Candidates.None("leader name does not match"));
-    assertThat(
+    assertRejected(
+        () -> candidates(Action.SWITCHOVER, "node2", "node3", Nodes.cluster(), ASYNCHRONOUS),
+        412,
+        "leader name does not match");
+    assertRejected(
+        () ->
             candidates(
                 Action.SWITCHOVER,
                 "node1",
                 "node3",
                 Nodes.withLeader(Nodes.cluster(), Optional.empty()),
-                ASYNCHRONOUS))
-        .isEqualTo(new Candidates.None("leader name does not match"));
+                ASYNCHRONOUS),
+        412,
+        "leader name does not match");
   }
 
   @Test
   void a_named_candidate() {
     assertThat(candidates(Action.SWITCHOVER, "node1", "node3", Nodes.cluster(), ASYNCHRONOUS))
-        .isEqualTo(new Candidates.Named(List.of("node3")));
-    assertThat(candidates(Action.FAILOVER, "", "node9", Nodes.cluster(), ASYNCHRONOUS))
-        .isEqualTo(new Candidates.None("candidate does not exists"));
+        .isEqualTo(List.of("node3"));
+    assertRejected(
+        () -> candidates(Action.FAILOVER, "", "node9", Nodes.cluster(), ASYNCHRONOUS),
+        412,
+        "candidate does not exists");
     assertThat(
             candidates(
                 Action.FAILOVER,
@@ -136,27 +141,31 @@ class SwitchoverRulesTest {
                 "node3",
                 Nodes.withLeader(Nodes.cluster(), Optional.empty()),
                 ASYNCHRONOUS))
-        .isEqualTo(new Candidates.Named(List.of("node3")));
+        .isEqualTo(List.of("node3"));
   }
 
   @Test
   void a_switchover_under_synchronous_replication_goes_to_a_synchronous_standby() {
-    assertThat(candidates(Action.SWITCHOVER, "node1", "node3", synchronous("node2"), SYNCHRONOUS))
-        .isEqualTo(new Candidates.None("candidate name does not match with sync_standby"));
+    assertRejected(
+        () -> candidates(Action.SWITCHOVER, "node1", "node3", synchronous("node2"), SYNCHRONOUS),
+        412,
+        "candidate name does not match with sync_standby");
     assertThat(candidates(Action.FAILOVER, "", "node3", synchronous("node2"), SYNCHRONOUS))
-        .isEqualTo(new Candidates.Named(List.of("node3")));
+        .isEqualTo(List.of("node3"));
     assertThat(candidates(Action.SWITCHOVER, "node1", "node3", synchronous("node2"), QUORUM))
-        .isEqualTo(new Candidates.Named(List.of("node3")));
+        .isEqualTo(List.of("node3"));
     assertThat(candidates(Action.SWITCHOVER, "node1", "", synchronous("node2"), SYNCHRONOUS))
-        .isEqualTo(new Candidates.Named(List.of("node2")));
-    assertThat(candidates(Action.SWITCHOVER, "node1", "", synchronous(), SYNCHRONOUS))
-        .isEqualTo(new Candidates.None("switchover is not possible: can not find sync_standby"));
+        .isEqualTo(List.of("node2"));
+    assertRejected(
+        () -> candidates(Action.SWITCHOVER, "node1", "", synchronous(), SYNCHRONOUS),
+        412,
+        "switchover is not possible: can not find sync_standby");
   }
 
   @Test
   void without_a_named_candidate_every_other_member_is_one() {
     assertThat(candidates(Action.SWITCHOVER, "node1", "", Nodes.cluster(), ASYNCHRONOUS))
-        .isEqualTo(new Candidates.Named(List.of("node2", "node3")));
+        .isEqualTo(List.of("node2", "node3"));
     StoreView alone =
         Nodes.withMembers(
             Nodes.cluster(),
@@ -165,34 +174,51 @@ class SwitchoverRulesTest {
               members.remove("node3");
               return members;
             });
-    assertThat(candidates(Action.SWITCHOVER, "node1", "", alone, ASYNCHRONOUS))
-        .isEqualTo(
-            new Candidates.None(
-                "switchover is not possible: cluster does not have members except leader"));
+    assertRejected(
+        () -> candidates(Action.SWITCHOVER, "node1", "", alone, ASYNCHRONOUS),
+        412,
+        "switchover is not possible: cluster does not have members except leader");
   }
 
   @Test
-  void one_fit_candidate_is_enough() {
+  void one_eligible_candidate_is_enough() {
     Request request = request(Action.SWITCHOVER, "node1", "");
-    PeerAnswer fit = FakeRequests.fit("node2");
+    PeerAnswer eligible = FakeRequests.eligible("node2");
     PeerAnswer forbidden =
         new PeerAnswer(
             "node2",
             true,
             false,
-            fit.position(),
-            fit.timeline(),
+            eligible.position(),
+            eligible.timeline(),
             new Tags(Map.of("nofailover", true)),
             false,
-            false);
+            false,
+            PeerAnswer.Streamed.UNKNOWN);
     PeerAnswer unwatched =
         new PeerAnswer(
-            "node2", true, false, fit.position(), fit.timeline(), Tags.NONE, true, false);
+            "node2",
+            true,
+            false,
+            eligible.position(),
+            eligible.timeline(),
+            Tags.NONE,
+            true,
+            false,
+            PeerAnswer.Streamed.UNKNOWN);
     PeerAnswer full =
         new PeerAnswer(
-            "node2", true, false, fit.position(), fit.timeline(), Tags.NONE, false, true);
+            "node2",
+            true,
+            false,
+            eligible.position(),
+            eligible.timeline(),
+            Tags.NONE,
+            false,
+            true,
+            PeerAnswer.Streamed.UNKNOWN);
     String noCandidate = "switchover is not possible: no good candidates have been found";
-    assertThat(SwitchoverRules.refusal(request, List.of(forbidden, fit))).isEmpty();
+    assertThat(SwitchoverRules.refusal(request, List.of(forbidden, eligible))).isEmpty();
     assertThat(SwitchoverRules.refusal(request, List.of(forbidden))).contains(noCandidate);
     assertThat(SwitchoverRules.refusal(request, List.of(unwatched))).contains(noCandidate);
     assertThat(SwitchoverRules.refusal(request, List.of(full))).contains(noCandidate);

@@ -22,7 +22,7 @@ class SwitchoverTest {
   void start() throws IOException {
     rest = RestFixture.open();
     rest.requests.peers =
-        Map.of("node2", FakeRequests.fit("node2"), "node3", FakeRequests.fit("node3"));
+        Map.of("node2", FakeRequests.eligible("node2"), "node3", FakeRequests.eligible("node3"));
     rest.dcs.onFailover = () -> rest.dcs.view = Nodes.withFailover(rest.dcs.view, Optional.of(NOW));
   }
 

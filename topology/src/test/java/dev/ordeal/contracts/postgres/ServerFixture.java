@@ -11,6 +11,7 @@ import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -136,7 +137,9 @@ public interface ServerFixture {
           "running",
           MemberRole.REPLICA,
           Tags.NONE,
-          new Member.Replication(Optional.empty(), Optional.empty(), Optional.empty()));
+          new Member.Replication(Optional.empty(), Optional.empty(), Optional.empty()),
+          Map.of(),
+          0);
     }
   }
 }

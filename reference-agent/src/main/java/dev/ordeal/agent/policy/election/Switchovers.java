@@ -1,5 +1,6 @@
 package dev.ordeal.agent.policy.election;
 
+import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -38,6 +39,16 @@ public final class Switchovers {
             "manual failover: request discarded because its scheduled time has passed; schedule it"
                 + " again")
         : Optional.empty();
+  }
+
+  /** Clears the pending request, if there is one. */
+  public static List<Action> clearRequest(Observation seen) {
+    return seen
+        .store()
+        .failover()
+        .<Action>map(request -> new Action.ClearFailover(request.revision()))
+        .stream()
+        .toList();
   }
 
   /** Whether its time has come. */

@@ -44,17 +44,6 @@ public record Member(
     written = Collections.unmodifiableMap(new LinkedHashMap<>(written));
   }
 
-  public Member(
-      String name,
-      String connectUrl,
-      String apiUrl,
-      String state,
-      MemberRole role,
-      Tags tags,
-      Replication replication) {
-    this(name, connectUrl, apiUrl, state, role, tags, replication, Map.of(), 0);
-  }
-
   /** This member with its key under the lease {@code number}. */
   public Member under(long number) {
     return lease == number
@@ -64,7 +53,8 @@ public record Member(
 
   /** A member of which only the name is known: a leader without a member key. */
   public static Member unknown(String name) {
-    return new Member(name, "", "", "", MemberRole.UNKNOWN, Tags.NONE, Replication.UNKNOWN);
+    return new Member(
+        name, "", "", "", MemberRole.UNKNOWN, Tags.NONE, Replication.UNKNOWN, Map.of(), 0);
   }
 
   public boolean isRunning() {

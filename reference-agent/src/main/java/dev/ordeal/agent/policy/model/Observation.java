@@ -88,18 +88,7 @@ public record Observation(
       Optional<CopyOf> reinitialize,
       boolean bootstrap,
       boolean restore,
-      boolean stop) {
-    public static final Wanted NOTHING = new Wanted(false, Optional.empty(), false, false);
-
-    public Wanted(boolean restart, Optional<CopyOf> reinitialize, boolean bootstrap, boolean stop) {
-      this(restart, reinitialize, bootstrap, false, stop);
-    }
-
-    /** A copy that records whether a replica can be created without a leader. */
-    public Wanted restoring(boolean can) {
-      return new Wanted(restart, reinitialize, bootstrap, can, stop);
-    }
-  }
+      boolean stop) {}
 
   /** The source of a new copy of the data directory. */
   public enum CopyOf {

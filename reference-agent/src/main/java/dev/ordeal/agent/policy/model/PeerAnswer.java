@@ -30,28 +30,6 @@ public record PeerAnswer(
     RECEIVED_MORE_THAN_REPLAYED
   }
 
-  /** An answer that does not show whether the standby has streamed since its start. */
-  public PeerAnswer(
-      String name,
-      boolean reachable,
-      boolean primary,
-      Optional<Lsn> position,
-      Optional<Integer> timeline,
-      Tags tags,
-      boolean watchdogFailed,
-      boolean diskFull) {
-    this(
-        name,
-        reachable,
-        primary,
-        position,
-        timeline,
-        tags,
-        watchdogFailed,
-        diskFull,
-        Streamed.UNKNOWN);
-  }
-
   /**
    * Whether it has all WAL up to and including the record at {@code end}. On a later timeline,
    * after a manual promotion, or on an unknown one, its position does not show that.
@@ -88,6 +66,14 @@ public record PeerAnswer(
 
   public static PeerAnswer unreachable(String name) {
     return new PeerAnswer(
-        name, false, false, Optional.empty(), Optional.empty(), Tags.NONE, false, false);
+        name,
+        false,
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        Tags.NONE,
+        false,
+        false,
+        Streamed.UNKNOWN);
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
 import dev.ordeal.agent.policy.election.Eligibility;
+import dev.ordeal.agent.policy.election.Switchovers;
 import dev.ordeal.agent.policy.election.Votes;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
@@ -86,10 +87,7 @@ public final class JobStalled extends Rule {
     if (!seen.leads() || !seen.storeReachable() || ServerSilent.concerns(seen)) {
       return Optional.empty();
     }
-    List<Action> actions = new ArrayList<>();
-    seen.store()
-        .failover()
-        .ifPresent(request -> actions.add(new Action.ClearFailover(request.revision())));
+    List<Action> actions = new ArrayList<>(Switchovers.clearRequest(seen));
     actions.add(new Action.InterruptJob());
     return decide(reason, actions);
   }

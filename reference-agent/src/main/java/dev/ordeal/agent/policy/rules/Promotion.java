@@ -1,5 +1,6 @@
 package dev.ordeal.agent.policy.rules;
 
+import dev.ordeal.agent.policy.election.Switchovers;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
@@ -44,9 +45,7 @@ final class Promotion extends Rule {
   static List<Action> actions(Observation seen) {
     List<Action> actions = new ArrayList<>(SynchronousSteps.beforePromotion(seen));
     actions.add(new Action.Promote());
-    seen.store()
-        .failover()
-        .ifPresent(request -> actions.add(new Action.ClearFailover(request.revision())));
+    actions.addAll(Switchovers.clearRequest(seen));
     return actions;
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.policy.rules;
 
+import dev.ordeal.agent.policy.election.Switchovers;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
@@ -35,9 +36,7 @@ final class StandbyLeader extends Rule {
   /** Actions of a node that takes the free key of a standby cluster, in this order. */
   static List<Action> takingOver(Observation seen) {
     List<Action> actions = new ArrayList<>(List.of(new Action.TakeLeaderKey()));
-    seen.store()
-        .failover()
-        .ifPresent(request -> actions.add(new Action.ClearFailover(request.revision())));
+    actions.addAll(Switchovers.clearRequest(seen));
     actions.add(new Action.Follow(ReplicationSources.remote(seen)));
     return actions;
   }

@@ -19,7 +19,8 @@ class PeerAnswerTest {
             Optional.of(timeline),
             Tags.NONE,
             false,
-            false)
+            false,
+            PeerAnswer.Streamed.UNKNOWN)
         .hasAll(END, Optional.of(3));
   }
 
@@ -45,7 +46,8 @@ class PeerAnswerTest {
             Optional.empty(),
             Tags.NONE,
             false,
-            false);
+            false,
+            PeerAnswer.Streamed.UNKNOWN);
     assertThat(answer.hasAll(END, Optional.of(3))).isFalse();
     assertThat(answer.orTimeline(Optional.of(3)).hasAll(END, Optional.of(3))).isTrue();
   }

@@ -28,7 +28,7 @@ class HaPolicyTest {
   /** Shows changes of the rules as changes of a file, for review. */
   @Test
   void the_rules_match_the_reviewed_file() {
-    assertThat(HaPolicy.printed()).isEqualTo(resource("ladder.txt"));
+    assertThat(HaPolicy.printed()).isEqualTo(resource("rules.txt"));
   }
 
   private static String resource(String name) {
