@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Carries out decisions: short actions at once, long ones as a job. */
 final class ActionExecutor {
@@ -65,9 +66,9 @@ final class ActionExecutor {
           parts
               .log()
               .info(
-                  "skipped the action "
+                  "could not complete the step "
                       + action.getClass().getSimpleName()
-                      + ": its precondition no longer holds; checking the cluster state again");
+                      + ", usually because another node changed the DCS first; reading it again");
           wakes.put(new WakeReason.Requested());
           return tookKey;
         }
@@ -105,7 +106,8 @@ final class ActionExecutor {
       case Action.WriteFailsafe(Map<String, String> addresses) -> dcs.writeFailsafe(addresses, me);
       case Action.WriteStatus() -> status(seen);
       case Action.SetSynchronousNames(String names) -> {
-        agentState.writesSynchronousNames(names);
+        // Recorded first: the write may take effect even if it fails.
+        agentState.memory = agentState.memory.withNamesWritten(names);
         yield done(() -> postgres.setSynchronousNames(names));
       }
       case Action.Follow(var upstream) -> done(() -> postgres.follow(upstream));
@@ -115,7 +117,7 @@ final class ActionExecutor {
           begin(
               Job.Kind.BOOTSTRAP,
               "bootstrap",
-              () ->
+              _ ->
                   bootstrap.createCluster(
                       me, seen.store().timelines().claim(), this::leaseToLeadBy));
       case Action.BootstrapFromRemote(var remote) -> {
@@ -123,7 +125,7 @@ final class ActionExecutor {
         yield begin(
             Job.Kind.BOOTSTRAP,
             "bootstrap",
-            () ->
+            _ ->
                 bootstrap.fromRemote(
                     remote,
                     configured,
@@ -136,7 +138,7 @@ final class ActionExecutor {
         yield begin(
             Job.Kind.CLONE,
             seen.wanted().reinitialize().isPresent() ? "reinitialize" : "bootstrap",
-            () -> work.copy(source, upstream, baseBackup));
+            _ -> work.copy(source, upstream, baseBackup));
       }
       case Action.StartAsPrimary() -> {
         if (!isKeyMine(seen) || !keeper.guardServer(lease(seen))) {
@@ -146,10 +148,10 @@ final class ActionExecutor {
           work.releaseKey(me);
           yield false;
         }
-        yield begin(Job.Kind.START, "start", () -> work.startAsPrimary(this::isBeforeFence));
+        yield begin(Job.Kind.START, "start", _ -> work.startAsPrimary(this::isBeforeFence));
       }
       case Action.Rejoin(var upstream) ->
-          begin(Job.Kind.REJOIN, "start", () -> work.rejoin(seen, upstream));
+          begin(Job.Kind.REJOIN, "start", _ -> work.rejoin(seen, upstream));
       case Action.Promote() -> {
         // A node that has just taken the key claimed the timeline in the same request.
         Optional<TimelineClaim> claimed =
@@ -164,20 +166,18 @@ final class ActionExecutor {
         }
         boolean guarded = keeper.activateWatchdog();
         agentState.checkpointAfterPromote = false;
-        jobs.begin(
+        yield begin(
             Job.Kind.PROMOTE,
             ProgressWatch.PROMOTE,
             promoting ->
                 work.promote(
                     me, claim.timeline(), guarded, () -> promoting.isCurrent() && holdsLease()));
-        yield true;
       }
-      case Action.AbortPromotion() ->
-          done(() -> jobs.begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion));
+      case Action.AbortPromotion() -> begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
       case Action.InterruptJob() -> done(postgres::interrupt);
       case Action.HandOver(List<String> candidates) -> {
-        agentState.stepsDown();
-        jobs.begin(
+        agentState.memory = agentState.memory.withSteppedDown();
+        yield begin(
             Job.Kind.HAND_OVER,
             "switchover",
             handingOver ->
@@ -188,18 +188,17 @@ final class ActionExecutor {
                         stopLimit(seen),
                         handingOver,
                         () -> handingOver.isCurrent() && stillHoldsKey(me) && isBeforeFence()));
-        yield true;
       }
       case Action.Demote demotion ->
-          done(() -> jobs.begin(Job.Kind.DEMOTE, "demote", job -> demote(seen, demotion, job)));
+          begin(Job.Kind.DEMOTE, "demote", job -> demote(seen, demotion, job));
       case Action.DemoteCluster(boolean archive) ->
-          begin(Job.Kind.DEMOTE, "demote", () -> work.demoteCluster(me, archive, stopLimit(seen)));
+          begin(Job.Kind.DEMOTE, "demote", _ -> work.demoteCluster(me, archive, stopLimit(seen)));
       case Action.Restart(boolean primary, var upstream) -> {
         pending.restart(false);
         if (primary) {
           seen.lease().id().ifPresent(keeper::guardServer);
         }
-        jobs.begin(
+        yield begin(
             Job.Kind.RESTART,
             "restart",
             restarting -> {
@@ -213,12 +212,11 @@ final class ActionExecutor {
                     () -> restarting.isCurrent() && mayLeadAgain(seen));
               }
             });
-        yield true;
       }
     };
   }
 
-  private boolean begin(Job.Kind kind, String what, Runnable job) {
+  private boolean begin(Job.Kind kind, String what, Consumer<JobRunner.RunningJob> job) {
     jobs.begin(kind, what, job);
     return true;
   }
@@ -258,7 +256,8 @@ final class ActionExecutor {
           ? dcs.takeLeaderKeyToBePromoted(seen.me(), lease(seen), TimelineClaim.next(seen))
           : dcs.takeLeaderKey(seen.me(), lease(seen), seen.store().timelines().claim());
     } catch (PortFailure.Unavailable e) {
-      agentState.takeWasNotAnswered();
+      // The store may still apply the request later.
+      agentState.memory = agentState.memory.withTakeUnanswered();
       throw e;
     }
   }

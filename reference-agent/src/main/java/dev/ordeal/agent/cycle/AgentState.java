@@ -61,21 +61,6 @@ final class AgentState {
     memory = MemoryUpdate.afterFailure(memory, failed, how, eligibleAgain);
   }
 
-  /** A request for the free key timed out; the store may still apply it later. */
-  void takeWasNotAnswered() {
-    memory = memory.withTakeUnanswered();
-  }
-
-  /** Called before the write, which may take effect even if it fails. */
-  void writesSynchronousNames(String names) {
-    memory = memory.withNamesWritten(names);
-  }
-
-  /** The server is about to be stopped for another leader. */
-  void stepsDown() {
-    memory = memory.withSteppedDown();
-  }
-
   /** Slots of absent members: as a leader by this node's own record, otherwise by the leader's. */
   Set<String> retained(StoreView seen, String me, boolean leads) {
     return leads ? retention.absent(seen, me) : seen.status().retainSlots();

@@ -107,13 +107,6 @@ final class JobRunner {
   /**
    * Begins {@code work}. It replaces a running job, whose own work fails when the server is stopped
    * and whose end is ignored.
-   */
-  void begin(Job.Kind kind, String what, Runnable work) {
-    begin(kind, what, _ -> work.run());
-  }
-
-  /**
-   * As {@link #begin(Job.Kind, String, Runnable)}.
    *
    * @param work receives its job, to check whether it has been replaced
    */

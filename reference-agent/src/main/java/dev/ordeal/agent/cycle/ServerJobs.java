@@ -38,9 +38,7 @@ final class ServerJobs {
    *     peer sees a primary together with a free key
    * @param primary the server runs as a primary
    */
-  record RoleListener(Runnable steppingDown, Runnable demoted, Runnable primary) {
-    static final RoleListener NONE = new RoleListener(() -> {}, () -> {}, () -> {});
-  }
+  record RoleListener(Runnable steppingDown, Runnable demoted, Runnable primary) {}
 
   ServerJobs(AgentParts parts, TaskGroup group, AgentState agentState, RoleListener listener) {
     this.listener = listener;

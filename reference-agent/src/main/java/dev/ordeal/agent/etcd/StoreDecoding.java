@@ -47,7 +47,7 @@ final class StoreDecoding {
       if (key.startsWith(ClusterKeys.MEMBERS)) {
         String name = key.substring(ClusterKeys.MEMBERS.length());
         values
-            .of(key, entry.value(), value -> member(name, value))
+            .of(key, entry.value(), value -> Json.object(value).map(object -> member(name, object)))
             .ifPresent(member -> members.put(name, member.under(entry.lease())));
       }
     });
@@ -88,10 +88,6 @@ final class StoreDecoding {
     Map<String, String> texts = new LinkedHashMap<>();
     object.forEach((key, value) -> texts.put(key, Coercion.text(value)));
     return texts;
-  }
-
-  private static Optional<Member> member(String name, String value) {
-    return Json.object(value).map(object -> member(name, object));
   }
 
   private static Member member(String name, Map<String, Object> value) {
@@ -186,17 +182,14 @@ final class StoreDecoding {
   }
 
   private static ClusterStatus status(Map<String, Entry> entries, DecodedValueCache values) {
-    Optional<ClusterStatus> status =
-        value(entries, "status").flatMap(text -> values.of("status", text, StoreDecoding::status));
-    return status.orElseGet(() ->
-        value(entries, "optime/leader")
-            .filter(text -> text.matches("[0-9]{1,18}"))
-            .map(text -> ClusterStatus.at(new Lsn(Long.parseLong(text))))
-            .orElse(ClusterStatus.UNKNOWN));
-  }
-
-  private static Optional<ClusterStatus> status(String text) {
-    return Json.object(text).map(StoreDecoding::status);
+    return value(entries, "status")
+        .flatMap(
+            text -> values.of("status", text, json -> Json.object(json).map(StoreDecoding::status)))
+        .orElseGet(() ->
+            value(entries, "optime/leader")
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(text -> ClusterStatus.at(new Lsn(Long.parseLong(text))))
+                .orElse(ClusterStatus.UNKNOWN));
   }
 
   private static ClusterStatus status(Map<String, Object> status) {

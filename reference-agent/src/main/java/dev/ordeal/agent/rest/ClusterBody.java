@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The body of {@code GET /cluster}: the cluster as stored. */
 final class ClusterBody {
@@ -104,7 +105,7 @@ final class ClusterBody {
       Map<String, Object> line,
       String positionName,
       String lagName,
-      @org.jspecify.annotations.Nullable Object position,
+      @Nullable Object position,
       long leader) {
     if (position instanceof Number number) {
       line.put(positionName, new Lsn(number.longValue()).toString());

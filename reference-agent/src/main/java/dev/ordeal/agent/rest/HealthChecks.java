@@ -176,9 +176,7 @@ final class HealthChecks {
   }
 
   private OptionalLong lagLimit() {
-    return Optional.ofNullable(query.get("lag"))
-        .map(SizeText::bytes)
-        .orElseGet(OptionalLong::empty);
+    return SizeText.bytes(query.getOrDefault("lag", ""));
   }
 
   /** The latest known WAL position of the source; 0 if unknown. */

@@ -23,17 +23,6 @@ record NodeStatus(
     Optional<ServerStatus> answer,
     Moment now) {
 
-  /** A node whose server was queried. */
-  static NodeStatus answered(
-      String name, NodeSnapshot snapshot, Optional<ServerStatus> answer, Moment now) {
-    return new NodeStatus(name, snapshot, true, answer, now);
-  }
-
-  /** A node as last published. */
-  static NodeStatus published(String name, NodeSnapshot snapshot, Moment now) {
-    return new NodeStatus(name, snapshot, false, Optional.empty(), now);
-  }
-
   /**
    * The last view of the store; while the store is unreachable, empty once older than the lease.
    */

@@ -139,12 +139,11 @@ public final class RestApi {
 
   private int healthNow(RestRequest request) {
     NodeStatus node =
-        HealthChecks.needsServer(request.path(), request.query()) ? queriedNode() : node();
+        HealthChecks.needsServer(request.path(), request.query())
+            ? queriedNode()
+            : new NodeStatus(
+                identity.name(), requests.snapshot(), false, Optional.empty(), world.monotonic());
     return HealthChecks.code(request.path(), request.query(), node);
-  }
-
-  private NodeStatus node() {
-    return NodeStatus.published(identity.name(), requests.snapshot(), world.monotonic());
   }
 
   private NodeStatus queriedNode() {
@@ -153,7 +152,7 @@ public final class RestApi {
         NodeStatus.mayAnswer(snapshot.server().state())
             ? requests.serverStatus()
             : Optional.empty();
-    return NodeStatus.answered(identity.name(), snapshot, answer, world.monotonic());
+    return new NodeStatus(identity.name(), snapshot, true, answer, world.monotonic());
   }
 
   /**

@@ -38,8 +38,8 @@ class AbortedPromotionTest {
           Mailbox<WakeReason> wakes = world.mailbox();
           var jobs = new JobRunner(world, group, wakes, parts.log());
           var state = new AgentState(world.wallClock(), world.monotonic());
-          var work = new ServerJobs(parts, group, state, ServerJobs.RoleListener.NONE);
-          jobs.begin(Job.Kind.PROMOTE, "promote", () -> world.sleep(earlierJobTakes));
+          var work = new ServerJobs(parts, group, state, CycleParts.NO_LISTENER);
+          jobs.begin(Job.Kind.PROMOTE, "promote", _ -> world.sleep(earlierJobTakes));
           jobs.begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
           assertThat(wakes.take(Duration.ZERO)).containsInstanceOf(WakeReason.JobReplaced.class);
           var ended = (WakeReason.JobEnded) wakes.take(Duration.ofMinutes(1)).orElseThrow();

@@ -94,7 +94,7 @@ class ActionExecutorTest {
               new LeaseKeeper(world, dcs, parts.guard(), Watchdog.NONE, parts.log(), () -> {});
           Observer observer =
               new Observer(parts, agentState, keeper, jobs, new PendingRequests(), group);
-          ServerJobs work = new ServerJobs(parts, group, agentState, ServerJobs.RoleListener.NONE);
+          ServerJobs work = new ServerJobs(parts, group, agentState, CycleParts.NO_LISTENER);
           agentState.checkpointAfterPromote = false;
           work.checkpointAfterPromotion(observer.observe(DynamicSettings.DEFAULTS));
           world.sleep(Duration.ofMillis(1));

@@ -9,6 +9,9 @@ import java.time.Duration;
 
 /** The components that carry out a decision, for tests; the lease is renewed. */
 record CycleParts(AgentState agentState, JobRunner jobs, Observer observer, ActionExecutor actor) {
+  static final ServerJobs.RoleListener NO_LISTENER =
+      new ServerJobs.RoleListener(() -> {}, () -> {}, () -> {});
+
   static CycleParts of(SimulatedWorld world, AgentParts parts, TaskGroup group) {
     AgentState agentState = new AgentState(world.wallClock(), world.monotonic());
     Mailbox<WakeReason> wakes = world.mailbox();
@@ -18,7 +21,7 @@ record CycleParts(AgentState agentState, JobRunner jobs, Observer observer, Acti
     keeper.start(group);
     world.sleep(Duration.ofMillis(1));
     PendingRequests pending = new PendingRequests();
-    ServerJobs work = new ServerJobs(parts, group, agentState, ServerJobs.RoleListener.NONE);
+    ServerJobs work = new ServerJobs(parts, group, agentState, NO_LISTENER);
     return new CycleParts(
         agentState,
         jobs,

@@ -38,7 +38,7 @@ class HandingOverTest {
   void a_handover_replaced_by_another_job_stops_nothing() {
     assertThat(
             handingOver(
-                Views.ledBy("node1"), jobs -> jobs.begin(Job.Kind.REJOIN, "start", () -> {})))
+                Views.ledBy("node1"), jobs -> jobs.begin(Job.Kind.REJOIN, "start", _ -> {})))
         .containsExactly("checkpoint while HAND_OVER");
   }
 

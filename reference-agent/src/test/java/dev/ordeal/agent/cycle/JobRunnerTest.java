@@ -19,15 +19,15 @@ class JobRunnerTest {
 
   @Test
   void the_end_of_a_job_wakes_the_cycle_with_its_result() {
-    jobs.begin(Job.Kind.START, "start", () -> {});
+    jobs.begin(Job.Kind.START, "start", _ -> {});
     assertThat(wakes.take(LONG_ENOUGH)).get().isInstanceOf(WakeReason.JobEnded.class);
     assertThat(jobs.current()).isEmpty();
   }
 
   @Test
   void a_replaced_job_is_reported() {
-    jobs.begin(Job.Kind.RESTART, "restart", () -> world.sleep(LONG_ENOUGH));
-    jobs.begin(Job.Kind.DEMOTE, "demote", () -> {});
+    jobs.begin(Job.Kind.RESTART, "restart", _ -> world.sleep(LONG_ENOUGH));
+    jobs.begin(Job.Kind.DEMOTE, "demote", _ -> {});
     assertThat(wakes.take(LONG_ENOUGH))
         .get()
         .isInstanceOfSatisfying(
@@ -65,7 +65,7 @@ class JobRunnerTest {
     surviving.begin(
         Job.Kind.START,
         "start",
-        () -> {
+        _ -> {
           throw new IllegalStateException("a mistake");
         });
     assertThat(wakes.take(LONG_ENOUGH))
@@ -98,7 +98,7 @@ class JobRunnerTest {
   @Test
   void a_stopping_agent_begins_no_jobs() {
     jobs.close();
-    jobs.begin(Job.Kind.START, "start", () -> wakes.put(new WakeReason.Requested()));
+    jobs.begin(Job.Kind.START, "start", _ -> wakes.put(new WakeReason.Requested()));
     assertThat(jobs.current()).isEmpty();
     assertThat(wakes.take(Duration.ofMillis(100))).isEmpty();
   }

@@ -51,7 +51,7 @@ class ObserverTest {
         SimulationLimits.USUAL,
         world -> {
           Node node = new Node(world, () -> StoreView.EMPTY, STOPPED);
-          node.jobs.begin(Job.Kind.DEMOTE, "switchover", () -> world.sleep(READ.dividedBy(2)));
+          node.jobs.begin(Job.Kind.DEMOTE, "switchover", _ -> world.sleep(READ.dividedBy(2)));
           Observation during = node.observes();
           assertThat(node.jobs.current()).isEmpty();
           assertThat(during.job()).map(Job::kind).contains(Job.Kind.DEMOTE);
@@ -80,7 +80,7 @@ class ObserverTest {
           Node node = new Node(world, () -> StoreView.EMPTY, postgres);
           assertThat(node.observes().job()).isEmpty();
 
-          node.jobs.begin(Job.Kind.PROMOTE, "promote", () -> world.sleep(READ));
+          node.jobs.begin(Job.Kind.PROMOTE, "promote", _ -> world.sleep(READ));
           world.sleep(READ.multipliedBy(2));
           assertThat(node.jobs.current()).isEmpty();
           slow.set(true);

@@ -50,7 +50,7 @@ class PromotionForbiddenTest {
                   Ports.parts(world, dcs, postgres),
                   world.group("agent"),
                   new AgentState(world.wallClock(), world.monotonic()),
-                  ServerJobs.RoleListener.NONE);
+                  CycleParts.NO_LISTENER);
           try {
             work.promote("node1", 2, watchdog, () -> leads);
           } catch (PortFailure e) {

@@ -105,7 +105,7 @@ class RestartOfPrimaryTest {
   @Test
   void a_node_demoted_in_the_meantime_is_not() {
     Consumer<Restarting> demotes =
-        restarting -> restarting.jobs().begin(Job.Kind.DEMOTE, "demote", () -> {});
+        restarting -> restarting.jobs().begin(Job.Kind.DEMOTE, "demote", _ -> {});
     assertThat(restarted(MINE, () -> true, demotes)).containsExactly("stop");
   }
 

@@ -26,7 +26,7 @@ class StatusBodyTest {
   private static String body(Nodes.Node node, Optional<ServerStatus> server) {
     return Json.text(
         StatusBody.of(
-            Nodes.NODE1, NodeStatus.answered("node1", node.snapshot(), server, Nodes.NOW)));
+            Nodes.NODE1, new NodeStatus("node1", node.snapshot(), true, server, Nodes.NOW)));
   }
 
   @Test
