@@ -5,6 +5,7 @@ import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.trials.RepeatCommand;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -13,7 +14,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,16 +200,7 @@ public final class CertificationState implements AutoCloseable {
         Files.writeString(folder.resolve(file.path()), file.text());
       }
     }
-    Path fresh = folder.resolve(PLAN + ".new");
-    try (var out =
-        FileChannel.open(
-            fresh,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      writeAll(out, withVersion(plan));
-    }
-    Files.move(fresh, folder.resolve(PLAN), StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.write(folder.resolve(PLAN), withVersion(plan));
   }
 
   /** Cuts off a line that a killed process left incomplete. */
@@ -227,18 +218,15 @@ public final class CertificationState implements AutoCloseable {
     return StoredJson.INDENTED.writeValueAsString(versioned) + "\n";
   }
 
-  private static void writeAll(FileChannel out, String text) throws IOException {
-    ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-    while (bytes.hasRemaining()) {
-      out.write(bytes);
-    }
-    out.force(true);
-  }
-
   /** Adds a trial; it is on the disk afterwards. */
   public void add(StoredTrial trial) {
     try {
-      writeAll(lines, StoredJson.LINES.writeValueAsString(trial) + "\n");
+      ByteBuffer line =
+          StandardCharsets.UTF_8.encode(StoredJson.LINES.writeValueAsString(trial) + "\n");
+      while (line.hasRemaining()) {
+        lines.write(line);
+      }
+      lines.force(true);
       trials.add(trial);
     } catch (IOException error) {
       throw new UncheckedIOException("could not write in " + folder, error);

@@ -4,7 +4,6 @@ import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
@@ -24,7 +23,7 @@ final class ObjectiveForm {
   static final Field<LocatedNode> ENVIRONMENT =
       Field.optional(
           "environment",
-          new EnvironmentShape(),
+          Shape.of(ObjectiveForm::environmentSchema, (node, _) -> Optional.of(node)),
           "The environment of all scenarios: a name, a file's path, or changes to one. Default:"
               + " that of the scenarios.");
   static final Field<List<Located<String>>> SCENARIOS =
@@ -65,18 +64,10 @@ final class ObjectiveForm {
 
   private ObjectiveForm() {}
 
-  /** Kept unparsed: it is read in place of each scenario's own. */
-  private static final class EnvironmentShape implements Shape<LocatedNode> {
-    @Override
-    public Optional<LocatedNode> read(LocatedNode node, Problems problems) {
-      return Optional.of(node);
-    }
-
-    @Override
-    public SequencedMap<String, Object> schema() {
-      SequencedMap<String, Object> schema = PromisesShape.ofScenarios("environment");
-      schema.remove("description");
-      return schema;
-    }
+  /** The environment is kept unparsed: it is read in place of each scenario's own. */
+  private static SequencedMap<String, Object> environmentSchema() {
+    SequencedMap<String, Object> schema = PromisesShape.ofScenarios("environment");
+    schema.remove("description");
+    return schema;
   }
 }

@@ -126,20 +126,18 @@ final class OperationRunner {
       return;
     }
     marks.put(id, name, targets, FaultMark.APPLIED, "REST API", detail);
-    if (operation instanceof Operation.Maintenance mode) {
-      if (mode.on()) {
-        maintenance = Optional.of(id);
-        maintenanceSinceNs = marks.nowNs();
-      } else {
-        // The operation that switched maintenance on is marked as ended.
-        maintenance.ifPresent(
-            on -> marks.put(on, name, targets, FaultMark.HEALED, "REST API", "ended"));
-        maintenance = Optional.empty();
-        marks.put(id, name, targets, FaultMark.HEALED, "REST API", "nothing to heal");
-      }
-    } else {
-      marks.put(id, name, targets, FaultMark.HEALED, "REST API", "nothing to heal");
+    if (operation instanceof Operation.Maintenance mode && mode.on()) {
+      maintenance = Optional.of(id);
+      maintenanceSinceNs = marks.nowNs();
+      return;
     }
+    if (operation instanceof Operation.Maintenance) {
+      // The operation that switched maintenance on is marked as ended.
+      maintenance.ifPresent(
+          on -> marks.put(on, name, targets, FaultMark.HEALED, "REST API", "ended"));
+      maintenance = Optional.empty();
+    }
+    marks.put(id, name, targets, FaultMark.HEALED, "REST API", "nothing to heal");
   }
 
   /** When maintenance mode was switched on; empty if it is off. */

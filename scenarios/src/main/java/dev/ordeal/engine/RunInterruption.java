@@ -24,7 +24,7 @@ final class RunInterruption {
   }
 
   /**
-   * Waits for {@code duration}.
+   * Waits for {@code duration}, which may be negative.
    *
    * @throws Aborted when the run is interrupted
    */

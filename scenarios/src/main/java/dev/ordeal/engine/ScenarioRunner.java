@@ -104,8 +104,7 @@ final class ScenarioRunner {
   }
 
   private Duration restOfShortWarmUp(Moment loadStarted) {
-    Duration rest = WARM_UP_OF_WARM_CLUSTER.minus(run.world().monotonic().since(loadStarted));
-    return rest.isNegative() ? Duration.ZERO : rest;
+    return WARM_UP_OF_WARM_CLUSTER.minus(run.world().monotonic().since(loadStarted));
   }
 
   /** Continues after the time limit: sensors that are not ready make checks inconclusive later. */
@@ -176,7 +175,7 @@ final class ScenarioRunner {
       workload.stop();
       if (abortReason.isEmpty()) {
         var leader = steps.resolver().awaitLeader();
-        new RowCollector(environment.probes(), recorder).collect(leader, workload.writers());
+        RowCollector.collect(run, leader, workload.writers());
       }
       return abortReason;
     } catch (Aborted interruptionRequest) {

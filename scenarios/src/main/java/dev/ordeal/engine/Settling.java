@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /**
  * Waits until a healed environment has settled: there is a leader, every other node streams from
  * it, directly or in a cascade, the proxy routes writes to the leader alone and reads to all
- * others, and writes flow.
+ * others, and writes flow. An instance is used once.
  */
 final class Settling {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -55,10 +55,7 @@ final class Settling {
    * checks, which distinguishes intermittent from permanent conditions.
    */
   StepResult settle(Duration limit) {
-    missed.clear();
-    checks = 0;
-    steady = 0;
-    unanswered = 0;
+
     if (run.interruption().await(this::isSteady, POLL_INTERVAL, limit)) {
       return StepResult.met();
     }

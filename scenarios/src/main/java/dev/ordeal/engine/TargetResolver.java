@@ -123,8 +123,7 @@ final class TargetResolver {
    * changing.
    */
   List<String> members(Target target) throws UnresolvedTarget {
-    Optional<List<String>> found = waitFor(target, List.of());
-    return found.orElseThrow(() -> noMatch(target));
+    return waitFor(target, List.of());
   }
 
   /** The members at both ends of links; one end may be everything except the other. */
@@ -133,7 +132,7 @@ final class TargetResolver {
     Target named = fromIsRest ? to : from;
     List<String> first = members(named);
     Target otherTarget = fromIsRest ? from : to;
-    List<String> second = waitFor(otherTarget, first).orElseThrow(() -> noMatch(otherTarget));
+    List<String> second = waitFor(otherTarget, first);
     return fromIsRest ? List.of(second, first) : List.of(first, second);
   }
 
@@ -185,7 +184,7 @@ final class TargetResolver {
     throw new UnresolvedTarget(member + " is not a node, a store member or the proxy");
   }
 
-  private Optional<List<String>> waitFor(Target target, List<String> otherEnd) {
+  private List<String> waitFor(Target target, List<String> otherEnd) throws UnresolvedTarget {
     var found = new ArrayList<String>();
     boolean there =
         interruption.await(
@@ -196,7 +195,11 @@ final class TargetResolver {
             },
             POLL_INTERVAL,
             WAIT_LIMIT);
-    return there ? Optional.of(List.copyOf(found)) : Optional.empty();
+    if (!there) {
+      throw new UnresolvedTarget(
+          "no running member matches `" + TargetSyntax.written(target) + "`");
+    }
+    return List.copyOf(found);
   }
 
   private List<String> matching(Target target, List<String> otherEnd) {
@@ -309,9 +312,5 @@ final class TargetResolver {
 
   private static boolean isEverythingElse(Target target) {
     return target.equals(new Target.ByRole(RoleWord.EVERYTHING_ELSE));
-  }
-
-  private static UnresolvedTarget noMatch(Target target) {
-    return new UnresolvedTarget("no running member matches `" + TargetSyntax.written(target) + "`");
   }
 }

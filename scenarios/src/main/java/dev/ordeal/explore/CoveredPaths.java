@@ -24,7 +24,7 @@ record CoveredPaths(SortedSet<Integer> states, SortedSet<String> rules) {
     SortedSet<Integer> states = new TreeSet<>();
     SortedMap<String, String> byComponent = new TreeMap<>();
     for (Event event : seen.evidence().events()) {
-      String before =
+      boolean changed =
           switch (event) {
             case Event.LeaderKeyChanged key -> put(byComponent, "leader", key.leader().orElse(""));
             case Event.AgentSample agent ->
@@ -36,9 +36,9 @@ record CoveredPaths(SortedSet<Integer> states, SortedSet<String> rules) {
                         + agent.role().orElse("")
                         + agent.primaryStatus().orElse(0)
                         + agent.replicaStatus().orElse(0));
-            default -> "";
+            default -> false;
           };
-      if (!before.isEmpty()) {
+      if (changed) {
         states.add(byComponent.toString().hashCode());
       }
     }
@@ -54,10 +54,10 @@ record CoveredPaths(SortedSet<Integer> states, SortedSet<String> rules) {
     return new CoveredPaths(states, rules);
   }
 
-  /** Updates the state of one component; empty if it did not change. */
-  private static String put(SortedMap<String, String> byComponent, String component, String state) {
-    String old = byComponent.put(component, state);
-    return state.equals(old) ? "" : "changed";
+  /** Updates the state of one component and returns whether it changed. */
+  private static boolean put(
+      SortedMap<String, String> byComponent, String component, String state) {
+    return !state.equals(byComponent.put(component, state));
   }
 
   static CoveredPaths none() {

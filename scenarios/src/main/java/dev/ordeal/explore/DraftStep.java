@@ -24,6 +24,10 @@ record DraftStep(Duration after, String verb, Object meaning, Optional<Duration>
 
   static final String AWAIT = "await";
 
+  static DraftStep waiting(long seconds) {
+    return new DraftStep(Duration.ZERO, "wait", seconds + "s", Optional.empty());
+  }
+
   /** Waits for a change of leader, at most for {@code within}. */
   static DraftStep anotherLeader(Duration within) {
     return new DraftStep(

@@ -1,11 +1,11 @@
 package dev.ordeal.explore;
 
 import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -96,15 +96,11 @@ public record ExplorationState(
   public void write(Path folder) {
     try {
       Files.createDirectories(folder);
-      Path fresh = folder.resolve(FILE + ".new");
+
       ObjectNode file = JSON.createObjectNode().put(StoredJson.VERSION, SCHEMA);
       file.setAll((ObjectNode) JSON.valueToTree(this));
-      Files.writeString(fresh, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(file));
-      Files.move(
-          fresh,
-          folder.resolve(FILE),
-          StandardCopyOption.ATOMIC_MOVE,
-          StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.write(
+          folder.resolve(FILE), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(file));
     } catch (IOException e) {
       throw new UncheckedIOException("could not write " + folder.resolve(FILE), e);
     }

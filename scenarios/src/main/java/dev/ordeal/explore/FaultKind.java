@@ -35,52 +35,16 @@ enum FaultKind {
                   randomSteps.member(),
                   "down-for",
                   randomSteps.duration().toMillis() + "ms"))),
-  CUT_NODE_FROM_STORE(
-      lasting(
-          "cut",
-          randomSteps ->
-              group(
-                  "between",
-                  randomSteps.node(),
-                  "and",
-                  "every-dcs-member",
-                  "by",
-                  randomSteps.manner()))),
-  CUT_NODE_FROM_MEMBER(
-      lasting(
-          "cut",
-          randomSteps ->
-              group(
-                  "between",
-                  randomSteps.node(),
-                  "and",
-                  randomSteps.member(),
-                  "by",
-                  randomSteps.manner()))),
-  NODE_UNHEARD_BY_STORE(
-      lasting(
-          "cut",
-          randomSteps ->
-              group("from", randomSteps.node(), "to", "every-dcs-member", "by", "silence"))),
-  STORE_UNHEARD_BY_NODE(
-      lasting(
-          "cut",
-          randomSteps ->
-              group("from", "every-dcs-member", "to", randomSteps.node(), "by", "silence"))),
-  CUT_MEMBER_OFF(
-      lasting(
-          "cut",
-          randomSteps ->
-              group("between", randomSteps.member(), "and", "everything-else", "by", "silence"))),
+  CUT_NODE_FROM_STORE(cut(RandomSteps::node, _ -> "every-dcs-member")),
+  CUT_NODE_FROM_MEMBER(cut(RandomSteps::node, RandomSteps::member)),
+  NODE_UNHEARD_BY_STORE(dropOneWay(RandomSteps::node, _ -> "every-dcs-member")),
+  STORE_UNHEARD_BY_NODE(dropOneWay(_ -> "every-dcs-member", RandomSteps::node)),
+  CUT_MEMBER_OFF(isolate(RandomSteps::member)),
   CUT_MEMBER_FROM_MEMBERS(cut(RandomSteps::member, _ -> "every-dcs-member", "dcs-peers")),
   CUT_REPLICATION(cut(RandomSteps::node, _ -> "every-node", "postgresql")),
   CUT_PEERS(cut(RandomSteps::node, _ -> "every-node", "rest")),
   CUT_PROXY_FROM_AGENT(cut(_ -> "proxy", RandomSteps::node, "rest")),
-  ISOLATE_NODE(
-      lasting(
-          "cut",
-          randomSteps ->
-              group("between", randomSteps.node(), "and", "everything-else", "by", "silence"))),
+  ISOLATE_NODE(isolate(RandomSteps::node)),
   SLOW_NODE(lasting("slow", FaultKind::slow)),
   THROTTLE_REPLICATION(
       lasting(
@@ -172,21 +136,31 @@ enum FaultKind {
         randomSteps.between(1, latency) + "ms");
   }
 
-  /** A cut of one service, in a random manner. */
+  /** A cut in a random manner, of the given service or else of all. */
   private static Function<RandomSteps, DraftStep> cut(
-      Function<RandomSteps, Object> one, Function<RandomSteps, Object> other, String service) {
+      Function<RandomSteps, Object> one, Function<RandomSteps, Object> other, String... service) {
     return lasting(
         "cut",
-        randomSteps ->
-            group(
-                "between",
-                one.apply(randomSteps),
-                "and",
-                other.apply(randomSteps),
-                "services",
-                service,
-                "by",
-                randomSteps.manner()));
+        random -> {
+          var cut = group("between", one.apply(random), "and", other.apply(random));
+          Arrays.stream(service).forEach(name -> cut.put("services", name));
+          cut.put("by", random.manner());
+          return cut;
+        });
+  }
+
+  private static Function<RandomSteps, DraftStep> dropOneWay(
+      Function<RandomSteps, Object> from, Function<RandomSteps, Object> to) {
+    return lasting(
+        "cut",
+        random -> group("from", from.apply(random), "to", to.apply(random), "by", "silence"));
+  }
+
+  private static Function<RandomSteps, DraftStep> isolate(Function<RandomSteps, Object> member) {
+    return lasting(
+        "cut",
+        random ->
+            group("between", member.apply(random), "and", "everything-else", "by", "silence"));
   }
 
   /** A fault that is healed after a random time. */

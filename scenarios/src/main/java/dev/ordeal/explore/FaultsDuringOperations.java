@@ -3,7 +3,6 @@ package dev.ordeal.explore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Operations with faults while they run: a leader that is switching over or restarting is in a
@@ -38,8 +37,7 @@ final class FaultsDuringOperations implements ScheduleKind {
                 : fault);
       }
     }
-    steps.add(
-        new DraftStep(Duration.ZERO, "wait", randomSteps.between(5, 15) + "s", Optional.empty()));
+    steps.add(randomSteps.finalWait());
     return steps;
   }
 

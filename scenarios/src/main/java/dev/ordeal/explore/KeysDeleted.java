@@ -2,7 +2,6 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +33,7 @@ final class KeysDeleted implements ScheduleKind {
               .generate(randomSteps)
               .after(randomSteps.soon()));
     }
-    steps.add(
-        new DraftStep(Duration.ZERO, WAIT, randomSteps.between(5, 15) + "s", Optional.empty()));
+    steps.add(randomSteps.finalWait());
     return steps;
   }
 

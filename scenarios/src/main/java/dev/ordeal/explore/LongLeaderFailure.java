@@ -36,7 +36,7 @@ record LongLeaderFailure(EnvironmentPlan plan) implements ScheduleKind {
             randomSteps.pick("power-off", "kill"),
             "leader",
             Optional.of(DOWNTIME)));
-    steps.add(new DraftStep(Duration.ZERO, "wait", "50s", Optional.empty()));
+    steps.add(DraftStep.waiting(50));
     return steps;
   }
 

@@ -30,8 +30,7 @@ final class ManualPromotions implements ScheduleKind {
     } else if (randomSteps.random().nextBoolean()) {
       steps.add(randomSteps.pick(kinds).generate(randomSteps));
     }
-    steps.add(
-        new DraftStep(Duration.ZERO, "wait", randomSteps.between(5, 15) + "s", Optional.empty()));
+    steps.add(randomSteps.finalWait());
     return steps;
   }
 

@@ -3,7 +3,6 @@ package dev.ordeal.explore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Up to eight faults at random times, with only the promises that hold for every schedule. */
 final class RandomFaults implements ScheduleKind {
@@ -24,8 +23,7 @@ final class RandomFaults implements ScheduleKind {
       steps.add(randomSteps.pick(kinds).generate(randomSteps));
     }
     // The end of the schedule heals all faults, so the last one needs time to have an effect.
-    steps.add(
-        new DraftStep(Duration.ZERO, "wait", randomSteps.between(1, 15) + "s", Optional.empty()));
+    steps.add(DraftStep.waiting(randomSteps.between(1, 15)));
     return steps;
   }
 }

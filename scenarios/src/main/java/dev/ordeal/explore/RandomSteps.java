@@ -98,6 +98,11 @@ record RandomSteps(
     };
   }
 
+  /** A final pause of 5 to 15 s, in which the last fault takes effect before it is healed. */
+  DraftStep finalWait() {
+    return DraftStep.waiting(between(5, 15));
+  }
+
   /** A uniform random number, both ends included. */
   int between(int least, int most) {
     return least + random.nextInt(most - least + 1);

@@ -78,14 +78,8 @@ final class ScheduleShrinker {
 
   /** Removes the other promises, which may need a larger workload. */
   private void keepOnePromise() {
-    SequencedMap<String, Object> one = new LinkedHashMap<>();
-    draft
-        .promises()
-        .forEach((name, meaning) -> {
-          if (name.equals(promise)) {
-            one.put(name, meaning);
-          }
-        });
+    SequencedMap<String, Object> one = new LinkedHashMap<>(draft.promises());
+    one.keySet().retainAll(Set.of(promise));
     if (!one.isEmpty()) {
       accept(draft.withPromises(one));
     }

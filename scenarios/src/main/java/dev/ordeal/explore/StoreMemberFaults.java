@@ -2,10 +2,8 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -38,8 +36,7 @@ final class StoreMemberFaults implements ScheduleKind {
               : randomSteps.pick(OTHER_KINDS);
       steps.add(kind.generate(stepsOnOneMember));
     }
-    steps.add(
-        new DraftStep(Duration.ZERO, "wait", randomSteps.between(5, 15) + "s", Optional.empty()));
+    steps.add(randomSteps.finalWait());
     return steps;
   }
 

@@ -35,12 +35,7 @@ final class StoreOutage implements ScheduleKind {
       if (randomSteps.random().nextBoolean()) {
         steps.add(FaultKind.RESET_CLIENTS.generate(randomSteps));
       }
-      steps.add(
-          new DraftStep(
-              Duration.ZERO,
-              "wait",
-              duration.toSeconds() + randomSteps.between(5, 15) + "s",
-              Optional.empty()));
+      steps.add(DraftStep.waiting(duration.toSeconds() + randomSteps.between(5, 15)));
     }
     return steps;
   }

@@ -33,8 +33,7 @@ final class SuccessiveLeaderFailures implements ScheduleKind {
               "leader",
               Optional.of(downtime(randomSteps))));
     }
-    steps.add(
-        new DraftStep(Duration.ZERO, "wait", randomSteps.between(5, 20) + "s", Optional.empty()));
+    steps.add(DraftStep.waiting(randomSteps.between(5, 20)));
     return steps;
   }
 

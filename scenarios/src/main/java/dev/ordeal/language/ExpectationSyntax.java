@@ -54,17 +54,9 @@ final class ExpectationSyntax {
   private static final Form FORM = new Form("`expect`", List.copyOf(ALL));
 
   static final Shape<StepAction.Expectation> EXPECTATION =
-      new Shape<>() {
-        @Override
-        public Optional<StepAction.Expectation> read(LocatedNode node, Problems problems) {
-          return FORM.read(node, problems).flatMap(values -> only(values, problems));
-        }
-
-        @Override
-        public SequencedMap<String, Object> schema() {
-          return FORM.schema();
-        }
-      };
+      Shape.of(
+          FORM::schema,
+          (node, problems) -> FORM.read(node, problems).flatMap(values -> only(values, problems)));
 
   private ExpectationSyntax() {}
 

@@ -124,7 +124,7 @@ final class FaultSyntax {
               AVERAGE_BYTES,
               PAUSE_BETWEEN);
       case FILL_DISK -> onNodes(type, FillDisk::new);
-      case SLOW_DISK -> new SlowDiskSyntax();
+      case SLOW_DISK -> SlowDiskSyntax.SHAPE;
       case SKEW -> onNodes(type, (node, values) -> new Skew(node, values.need(OFFSET)), OFFSET);
       case PROMOTE_SERVER -> onNodes(type, PromoteServer::new);
       case REVOKE_LEASE -> onNodes(type, RevokeLease::new);

@@ -3,7 +3,6 @@ package dev.ordeal.language;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
-import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** How steps name links: both ways between two ends, or one way from one end to the other. */
 final class LinkSyntax {
@@ -48,36 +46,30 @@ final class LinkSyntax {
     List<Field<?>> fields = new ArrayList<>(List.of(BETWEEN, AND, FROM, TO, SERVICES));
     fields.addAll(List.of(further));
     var form = new Form(what, fields).partly();
-    return new Shape<>() {
-      @Override
-      public Optional<Values> read(LocatedNode node, Problems problems) {
-        Optional<Values> read =
-            form.read(node, problems).filter(values -> hasEnds(values, node, problems));
-        read.ifPresent(values -> rule.check(values, problems));
-        return read;
-      }
+    return Shape.of(
+        form::schema,
+        (node, problems) -> {
+          Optional<Values> read =
+              form.read(node, problems).filter(values -> hasEnds(what, values, problems));
+          read.ifPresent(values -> rule.check(values, problems));
+          return read;
+        });
+  }
 
-      private boolean hasEnds(Values values, LocatedNode node, Problems problems) {
-        boolean both = values.has(BETWEEN) && values.has(AND);
-        boolean oneWay = values.has(FROM) && values.has(TO);
-        boolean mixed =
-            (values.has(BETWEEN) || values.has(AND)) && (values.has(FROM) || values.has(TO));
-        if (mixed || both == oneWay) {
-          problems.add(
-              node.position(),
-              what + " needs two ends",
-              "use `between` and `and`, or `from` and `to` for one direction");
-          return false;
-        }
-        return values.get(oneWay ? FROM : BETWEEN).isPresent()
-            && values.get(oneWay ? TO : AND).isPresent();
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        return form.schema();
-      }
-    };
+  private static boolean hasEnds(String what, Values values, Problems problems) {
+    boolean both = values.has(BETWEEN) && values.has(AND);
+    boolean oneWay = values.has(FROM) && values.has(TO);
+    boolean mixed =
+        (values.has(BETWEEN) || values.has(AND)) && (values.has(FROM) || values.has(TO));
+    if (mixed || both == oneWay) {
+      problems.add(
+          values.position(),
+          what + " needs two ends",
+          "use `between` and `and`, or `from` and `to` for one direction");
+      return false;
+    }
+    return values.get(oneWay ? FROM : BETWEEN).isPresent()
+        && values.get(oneWay ? TO : AND).isPresent();
   }
 
   static StepAction.Links links(Values values) {

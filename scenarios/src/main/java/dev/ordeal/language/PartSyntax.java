@@ -14,7 +14,6 @@ import dev.ordeal.yaml.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -74,33 +73,27 @@ final class PartSyntax {
     List<Field<?>> fields = new ArrayList<>(parts);
     fields.addAll(List.of(further));
     var form = new Form(what, fields).partly();
-    return new Shape<>() {
-      @Override
-      public Optional<Values> read(LocatedNode node, Problems problems) {
-        int before = problems.size();
-        checkRefused(node, parts, problems);
-        if (problems.size() > before) {
-          return Optional.empty();
-        }
-        return form.read(node, problems)
-            .filter(values -> {
-              List<Field<Target>> given = parts.stream().filter(values::has).toList();
-              if (given.size() != 1 && problems.size() == before) {
-                problems.add(
-                    node.position(),
-                    what + " needs exactly one target",
-                    "use one of "
-                        + parts.stream().map(Field::name).collect(Collectors.joining(", ")));
-              }
-              return given.size() == 1 && values.get(given.getFirst()).isPresent();
-            });
-      }
-
-      @Override
-      public SequencedMap<String, Object> schema() {
-        return form.schema();
-      }
-    };
+    return Shape.of(
+        form::schema,
+        (node, problems) -> {
+          int before = problems.size();
+          checkRefused(node, parts, problems);
+          if (problems.size() > before) {
+            return Optional.empty();
+          }
+          return form.read(node, problems)
+              .filter(values -> {
+                List<Field<Target>> given = parts.stream().filter(values::has).toList();
+                if (given.size() != 1 && problems.size() == before) {
+                  problems.add(
+                      node.position(),
+                      what + " needs exactly one target",
+                      "use one of "
+                          + parts.stream().map(Field::name).collect(Collectors.joining(", ")));
+                }
+                return given.size() == 1 && values.get(given.getFirst()).isPresent();
+              });
+        });
   }
 
   /** Explains why the verb does not apply to a part that other verbs accept. */

@@ -22,6 +22,7 @@ import dev.ordeal.yaml.Values;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /** The names of promises and the check for each. */
 final class PromiseSyntax {
@@ -68,13 +69,13 @@ final class PromiseSyntax {
               values -> new LeadersAtOnce(values.need(LEADERS)),
               "How many nodes commit writes at the same time.",
               LEADERS),
-          Field.optional(
+          faults(
               "writes-misrouted",
-              NumberBounds.faults("writes-misrouted", (_, most, _) -> new WritesMisrouted(most)),
+              WritesMisrouted::new,
               "Acknowledged writes that a node without the leader key served."),
-          Field.optional(
+          faults(
               "reads-misrouted",
-              NumberBounds.faults("reads-misrouted", (_, most, _) -> new ReadsMisrouted(most)),
+              ReadsMisrouted::new,
               "Reads that a node served while it was not a healthy replica."),
           promise(
               "reads-balanced",
@@ -119,9 +120,9 @@ final class PromiseSyntax {
               values -> new Availability(values.need(AT_LEAST_SHARE)),
               "The percentage of operations that were served.",
               AT_LEAST_SHARE),
-          Field.optional(
+          faults(
               "false-failovers",
-              NumberBounds.faults("false-failovers", (_, most, _) -> new FalseFailovers(most)),
+              FalseFailovers::new,
               "Leader changes that no fault or operation explains."),
           Field.optional(
               "leader-changes",
@@ -140,6 +141,11 @@ final class PromiseSyntax {
 
   static List<String> names() {
     return ALL.stream().map(Field::name).toList();
+  }
+
+  private static Field<Check> faults(String name, LongFunction<Check> check, String about) {
+    return Field.optional(
+        name, NumberBounds.faults(name, (_, most, _) -> check.apply(most)), about);
   }
 
   private static Field<Check> promise(

@@ -5,16 +5,13 @@ import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.Values;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** The keys and values of scenario files. */
 final class ScenarioForm {
@@ -93,7 +90,7 @@ final class ScenarioForm {
   static final Field<LocatedNode> ENVIRONMENT =
       Field.required(
           "environment",
-          new EnvironmentShape(),
+          environment(),
           "The name or file path of an environment, or changes to one.");
   static final Field<Values> WORKLOAD =
       Field.required("workload", WORKLOAD_FORM, "The load of the clients.");
@@ -102,14 +99,15 @@ final class ScenarioForm {
   static final Field<Boolean> OFFSET =
       Field.optional(
           "offset",
-          Scalars.oneOf("an offset", offsets()),
+          Scalars.oneOf("an offset", Offset.class).map(Offset.DRAWN::equals),
           "Whether the first step waits for a random part of the agent's `loop_wait`.");
   static final Field<Duration> SETTLE =
       Field.optional("settle", Scalars.DURATION, "How long settling may take after healing.");
   static final Field<Boolean> MISSING_TARGET =
       Field.optional(
           "missing-target",
-          Scalars.oneOf("an action for a missing target", missingTargets()),
+          Scalars.oneOf("an action for a missing target", MissingTarget.class)
+              .map(MissingTarget.SKIP::equals),
           "What happens to a step if no running member matches its target.");
   static final Field<List<Located<Scenario.Blindfold>>> SENSORS_OFF =
       Field.optional(
@@ -162,37 +160,29 @@ final class ScenarioForm {
     return Field.optional(name, Shapes.oneOrMore("promises", Scalars.TEXT.located()), about);
   }
 
-  private static SequencedMap<String, Boolean> offsets() {
-    SequencedMap<String, Boolean> words = new LinkedHashMap<>();
-    words.put("drawn", true);
-    words.put("none", false);
-    return words;
+  private enum Offset {
+    DRAWN,
+    NONE
   }
 
-  private static SequencedMap<String, Boolean> missingTargets() {
-    SequencedMap<String, Boolean> words = new LinkedHashMap<>();
-    words.put("inconclusive", false);
-    words.put("skip", true);
-    return words;
+  private enum MissingTarget {
+    INCONCLUSIVE,
+    SKIP
   }
 
   /** Kept unparsed, because its meaning depends on the environment it is based on. */
-  private static final class EnvironmentShape implements Shape<LocatedNode> {
-    @Override
-    public Optional<LocatedNode> read(LocatedNode node, Problems problems) {
-      if (node instanceof LocatedNode.Sequence) {
-        return problems.none(
-            node.position(),
-            "expected an environment, not a list",
-            "give its name or the path of its file");
-      }
-      return Optional.of(node);
-    }
-
-    @Override
-    public SequencedMap<String, Object> schema() {
-      return Shape.schema(
-          "anyOf", List.of(Shape.schema("type", "string"), EnvironmentReader.schemaOfChanges()));
-    }
+  private static Shape<LocatedNode> environment() {
+    return Shape.of(
+        () ->
+            Shape.schema(
+                "anyOf",
+                List.of(Shape.schema("type", "string"), EnvironmentReader.schemaOfChanges())),
+        (node, problems) ->
+            node instanceof LocatedNode.Sequence
+                ? problems.none(
+                    node.position(),
+                    "expected an environment, not a list",
+                    "give its name or the path of its file")
+                : Optional.of(node));
   }
 }

@@ -144,13 +144,9 @@ public final class ScenarioReader {
     if (node instanceof LocatedNode.Scalar name) {
       return library.find(name.text(), name.position(), problems);
     }
-    Optional<Located<String>> base = EnvironmentReader.basedOn(node);
-    if (base.isEmpty()) {
-      EnvironmentReader.check(node, problems);
-      return Optional.empty();
-    }
     Optional<EnvironmentPlan> found =
-        library.find(base.get().value(), base.get().position(), problems);
+        EnvironmentReader.basedOn(node)
+            .flatMap(base -> library.find(base.value(), base.position(), problems));
     if (found.isEmpty()) {
       EnvironmentReader.check(node, problems);
     }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Semantic rules for scenarios. */
 final class ScenarioRules {
@@ -33,22 +34,21 @@ final class ScenarioRules {
   private ScenarioRules() {}
 
   static void check(Values file, Optional<EnvironmentPlan> plan, Problems problems) {
-    file.get(STEPS)
-        .ifPresent(steps -> StepRules.check(steps, WrittenStep.all(file), plan, problems));
-    file.get(STEPS).ifPresent(steps -> steps.forEach(step -> clients(file, step, problems)));
+    List<Step> steps = file.get(STEPS, List.of());
+    StepRules.check(steps, WrittenStep.all(file), plan, problems);
+    steps.forEach(step -> clients(file, step, problems));
     file.get(PROMISES).ifPresent(promises -> promises(file, promises, problems));
     if (plan.filter(found -> !found.takesReads()).isPresent()) {
       file.get(PROMISES).ifPresent(promises -> noReads(promises, problems));
     }
-    file.get(EXPECTED)
-        .ifPresent(expected ->
-            expected.forEach((agent, expectation) -> expected(file, agent, expectation, problems)));
-    plan.ifPresent(found -> sessions(file, found, problems));
-    plan.ifPresent(found ->
-        file.get(SENSORS_OFF)
-            .ifPresent(all ->
-                all.forEach(
-                    off -> SensorOffRule.check(off.value(), off.position(), found, problems))));
+    file.get(EXPECTED, new TreeMap<>())
+        .forEach((agent, expectation) -> expected(file, agent, expectation, problems));
+    if (plan.isPresent()) {
+      sessions(file, plan.get(), problems);
+      for (var off : file.get(SENSORS_OFF, List.of())) {
+        SensorOffRule.check(off.value(), off.position(), plan.get(), problems);
+      }
+    }
   }
 
   /** Steps that wait for writes or kill a backend need clients that write or connect. */

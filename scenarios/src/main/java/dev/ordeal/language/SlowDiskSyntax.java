@@ -5,17 +5,15 @@ import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
-import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Values;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** {@code slow-disk: { node: leader, fsync: 20ms }}, or {@code member} for one of the store too. */
-final class SlowDiskSyntax implements Shape<StepAction> {
+final class SlowDiskSyntax {
   private static final Field<Target> NODE =
       Field.optional("node", TargetSyntax.TARGET, "The affected node.");
   private static final Field<Target> MEMBER =
@@ -28,10 +26,13 @@ final class SlowDiskSyntax implements Shape<StepAction> {
   private static final Form FORM = Form.of("`slow-disk`", NODE, MEMBER, FSYNC);
   private static final Shape<Values> VALUES = FORM.partly();
 
-  @Override
-  public Optional<StepAction> read(LocatedNode node, Problems problems) {
-    return VALUES.read(node, problems).flatMap(values -> action(values, problems));
-  }
+  static final Shape<StepAction> SHAPE =
+      Shape.of(
+          FORM::schema,
+          (node, problems) ->
+              VALUES.read(node, problems).flatMap(values -> action(values, problems)));
+
+  private SlowDiskSyntax() {}
 
   private static Optional<StepAction> action(Values values, Problems problems) {
     if (values.has(NODE) == values.has(MEMBER)) {
@@ -57,10 +58,5 @@ final class SlowDiskSyntax implements Shape<StepAction> {
                     StepAction.Part.WHOLE,
                     target,
                     each -> new SlowDisk(each, fsync)));
-  }
-
-  @Override
-  public SequencedMap<String, Object> schema() {
-    return FORM.schema();
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.containers.measures.AgentUse;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -61,9 +60,10 @@ public record AgentGrowth(
 
   private static double[] readings(
       List<List<AgentUse>> rounds, ToLongFunction<AgentUse> reading, double divisor) {
-    List<Double> all = new ArrayList<>();
-    rounds.forEach(round -> round.forEach(use -> all.add(reading.applyAsLong(use) / divisor)));
-    return all.stream().mapToDouble(Double::doubleValue).toArray();
+    return rounds.stream()
+        .flatMap(List::stream)
+        .mapToDouble(use -> reading.applyAsLong(use) / divisor)
+        .toArray();
   }
 
   /** Whether the growth exceeds the limit. */

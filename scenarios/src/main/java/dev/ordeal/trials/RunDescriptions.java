@@ -5,6 +5,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.evidence.Sha256;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.SimulatedWorld;
@@ -12,12 +13,9 @@ import dev.ordeal.world.World;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,7 +36,7 @@ final class RunDescriptions {
         Event.SCHEMA,
         scenario.title(),
         String.valueOf(file.getFileName()),
-        sha256(scenario.text()),
+        Sha256.of(scenario.text().getBytes(StandardCharsets.UTF_8)),
         scenario.incident().orElse(""),
         plan.name(),
         simulated ? "reference" : plan.agent().word(),
@@ -100,15 +98,5 @@ final class RunDescriptions {
 
   private static List<String> plain(List<NodeName> names) {
     return names.stream().map(NodeName::value).toList();
-  }
-
-  private static String sha256(String text) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

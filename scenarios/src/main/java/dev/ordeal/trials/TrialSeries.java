@@ -5,8 +5,10 @@ import dev.ordeal.containers.Environments;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -59,68 +61,59 @@ public final class TrialSeries implements AutoCloseable {
    */
   public FinishedTrial run(TrialSet set, long seed, List<Consumer<Event>> listeners) {
     Path folder = runs.resolve(set.folder(seed));
-    if (set.delays().isPresent()) {
-      return simulated(set, set.delays().get(), seed, folder, listeners);
+    if (set.delays().isEmpty()) {
+      // Not counted as a failed trial: the next ones could not run either.
+      Environments.requireReach();
     }
-    // Not counted as a failed trial: the next ones could not run either.
-    Environments.requireReach();
     try {
-      EnvironmentPlan plan = set.scenario().plan();
-      EnvironmentPool.Lease lease =
-          trialsOnCluster > 0 ? pool.leaseSameCluster(plan) : pool.lease(plan);
-      int before = lease.preparation().isClusterWarm() ? trialsOnCluster : 0;
-      trialsOnCluster = 0;
-      var trial =
-          new Trial(
-              set.scenario(),
-              set.file(),
-              seed,
-              JavaErrors.ofThisProcess().world(seed),
-              lease.environment(),
-              folder,
-              listeners);
-      currentTrial.started(trial);
-      trial.record(lease.preparation());
-      int count = before + 1;
-      boolean canGoOn =
-          isSameCluster && count < TRIALS_ON_ONE_CLUSTER && !set.scenario().changesSettings();
-      if (canGoOn) {
-        pool.prepareSameCluster();
-      }
-      Trial.Result result = judge(trial);
-      if (canGoOn && result.judgement().outcome() == Outcome.PASS) {
-        trialsOnCluster = count;
-      }
+      Trial.Result result =
+          set.delays().isPresent()
+              ? judge(
+                  Simulation.record(
+                      set.scenario(),
+                      set.file(),
+                      seed,
+                      folder,
+                      listeners,
+                      set.delays().get().delays()))
+              : runInContainers(set, seed, folder, listeners);
       return new FinishedTrial(set, seed, folder, Optional.of(result.judgement()), "");
     } catch (RuntimeException | VirtualMachineError failure) {
       // The state of the environment is unknown after a failure.
       pool.close();
-      return new FinishedTrial(set, seed, folder, Optional.empty(), text(failure));
+      return new FinishedTrial(
+          set,
+          seed,
+          folder,
+          Optional.empty(),
+          Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
     } finally {
       currentTrial.ended();
     }
   }
 
-  private FinishedTrial simulated(
-      TrialSet set,
-      SimulationDelays delays,
-      long seed,
-      Path folder,
-      List<Consumer<Event>> listeners) {
-    try {
-      Trial.Result result =
-          judge(
-              Simulation.record(
-                  set.scenario(), set.file(), seed, folder, listeners, delays.delays()));
-      return new FinishedTrial(set, seed, folder, Optional.of(result.judgement()), "");
-    } catch (RuntimeException | VirtualMachineError failure) {
-      return new FinishedTrial(set, seed, folder, Optional.empty(), text(failure));
+  private Trial.Result runInContainers(
+      TrialSet set, long seed, Path folder, List<Consumer<Event>> listeners) {
+    EnvironmentPlan plan = set.scenario().plan();
+    EnvironmentPool.Lease lease =
+        trialsOnCluster > 0 ? pool.leaseSameCluster(plan) : pool.lease(plan);
+    int count = 1 + (lease.preparation().isClusterWarm() ? trialsOnCluster : 0);
+    trialsOnCluster = 0;
+    World world = JavaErrors.ofThisProcess().world(seed);
+    var trial =
+        new Trial(set.scenario(), set.file(), seed, world, lease.environment(), folder, listeners);
+    currentTrial.started(trial);
+    trial.record(lease.preparation());
+    boolean keepsCluster =
+        isSameCluster && count < TRIALS_ON_ONE_CLUSTER && !set.scenario().changesSettings();
+    if (keepsCluster) {
+      pool.prepareSameCluster();
     }
-  }
-
-  private static String text(Throwable failure) {
-    String message = failure.getMessage();
-    return message == null ? failure.toString() : message;
+    Trial.Result result = judge(trial);
+    if (keepsCluster && result.judgement().outcome() == Outcome.PASS) {
+      trialsOnCluster = count;
+    }
+    return result;
   }
 
   /**

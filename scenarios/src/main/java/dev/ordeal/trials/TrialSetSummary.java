@@ -1,14 +1,17 @@
 package dev.ordeal.trials;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The summary of the trials of one set.
@@ -28,10 +31,14 @@ public record TrialSetSummary(
 
   /** A summary for each set, in the order of their first trials. */
   public static List<TrialSetSummary> each(List<FinishedTrial> all) {
-    Map<TrialSet, List<FinishedTrial>> bySet = new LinkedHashMap<>();
-    all.forEach(
-        finished -> bySet.computeIfAbsent(finished.set(), _ -> new ArrayList<>()).add(finished));
-    return bySet.values().stream().map(TrialSetSummary::of).toList();
+    return bySet(all).map(TrialSetSummary::of).toList();
+  }
+
+  static Stream<List<FinishedTrial>> bySet(List<FinishedTrial> all) {
+    return all.stream()
+        .collect(groupingBy(FinishedTrial::set, LinkedHashMap::new, toList()))
+        .values()
+        .stream();
   }
 
   /**

@@ -13,10 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,14 +28,11 @@ public final class TrialsOverview {
    * @return the file
    */
   public static Path write(List<FinishedTrial> all, Path folder) {
-    Map<TrialSet, List<FinishedTrial>> sets = new LinkedHashMap<>();
-    all.forEach(
-        finished -> sets.computeIfAbsent(finished.set(), _ -> new ArrayList<>()).add(finished));
     Path page = folder.resolve(RunFolder.PAGE);
     try {
       Files.createDirectories(folder);
       Files.writeString(
-          page, TrialsPage.of(sets.values().stream().map(TrialsOverview::group).toList()));
+          page, TrialsPage.of(TrialSetSummary.bySet(all).map(TrialsOverview::group).toList()));
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + page, error);
     }

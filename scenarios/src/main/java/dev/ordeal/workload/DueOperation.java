@@ -6,7 +6,6 @@ import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.workload.OperationLog.Answer;
 import dev.ordeal.workload.OperationLog.Request;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * One operation, due at {@code dueNs}.
@@ -18,7 +17,7 @@ record DueOperation(long dueNs, OperationKind kind, Plan plan, Call call)
     implements Client.Command {
   /** The request to record if no client could send it. */
   Request unsent() {
-    return new Request(kind, "nobody", Optional.empty(), Optional.empty());
+    return Request.of(kind, "nobody");
   }
 
   /** Creates the request for a client's identity: a writer appends under its own name. */

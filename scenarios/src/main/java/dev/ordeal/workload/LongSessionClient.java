@@ -118,7 +118,7 @@ final class LongSessionClient {
         log.begun(
             dueNs,
             new OperationLog.Client(name, name, entry.path()),
-            new Request(OperationKind.APPEND, name, Optional.of(number), Optional.empty()));
+            Request.write(OperationKind.APPEND, name, number));
     try {
       var served = session.append(name, number, ANSWER_LIMIT);
       log.ended(operation, ClientOutcome.OK, SessionCalls.answer(served), Optional.empty());

@@ -36,7 +36,15 @@ final class OperationLog {
   record Client(String process, String session, String path) {}
 
   /** The parameters of an operation. */
-  record Request(OperationKind kind, String key, Optional<Long> value, Optional<Long> expected) {}
+  record Request(OperationKind kind, String key, Optional<Long> value, Optional<Long> expected) {
+    static Request of(OperationKind kind, String key) {
+      return new Request(kind, key, Optional.empty(), Optional.empty());
+    }
+
+    static Request write(OperationKind kind, String key, long value) {
+      return new Request(kind, key, Optional.of(value), Optional.empty());
+    }
+  }
 
   /** The node that answered and its answer; empty without an answer. */
   record Answer(Optional<String> node, Optional<Integer> timeline, Optional<Long> value) {

@@ -35,8 +35,7 @@ final class Registers implements OperationStream.Source {
       return new DueOperation(
           dueNs,
           OperationKind.REGISTER_READ,
-          identity ->
-              new Request(OperationKind.REGISTER_READ, key, Optional.empty(), Optional.empty()),
+          _ -> Request.of(OperationKind.REGISTER_READ, key),
           (session, request, limit) ->
               seen(key, SessionCalls.readRegister(session, request, limit)));
     }
@@ -45,8 +44,7 @@ final class Registers implements OperationStream.Source {
       return new DueOperation(
           dueNs,
           OperationKind.REGISTER_WRITE,
-          identity ->
-              new Request(OperationKind.REGISTER_WRITE, key, Optional.of(value), Optional.empty()),
+          _ -> Request.write(OperationKind.REGISTER_WRITE, key, value),
           (session, request, limit) ->
               set(key, value, SessionCalls.writeRegister(session, request, limit)));
     }

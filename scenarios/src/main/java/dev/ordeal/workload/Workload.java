@@ -1,5 +1,8 @@
 package dev.ordeal.workload;
 
+import static dev.ordeal.evidence.OperationKind.APPEND;
+import static dev.ordeal.evidence.OperationKind.READ_LATEST;
+
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.Sessions.Entry;
 import dev.ordeal.evidence.Event;
@@ -7,6 +10,7 @@ import dev.ordeal.evidence.Recorder;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.workload.ClientPool.ExtraClients;
+import dev.ordeal.workload.OperationLog.Request;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;
@@ -23,6 +27,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * and each is recorded exactly once.
  */
 public final class Workload {
+  private static final Entry PRIMARY = new Entry.Primary();
+  private static final Entry REPLICAS = new Entry.Replicas();
   private static final int SPREAD_WRITERS = 16;
   private static final int SPREAD_READERS = 8;
   private static final ExtraClients BESIDE = new ExtraClients(1, 1);
@@ -57,40 +63,30 @@ public final class Workload {
   /** Starts every client. The plan may ask for a client beside each of {@code nodes}. */
   public void start(List<NodeName> nodes) {
     if (plan.writesPerSecond() > 0) {
-      var pool =
-          pool(
-              new Entry.Primary(),
-              writers,
-              plan.writers(),
-              ExtraClients.at(plan.writesPerSecond(), SPREAD_WRITERS),
-              ONE_SESSION);
-      loop("writes", plan.writesPerSecond(), 0, pool, "primary", new Appends());
+      var extra = ExtraClients.at(plan.writesPerSecond(), SPREAD_WRITERS);
+      var pool = pool(PRIMARY, writers, plan.writers(), extra, ONE_SESSION);
+      loop("writes", plan.writesPerSecond(), 0, pool, PRIMARY, Workload::append);
     }
     if (plan.readsPerSecond() > 0) {
       var readers = new ClientRoster("reader", plan.readers());
-      var pool =
-          pool(
-              new Entry.Replicas(),
-              readers,
-              plan.readers(),
-              ExtraClients.at(plan.readsPerSecond(), SPREAD_READERS),
-              READS_PER_SESSION);
-      loop("reads", plan.readsPerSecond(), 1 / 3.0, pool, "replicas", new Reads(writers));
+      var extra = ExtraClients.at(plan.readsPerSecond(), SPREAD_READERS);
+      var pool = pool(REPLICAS, readers, plan.readers(), extra, READS_PER_SESSION);
+      loop("reads", plan.readsPerSecond(), 1 / 3.0, pool, REPLICAS, this::readLatest);
     }
     if (plan.registersPerSecond() > 0) {
       var clients = new ClientRoster("register-client", registerClients());
       // No extra clients: every operation with an unknown outcome doubles the work of the
       // linearizability check.
-      var pool =
-          pool(new Entry.Primary(), clients, registerClients(), ExtraClients.NONE, ONE_SESSION);
+      var pool = pool(PRIMARY, clients, registerClients(), ExtraClients.NONE, ONE_SESSION);
       var source = new Registers(plan.registers(), world.random("registers"));
-      loop("registers", plan.registersPerSecond(), 2 / 3.0, pool, "primary", source);
+      loop("registers", plan.registersPerSecond(), 2 / 3.0, pool, PRIMARY, source);
     }
     if (plan.besideNodes()) {
       for (NodeName node : nodes) {
         var beside = new ClientRoster("beside-" + node + "-", 1);
-        var pool = pool(new Entry.Beside(node), beside, 1, BESIDE, ONE_SESSION);
-        loop("beside " + node, BESIDE_PER_SECOND, 0.5, pool, node.value(), new Appends());
+        var entry = new Entry.Beside(node);
+        var pool = pool(entry, beside, 1, BESIDE, ONE_SESSION);
+        loop("beside " + node, BESIDE_PER_SECOND, 0.5, pool, entry, Workload::append);
       }
     }
     for (int i = 0; i < plan.longSessions(); i++) {
@@ -101,6 +97,27 @@ public final class Workload {
       longSessions.add(session);
       group.spawn(name, session::run);
     }
+  }
+
+  /** Every writer appends its next number. */
+  private static DueOperation append(long dueNs) {
+    return new DueOperation(
+        dueNs,
+        APPEND,
+        writer -> Request.write(APPEND, writer.name(), writer.nextNumber()),
+        SessionCalls::append);
+  }
+
+  /**
+   * Each reader reads the latest number of one regular writer, always at the same index, so that a
+   * read older than an earlier one is detected.
+   */
+  private DueOperation readLatest(long dueNs) {
+    return new DueOperation(
+        dueNs,
+        READ_LATEST,
+        reader -> Request.of(READ_LATEST, writers.regular(reader.number())),
+        SessionCalls::readLatest);
   }
 
   /** Two for each register and one more, so that operations on a register overlap. */
@@ -191,9 +208,9 @@ public final class Workload {
       double perSecond,
       double phase,
       ClientPool pool,
-      String path,
+      Entry entry,
       OperationStream.Source source) {
-    var stream = new OperationStream(pool, log, path, source);
+    var stream = new OperationStream(pool, log, entry.path(), source);
     var loop = new OpenLoop(world, recorder, perSecond, phase, stream);
     loops.add(loop);
     loopTasks.add(group.spawn(name, loop::run));
