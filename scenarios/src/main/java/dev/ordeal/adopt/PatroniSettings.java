@@ -11,21 +11,11 @@ import java.util.regex.Pattern;
  * What a node's variables and its {@code patroni.yml} say, variables first, as Patroni reads them.
  * Spilo's own variables count too.
  */
-final class PatroniSettings {
+record PatroniSettings(ComposeService node, Settings settings, Settings dynamic) {
   /** The variable that takes the place of the file. */
   static final String CONFIGURATION = "PATRONI_CONFIGURATION";
 
   private static final Pattern PORT = Pattern.compile(":(\\d{1,5})\\s*$");
-
-  private final ComposeService node;
-  private final Settings settings;
-  private final Settings dynamic;
-
-  private PatroniSettings(ComposeService node, Settings settings, Settings dynamic) {
-    this.node = node;
-    this.settings = settings;
-    this.dynamic = dynamic;
-  }
 
   static PatroniSettings of(ComposeService node) {
     Settings settings =
@@ -49,10 +39,6 @@ final class PatroniSettings {
         .findFirst()
         .or(() -> files.stream().filter(file -> file.toString().contains(node.name())).findFirst())
         .or(() -> files.stream().findFirst());
-  }
-
-  Settings settings() {
-    return settings;
   }
 
   /** Whether nothing on this machine tells the times and modes of the agent. */

@@ -7,19 +7,9 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Refuses projects of which no copy can be judged. */
-final class ProjectRules {
+record ProjectRules(JsonNode model, ComposePlaces places, Problems problems) {
   private static final List<String> NETWORKS_OF_THE_MACHINE =
       List.of("macvlan", "ipvlan", "host", "overlay");
-
-  private final JsonNode model;
-  private final ComposePlaces places;
-  private final Problems problems;
-
-  ProjectRules(JsonNode model, ComposePlaces places, Problems problems) {
-    this.model = model;
-    this.places = places;
-    this.problems = problems;
-  }
 
   /** Notes every reason against a copy of the project. */
   void check(List<ComposeService> services, Members members) {

@@ -17,14 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The shards of a certification, joined. */
-public final class JoinedShards {
-  private final List<Path> folders;
-  private final CertificationState.Content content;
-
-  private JoinedShards(List<Path> folders, CertificationState.Content content) {
-    this.folders = folders;
-    this.content = content;
-  }
+public record JoinedShards(List<Path> folders, CertificationState.Content content) {
 
   /**
    * Reads the shards.
@@ -89,10 +82,6 @@ public final class JoinedShards {
           "%s:1:1: this shard ran with %s as in the other shards; merge only shards with the same versions"
               .formatted(folder, String.join(", ", others)));
     }
-  }
-
-  public CertificationState.Content content() {
-    return content;
   }
 
   /** Writes the state of the whole certification, with the evidence that was kept. */

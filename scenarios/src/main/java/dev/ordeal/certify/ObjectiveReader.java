@@ -253,8 +253,7 @@ public final class ObjectiveReader {
     if (root.isEmpty()) {
       return Optional.empty();
     }
-    Path absolute = file.toAbsolutePath();
-    Path ownFolder = absolute.getParent() == null ? absolute : absolute.getParent();
+    Path ownFolder = file.toAbsolutePath().resolveSibling("");
     Path environments = objective.has(ENVIRONMENT) ? folder.toAbsolutePath() : ownFolder;
     Optional<Scenario> scenario =
         ScenarioReader.read(
@@ -278,29 +277,21 @@ public final class ObjectiveReader {
     }
     List<LocatedNode.Entry> entries = new ArrayList<>();
     for (LocatedNode.Entry entry : mapping.entries()) {
-      switch (entry.key().text()) {
-        case "environment" ->
-            entries.add(
-                new LocatedNode.Entry(
-                    entry.key(),
-                    objective
-                        .get(ENVIRONMENT)
-                        .map(environment -> OwnEnvironment.withPath(environment, folder))
-                        .orElse(entry.value())));
-        case "promises" ->
-            entries.add(
-                new LocatedNode.Entry(
-                    entry.key(),
-                    objective
-                        .get(PROMISES)
-                        .<LocatedNode>map(promises ->
-                            new LocatedNode.Mapping(
-                                objective.positionOf(PROMISES),
-                                promises.stream().map(PromisedShare::entry).toList()))
-                        .orElse(entry.value())));
-        // It refers to the promises that were replaced.
-        case "expected" -> {}
-        default -> entries.add(entry);
+      String key = entry.key().text();
+      Optional<LocatedNode> replacement =
+          switch (key) {
+            case "environment" ->
+                objective.get(ENVIRONMENT).map(own -> OwnEnvironment.withPath(own, folder));
+            case "promises" ->
+                objective
+                    .get(PROMISES)
+                    .map(promises -> promises.stream().map(PromisedShare::entry).toList())
+                    .map(terms -> new LocatedNode.Mapping(objective.positionOf(PROMISES), terms));
+            default -> Optional.empty();
+          };
+      // The expected outcomes refer to the promises that were replaced.
+      if (!key.equals("expected")) {
+        entries.add(new LocatedNode.Entry(entry.key(), replacement.orElse(entry.value())));
       }
     }
     return new LocatedNode.Mapping(mapping.position(), entries);

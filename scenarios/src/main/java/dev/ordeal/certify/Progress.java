@@ -23,10 +23,8 @@ public final class Progress {
     String scenario = trial.trial().scenario();
     recorded.add(key(scenario, trial.trial().seed()));
     for (PlannedPromise promise : plan.promises()) {
-      counts.merge(
-          key(scenario, promise.name()),
-          TrialCount.NONE.with(trial.outcomeOf(promise.name())),
-          TrialCount::plus);
+      TrialCount count = count(scenario, promise).with(trial.outcomeOf(promise.name()));
+      counts.put(key(scenario, promise.name()), count);
     }
   }
 

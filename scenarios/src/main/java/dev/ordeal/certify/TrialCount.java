@@ -19,11 +19,6 @@ public record TrialCount(int held, int misses, int inconclusive) {
     };
   }
 
-  TrialCount plus(TrialCount other) {
-    return new TrialCount(
-        held + other.held, misses + other.misses, inconclusive + other.inconclusive);
-  }
-
   public int total() {
     return held + misses + inconclusive;
   }

@@ -8,6 +8,7 @@ import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.ScenarioEngine;
+import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
@@ -26,24 +27,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Makes the stored lines of finished trials. */
-final class TrialRecorder {
-  private static final String STORY = "story";
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+/**
+ * Makes the stored lines of finished trials.
+ *
+ * @param folder the folder of the certification
+ */
+record TrialRecorder(CertificationPlan plan, Path folder) {
 
   /** Kept run folders with lost writes, and with split brain, beyond those kept anyway. */
   private static final int UNSAFE_SAMPLE = 10;
-
-  private final CertificationPlan plan;
-  private final Path folder;
-
-  /**
-   * @param folder that of the certification
-   */
-  TrialRecorder(CertificationPlan plan, Path folder) {
-    this.plan = plan;
-    this.folder = folder;
-  }
 
   /**
    * @param earlier the trials that were recorded before
@@ -58,11 +50,12 @@ final class TrialRecorder {
         finished.judgement().map(judgement -> judgement.verdicts()).orElse(List.of());
     boolean storyHeld =
         verdicts.stream()
-            .anyMatch(each -> each.promise().equals(STORY) && each.outcome() == Outcome.PASS);
+            .anyMatch(each ->
+                each.promise().equals(StepsCompleted.PROMISE) && each.outcome() == Outcome.PASS);
     var found = new TreeMap<String, Found>();
     var figures = new TreeMap<String, List<Figure>>();
     for (Verdict verdict : verdicts) {
-      if (!verdict.promise().equals(STORY)) {
+      if (!verdict.promise().equals(StepsCompleted.PROMISE)) {
         found.put(verdict.promise(), Found.of(verdict));
         figures.put(
             verdict.promise(), verdict.figures().stream().filter(Figure::hasValue).toList());
@@ -133,7 +126,8 @@ final class TrialRecorder {
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
-    RunDescription description = StoredJson.read(file, JSON, RunDescription.class, Event.SCHEMA);
+    RunDescription description =
+        StoredJson.read(file, JsonMapper.shared(), RunDescription.class, Event.SCHEMA);
     return Optional.of(
         new TestMachine(description.versions(), description.machine(), description.agentTiming()));
   }

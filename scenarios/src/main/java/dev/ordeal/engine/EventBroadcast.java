@@ -6,13 +6,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Records events and passes them to listeners, which several tasks may call at the same time. */
-public final class EventBroadcast implements Recorder {
-  private final Recorder evidence;
-  private final List<Consumer<Event>> listeners;
-
-  public EventBroadcast(Recorder evidence, List<Consumer<Event>> listeners) {
-    this.evidence = evidence;
-    this.listeners = List.copyOf(listeners);
+public record EventBroadcast(Recorder evidence, List<Consumer<Event>> listeners)
+    implements Recorder {
+  public EventBroadcast {
+    listeners = List.copyOf(listeners);
   }
 
   @Override

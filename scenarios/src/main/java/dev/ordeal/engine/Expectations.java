@@ -10,20 +10,13 @@ import java.time.Duration;
 import java.util.List;
 
 /** Evaluates the conditions that steps wait for. */
-final class Expectations {
+record Expectations(RunContext run, TargetResolver resolver) {
   private static final long QUIET_NS = Duration.ofSeconds(1).toNanos();
   private static final StepResult NO_LEADER = new Missed("no node held the leader key");
   private static final StepResult KEY_NOT_READ =
       new Unknown("the leader key could not be read from the store");
   private static final StepResult NO_EARLIER_LEADER =
       new Unknown("no earlier leader was observed for comparison");
-  private final RunContext run;
-  private final TargetResolver resolver;
-
-  Expectations(RunContext run, TargetResolver resolver) {
-    this.run = run;
-    this.resolver = resolver;
-  }
 
   /**
    * The condition to poll from {@code sinceNs} on.

@@ -1,6 +1,5 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.language.StepAction.Links;
@@ -9,14 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Turns the action of a step into faults on running members and existing links. */
-final class FaultMaker {
-  private final TargetResolver resolver;
-  private final LinkFinder finder;
-
-  FaultMaker(TargetResolver resolver, List<Link> links) {
-    this.resolver = resolver;
-    this.finder = new LinkFinder(links);
-  }
+record FaultMaker(TargetResolver resolver, LinkFinder finder) {
 
   /** A fault and the members it affects, to which later steps may refer. */
   record Planned(Fault fault, List<String> members) {}
@@ -56,14 +48,10 @@ final class FaultMaker {
     var ends = resolver.ends(requested.from(), requested.to());
     List<T> found = search.between(requested, ends.getFirst(), ends.getLast());
     if (found.isEmpty()) {
-      throw noLink(ends);
+      throw new UnresolvedTarget(
+          "there is no such link between %s and %s"
+              .formatted(String.join(", ", ends.getFirst()), String.join(", ", ends.getLast())));
     }
     return List.of(new Planned(fault.apply(found), ends.getFirst()));
-  }
-
-  private static UnresolvedTarget noLink(List<List<String>> ends) {
-    return new UnresolvedTarget(
-        "there is no such link between %s and %s"
-            .formatted(String.join(", ", ends.getFirst()), String.join(", ", ends.getLast())));
   }
 }

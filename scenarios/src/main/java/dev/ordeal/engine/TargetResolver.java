@@ -31,8 +31,7 @@ final class TargetResolver {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private final EnvironmentPlan plan;
   private final Probes probes;
-  private final RunInterruption interruption;
-  private final LeaderHistory leaders;
+  private final RunContext run;
   private final RandomGenerator random;
   private final FaultInjector injector;
   private final boolean replicasNeedLeader;
@@ -42,23 +41,17 @@ final class TargetResolver {
    * @param injector knows what earlier faults affected
    */
   TargetResolver(RunContext run, FaultInjector injector) {
-    this.plan = run.environment().plan();
-    this.probes = run.environment().probes();
-    this.interruption = run.interruption();
-    this.leaders = run.leaders();
-    this.random = run.world().random("targets");
-    this.injector = injector;
-    this.replicasNeedLeader = false;
+    this(run, injector, run.world().random("targets"), false);
   }
 
-  private TargetResolver(TargetResolver other) {
-    this.plan = other.plan;
-    this.probes = other.probes;
-    this.interruption = other.interruption;
-    this.leaders = other.leaders;
-    this.random = other.random;
-    this.injector = other.injector;
-    this.replicasNeedLeader = true;
+  private TargetResolver(
+      RunContext run, FaultInjector injector, RandomGenerator random, boolean replicasNeedLeader) {
+    this.run = run;
+    this.plan = run.environment().plan();
+    this.probes = run.environment().probes();
+    this.injector = injector;
+    this.random = random;
+    this.replicasNeedLeader = replicasNeedLeader;
   }
 
   /**
@@ -66,13 +59,13 @@ final class TargetResolver {
    * of an election. For operations that the agents refuse without a leader.
    */
   TargetResolver afterElection() {
-    return new TargetResolver(this);
+    return new TargetResolver(run, injector, random, true);
   }
 
   /** Remembers the current leader as the first one; called at the end of the warm-up. */
   void rememberFirstLeader() {
     awaitLeader();
-    leaders.rememberFirst();
+    run.leaders().rememberFirst();
   }
 
   /**
@@ -81,19 +74,20 @@ final class TargetResolver {
    */
   Optional<NodeName> awaitLeader() {
     List<NodeName> seen = new ArrayList<>();
-    interruption.await(
-        () -> {
-          currentLeader().ifPresent(seen::add);
-          return !seen.isEmpty();
-        },
-        POLL_INTERVAL,
-        WAIT_LIMIT);
+    run.interruption()
+        .await(
+            () -> {
+              cluster().leader().ifPresent(seen::add);
+              return !seen.isEmpty();
+            },
+            POLL_INTERVAL,
+            WAIT_LIMIT);
     return seen.stream().findFirst();
   }
 
   ClusterView cluster() {
     ClusterView view = probes.cluster(PROBE_LIMIT);
-    view.leader().ifPresent(leaders::leaderSeen);
+    view.leader().ifPresent(run.leaders()::leaderSeen);
     return view;
   }
 
@@ -112,10 +106,6 @@ final class TargetResolver {
     }
     Reach reach = probes.server(node, STANDBY_LIMIT).reach();
     return reach == Reach.REFUSED || reach == Reach.FAILED;
-  }
-
-  Optional<NodeName> currentLeader() {
-    return cluster().leader();
   }
 
   /**
@@ -137,13 +127,11 @@ final class TargetResolver {
   }
 
   List<NodeName> nodes(Target target) throws UnresolvedTarget {
-    List<NodeName> found = new ArrayList<>();
-    for (String member : members(target)) {
-      NodeName node = new NodeName(member);
+    List<NodeName> found = members(target).stream().map(NodeName::new).toList();
+    for (NodeName node : found) {
       if (!plan.nodes().contains(node)) {
-        throw new UnresolvedTarget(member + " is not a PostgreSQL node");
+        throw new UnresolvedTarget(node + " is not a PostgreSQL node");
       }
-      found.add(node);
     }
     return found;
   }
@@ -187,14 +175,15 @@ final class TargetResolver {
   private List<String> waitFor(Target target, List<String> otherEnd) throws UnresolvedTarget {
     var found = new ArrayList<String>();
     boolean there =
-        interruption.await(
-            () -> {
-              found.clear();
-              found.addAll(matching(target, otherEnd));
-              return !found.isEmpty();
-            },
-            POLL_INTERVAL,
-            WAIT_LIMIT);
+        run.interruption()
+            .await(
+                () -> {
+                  found.clear();
+                  found.addAll(matching(target, otherEnd));
+                  return !found.isEmpty();
+                },
+                POLL_INTERVAL,
+                WAIT_LIMIT);
     if (!there) {
       throw new UnresolvedTarget(
           "no running member matches `" + TargetSyntax.written(target) + "`");
@@ -222,8 +211,8 @@ final class TargetResolver {
 
   private List<String> byRole(RoleWord role, List<String> otherEnd) {
     return switch (role) {
-      case LEADER -> names(currentLeader().stream().toList());
-      case FIRST_LEADER -> names(leaders.first().stream().toList());
+      case LEADER -> names(cluster().leader().stream().toList());
+      case FIRST_LEADER -> names(run.leaders().first().stream().toList());
       case ANY_REPLICA -> oneOf(replicas());
       case ANOTHER_REPLICA ->
           oneOf(replicas().stream().filter(node -> !injector.hasAffected(node.value())).toList());

@@ -6,14 +6,13 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.trials.AgentChoice;
+import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.StoredPage;
 import dev.ordeal.trials.Trial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,10 +50,8 @@ record RunBesideEngine(
   }
 
   private List<String> arguments(Path runs) {
-    List<String> arguments =
-        new ArrayList<>(List.of("run", file.toAbsolutePath().normalize().toString()));
-    environment.ifPresent(chosen -> arguments.addAll(List.of("--environment", chosen)));
-    agent.ifPresent(chosen -> arguments.addAll(List.of(AgentChoice.OPTION, chosen)));
+    Path absolute = file.toAbsolutePath().normalize();
+    List<String> arguments = ShellCommand.arguments("run", absolute, environment, agent, false);
     arguments.addAll(List.of("--seed", Long.toString(seed), "--runs", runs.toString()));
     return arguments;
   }

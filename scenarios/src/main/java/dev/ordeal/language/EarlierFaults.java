@@ -1,7 +1,6 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.fault.FaultType;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,7 +33,7 @@ final class EarlierFaults {
   }
 
   void add(WrittenStep written, Optional<Step> read) {
-    List<String> verbs = written.keys().stream().filter(StepForm.verbNames()::contains).toList();
+    List<String> verbs = written.verbs();
     unknown |= verbs.isEmpty();
     Stream.of(FaultType.values())
         .filter(type -> !type.endsBy(FaultType.End.AGENTS) && verbs.contains(type.yamlName()))
@@ -51,14 +50,11 @@ final class EarlierFaults {
   }
 
   private List<Target> plain(Target target) {
-    List<Target> plain = new ArrayList<>();
-    for (Target each : Targets.flat(target)) {
-      if (each instanceof Target.ByFault before) {
-        plain.addAll(targetsOf(before.type()));
-      } else {
-        plain.add(each);
-      }
-    }
-    return plain;
+    return Targets.flat(target).stream()
+        .flatMap(each ->
+            each instanceof Target.ByFault before
+                ? targetsOf(before.type()).stream()
+                : Stream.of(each))
+        .toList();
   }
 }

@@ -13,6 +13,7 @@ import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -63,7 +64,8 @@ final class PartSyntax {
 
   /** The fault on the part that {@code values} name. */
   static StepAction on(FaultType type, Values values, Function<Component, Fault> fault) {
-    return new StepAction.OnComponents(type, part(values), target(values), fault);
+    Field<Target> given = ALL.stream().filter(values::has).findFirst().orElseThrow();
+    return new StepAction.OnComponents(type, part(given), values.need(given), fault);
   }
 
   /** {@code restart: { member: etcd1, down-for: 5s }}. */
@@ -128,23 +130,11 @@ final class PartSyntax {
     }
   }
 
-  private static StepAction.Part part(Values values) {
-    if (values.has(AGENT)) {
-      return StepAction.Part.AGENT;
-    }
-    if (values.has(GUARDIAN)) {
-      return StepAction.Part.GUARDIAN;
-    }
-    if (values.has(SERVER)) {
-      return StepAction.Part.SERVER;
-    }
-    if (values.has(POSTMASTER)) {
-      return StepAction.Part.POSTMASTER;
-    }
-    return values.has(BACKEND_OF) ? StepAction.Part.BACKEND : StepAction.Part.WHOLE;
-  }
-
-  private static Target target(Values values) {
-    return ALL.stream().flatMap(field -> values.get(field).stream()).findFirst().orElseThrow();
+  private static StepAction.Part part(Field<Target> key) {
+    return switch (key.name()) {
+      case "member" -> StepAction.Part.WHOLE;
+      case "backend-of" -> StepAction.Part.BACKEND;
+      default -> StepAction.Part.valueOf(key.name().toUpperCase(Locale.ROOT));
+    };
   }
 }

@@ -9,10 +9,10 @@ import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Values;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /** Reads a step: its delay, action and duration. */
 final class StepForm implements Shape<Step> {
@@ -48,22 +48,12 @@ final class StepForm implements Shape<Step> {
           "Waits for a condition; the run continues if the time limit is reached.");
   private static final Field<Duration> WAIT =
       Field.optional("wait", Scalars.DURATION, "Waits for this time.");
-  private static final List<Field<?>> VERBS = verbs();
-  private static final Form FORM = form();
-
-  private static List<Field<?>> verbs() {
-    List<Field<?>> verbs = new ArrayList<>(ActionSyntax.VERBS);
-    verbs.add(EXPECT);
-    verbs.add(AWAIT);
-    verbs.add(WAIT);
-    return List.copyOf(verbs);
-  }
-
-  private static Form form() {
-    List<Field<?>> fields = new ArrayList<>(List.of(AFTER, BACKGROUND, FOR, WITHIN));
-    fields.addAll(VERBS);
-    return new Form("a step", fields);
-  }
+  private static final List<Field<?>> VERBS =
+      Stream.<Field<?>>concat(ActionSyntax.VERBS.stream(), Stream.of(EXPECT, AWAIT, WAIT)).toList();
+  private static final Form FORM =
+      new Form(
+          "a step",
+          Stream.concat(Stream.of(AFTER, BACKGROUND, FOR, WITHIN), VERBS.stream()).toList());
 
   /** The verbs of steps. */
   static List<String> verbNames() {

@@ -48,7 +48,7 @@ public final class StepReader {
     if (!step.get().after().equals(Step.Pause.NONE)) {
       problems.add(written.key("after"), "`after` is only supported in scenarios", "remove it");
     }
-    StepRules.check(step.get(), written, before, plan, problems);
+    new StepRules(Optional.of(plan), before, problems).check(step.get(), written);
     if (problems.size() > found) {
       return Optional.empty();
     }

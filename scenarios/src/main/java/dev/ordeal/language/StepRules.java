@@ -17,31 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Semantic rules for the steps of a scenario in their environment. */
-final class StepRules {
+record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems problems) {
   private static final Set<Target.RoleWord> NODES =
-      EnumSet.of(
-          Target.RoleWord.LEADER,
-          Target.RoleWord.FIRST_LEADER,
-          Target.RoleWord.ANY_REPLICA,
-          Target.RoleWord.ANOTHER_REPLICA,
-          Target.RoleWord.EVERY_REPLICA,
-          Target.RoleWord.SYNCHRONOUS_STANDBY,
-          Target.RoleWord.ASYNCHRONOUS_STANDBY,
-          Target.RoleWord.EVERY_NODE);
+      EnumSet.range(Target.RoleWord.LEADER, Target.RoleWord.EVERY_NODE);
   private static final Set<Target.RoleWord> ENDS_ONLY =
       EnumSet.of(Target.RoleWord.CLIENTS, Target.RoleWord.EVERYTHING_ELSE);
 
   private static final String A_NODE = "use a target such as leader or node1";
-
-  private final Optional<EnvironmentPlan> plan;
-  private final Problems problems;
-  private final EarlierFaults before;
-
-  private StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems problems) {
-    this.plan = plan;
-    this.before = before;
-    this.problems = problems;
-  }
 
   /** Checks the valid steps among all steps of the file. */
   static void check(
@@ -58,16 +40,7 @@ final class StepRules {
   }
 
   /** Checks a step that follows {@code before}. */
-  static void check(
-      Step step,
-      WrittenStep written,
-      EarlierFaults before,
-      EnvironmentPlan plan,
-      Problems problems) {
-    new StepRules(Optional.of(plan), before, problems).check(step, written);
-  }
-
-  private void check(Step step, WrittenStep written) {
+  void check(Step step, WrittenStep written) {
     Targets.of(step.action()).forEach(target -> target(target, step, written));
     plan.ifPresent(found -> {
       GuardianRule.check(step.action(), written.key("guardian"), found, problems);
@@ -90,15 +63,10 @@ final class StepRules {
           hasDisk(fault.target(), written);
         }
       }
-      case StepAction.RestartServer restart ->
-          nodesOnly(restart.target(), written, "`restart-server`");
-      case StepAction.Reinitialize reinitialize ->
-          nodesOnly(reinitialize.target(), written, "`reinitialize`");
-      case StepAction.ReplaceAgent replace ->
-          nodesOnly(replace.target(), written, "`replace-agent`");
-      case StepAction.Failover failover -> nodesOnly(failover.to(), written, "`failover`");
-      case StepAction.Switchover switchover ->
-          switchover.to().ifPresent(to -> nodesOnly(to, written, "`switchover`"));
+      case StepAction.Request request ->
+          Targets.of(request)
+              .forEach(target ->
+                  nodesOnly(target, written, "`" + written.verbs().getFirst() + "`", A_NODE));
       case StepAction.Heal heal -> heal(heal, written);
       case StepAction.Expect expect -> expectation(expect.expectation(), written);
       case StepAction.Blind off ->
@@ -215,10 +183,6 @@ final class StepRules {
     }
   }
 
-  private void nodesOnly(Target target, WrittenStep written, String what) {
-    nodesOnly(target, written, what, A_NODE);
-  }
-
   private void nodesOnly(Target target, WrittenStep written, String what, String meant) {
     for (Target each : Targets.flat(target)) {
       if (each instanceof Target.ByFault reference) {
@@ -245,7 +209,9 @@ final class StepRules {
     return switch (target) {
       case Target.ByRole role -> NODES.contains(role.role());
       case Target.Named named ->
-          plan.map(found -> isNode(found, named.name()) || !members(found).contains(named.name()))
+          plan.map(found ->
+                  found.nodes().contains(new NodeName(named.name()))
+                      || !members(found).contains(named.name()))
               .orElse(true);
       case Target.ByFault _, Target.Group _ -> true;
     };
@@ -254,7 +220,7 @@ final class StepRules {
   private void part(StepAction.Part part, Target target, WrittenStep written) {
     if (part != StepAction.Part.WHOLE) {
       String word = part == StepAction.Part.BACKEND ? "backend-of" : Scalars.word(part);
-      nodesOnly(target, written, "`" + word + "`");
+      nodesOnly(target, written, "`" + word + "`", A_NODE);
     }
   }
 
@@ -312,10 +278,6 @@ final class StepRules {
                   "the environment has only " + (found.nodes().size() - 1) + " replicas",
                   "expect at most " + (found.nodes().size() - 1)));
     }
-  }
-
-  private static boolean isNode(EnvironmentPlan plan, String name) {
-    return plan.nodes().stream().anyMatch(node -> node.value().equals(name));
   }
 
   private static List<String> members(EnvironmentPlan plan) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /** The syntax of targets: a role, a member name, a reference to a fault, or a list. */
 public final class TargetSyntax {
@@ -25,7 +26,7 @@ public final class TargetSyntax {
     }
   }
 
-  private static final Shape<Target> ONE = new OneTarget();
+  private static final Shape<Target> ONE = Shape.of(TargetSyntax::schema, TargetSyntax::read);
 
   /** A target, or a list of them. */
   static final DefinedShape<Target> TARGET =
@@ -40,7 +41,7 @@ public final class TargetSyntax {
 
   /** The roles as written in files. */
   static List<String> roles() {
-    return OneTarget.ROLES;
+    return Stream.of(Target.RoleWord.values()).map(Scalars::word).toList();
   }
 
   /** The target as it is written in a file. */
@@ -54,55 +55,48 @@ public final class TargetSyntax {
     };
   }
 
-  private static final class OneTarget implements Shape<Target> {
-    static final List<String> ROLES =
-        java.util.Arrays.stream(Target.RoleWord.values()).map(Scalars::word).toList();
-
-    @Override
-    public Optional<Target> read(LocatedNode node, Problems problems) {
-      if (!(node instanceof LocatedNode.Scalar scalar)) {
-        return problems.none(
-            node.position(),
-            "expected a target, not "
-                + (node instanceof LocatedNode.Sequence ? "a list" : "a mapping"),
-            "use a role or a name, such as leader or node2");
-      }
-      String word = scalar.text();
-      for (Target.RoleWord role : Target.RoleWord.values()) {
-        if (Scalars.word(role).equals(word)) {
-          return Optional.of(new Target.ByRole(role));
-        }
-      }
-      FaultType fault = AFFECTED_BY.get(word);
-      if (fault != null) {
-        return Optional.of(new Target.ByFault(fault));
-      }
-      if (word.startsWith("the-")) {
-        return problems.none(
-            node.position(),
-            "`" + word + "` does not refer to a known fault",
-            Suggestion.words(word, List.copyOf(AFFECTED_BY.sequencedKeySet())));
-      }
-      if (!NodeName.isValid(word)) {
-        return problems.none(
-            node.position(),
-            word.isBlank() ? "the target is empty" : "`" + word + "` is not a valid target",
-            Suggestion.nearest(word, ROLES)
-                .map(near -> "did you mean `" + near + "`?")
-                .orElse("use a role or a name, such as leader or node2"));
-      }
-      return Optional.of(new Target.Named(word));
+  private static Optional<Target> read(LocatedNode node, Problems problems) {
+    if (!(node instanceof LocatedNode.Scalar scalar)) {
+      return problems.none(
+          node.position(),
+          "expected a target, not "
+              + (node instanceof LocatedNode.Sequence ? "a list" : "a mapping"),
+          "use a role or a name, such as leader or node2");
     }
-
-    @Override
-    public SequencedMap<String, Object> schema() {
-      List<String> known = new java.util.ArrayList<>(ROLES);
-      known.addAll(AFFECTED_BY.sequencedKeySet());
-      return Shape.schema(
-          "anyOf",
-          List.of(
-              Shape.schema("enum", known),
-              Shape.schema("pattern", "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$")));
+    String word = scalar.text();
+    for (Target.RoleWord role : Target.RoleWord.values()) {
+      if (Scalars.word(role).equals(word)) {
+        return Optional.of(new Target.ByRole(role));
+      }
     }
+    FaultType fault = AFFECTED_BY.get(word);
+    if (fault != null) {
+      return Optional.of(new Target.ByFault(fault));
+    }
+    if (word.startsWith("the-")) {
+      return problems.none(
+          node.position(),
+          "`" + word + "` does not refer to a known fault",
+          Suggestion.words(word, List.copyOf(AFFECTED_BY.sequencedKeySet())));
+    }
+    if (!NodeName.isValid(word)) {
+      return problems.none(
+          node.position(),
+          word.isBlank() ? "the target is empty" : "`" + word + "` is not a valid target",
+          Suggestion.nearest(word, roles())
+              .map(near -> "did you mean `" + near + "`?")
+              .orElse("use a role or a name, such as leader or node2"));
+    }
+    return Optional.of(new Target.Named(word));
+  }
+
+  private static SequencedMap<String, Object> schema() {
+    List<String> known = new java.util.ArrayList<>(roles());
+    known.addAll(AFFECTED_BY.sequencedKeySet());
+    return Shape.schema(
+        "anyOf",
+        List.of(
+            Shape.schema("enum", known),
+            Shape.schema("pattern", "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$")));
   }
 }

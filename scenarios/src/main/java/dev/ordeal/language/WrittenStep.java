@@ -3,7 +3,6 @@ package dev.ordeal.language;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Values;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,7 +11,7 @@ import java.util.stream.Stream;
 record WrittenStep(LocatedNode node) {
   /** All steps of a file in order, including invalid ones. */
   static List<WrittenStep> all(Values file) {
-    return file.mapping().entry(ScenarioForm.STEPS.name()).map(LocatedNode.Entry::value).stream()
+    return file.mapping().at(ScenarioForm.STEPS.name()).stream()
         .filter(LocatedNode.Sequence.class::isInstance)
         .flatMap(steps -> ((LocatedNode.Sequence) steps).items().stream())
         .map(WrittenStep::new)
@@ -27,11 +26,9 @@ record WrittenStep(LocatedNode node) {
         .findFirst();
   }
 
-  /** The keys of the step itself, without nested ones. */
-  List<String> keys() {
-    return node instanceof LocatedNode.Mapping mapping
-        ? mapping.entries().stream().map(entry -> entry.key().text()).toList()
-        : List.of();
+  /** The verbs among the keys of the step; a valid step has exactly one. */
+  List<String> verbs() {
+    return StepForm.verbNames().stream().filter(verb -> node.at(verb).isPresent()).toList();
   }
 
   /** The position of {@code word} as a value, or else of the step. */
@@ -58,14 +55,10 @@ record WrittenStep(LocatedNode node) {
   }
 
   private static Stream<LocatedNode.Entry> entries(LocatedNode node) {
-    List<LocatedNode.Entry> found = new ArrayList<>();
-    if (node instanceof LocatedNode.Mapping mapping) {
-      for (LocatedNode.Entry entry : mapping.entries()) {
-        found.add(entry);
-        entries(entry.value()).forEach(found::add);
-      }
-    }
-    return found.stream();
+    return node instanceof LocatedNode.Mapping mapping
+        ? mapping.entries().stream()
+            .flatMap(entry -> Stream.concat(Stream.of(entry), entries(entry.value())))
+        : Stream.empty();
   }
 
   private static Stream<LocatedNode.Scalar> scalars(LocatedNode node) {

@@ -8,8 +8,6 @@ import dev.ordeal.yaml.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** The command that repeats a stored run, made from its description. */
@@ -48,15 +46,10 @@ public final class RepeatCommand {
   }
 
   private static String ofTrial(RunDescription run, Path scenario) {
-    List<String> arguments = new ArrayList<>(List.of("trials", scenario.toString()));
-    environment(run, scenario)
-        .ifPresent(environment -> arguments.addAll(List.of("--environment", environment)));
-    agent(run, scenario).ifPresent(agent -> arguments.addAll(List.of(AgentChoice.OPTION, agent)));
-    if (isSimulated(run)) {
-      arguments.addAll(List.of("--world", Simulation.WORLD));
-    }
-    arguments.addAll(List.of("--count", "1", "--seed", Long.toString(run.seed())));
-    return ShellCommand.of(arguments.toArray(String[]::new));
+    var arguments =
+        ShellCommand.arguments(
+            "trials", scenario, environment(run, scenario), agent(run, scenario), isSimulated(run));
+    return ShellCommand.of(arguments, "--count", "1", "--seed", Long.toString(run.seed()));
   }
 
   private static boolean isSimulated(RunDescription run) {

@@ -40,14 +40,28 @@ public final class ShellCommand {
       Optional<String> agent,
       boolean simulated,
       long seed) {
-    List<String> arguments = new ArrayList<>(List.of("run", file.toString()));
+    return of(arguments("run", file, environment, agent, simulated), "--seed", Long.toString(seed));
+  }
+
+  /** A call with {@code arguments} and then {@code more}. */
+  static String of(List<String> arguments, String... more) {
+    return of(Stream.concat(arguments.stream(), Stream.of(more)).toArray(String[]::new));
+  }
+
+  /** The arguments of a command on a scenario file, up to the options of that command alone. */
+  public static List<String> arguments(
+      String command,
+      Path file,
+      Optional<String> environment,
+      Optional<String> agent,
+      boolean simulated) {
+    List<String> arguments = new ArrayList<>(List.of(command, file.toString()));
     environment.ifPresent(chosen -> arguments.addAll(List.of("--environment", chosen)));
     agent.ifPresent(chosen -> arguments.addAll(List.of(AgentChoice.OPTION, chosen)));
     if (simulated) {
       arguments.addAll(List.of("--world", Simulation.WORLD));
     }
-    arguments.addAll(List.of("--seed", Long.toString(seed)));
-    return of(arguments.toArray(String[]::new));
+    return arguments;
   }
 
   /** The path of the launcher, relative if the working directory is inside the checkout. */

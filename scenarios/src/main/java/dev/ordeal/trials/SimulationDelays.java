@@ -4,8 +4,6 @@ import dev.ordeal.simulation.delays.DelaysFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,12 +31,5 @@ public record SimulationDelays(Optional<Path> file, DelaysFile delays) {
     } catch (IOException e) {
       throw new IllegalArgumentException("could not read the file", e);
     }
-  }
-
-  /** The command line options that select these delays. */
-  List<String> options() {
-    List<String> arguments = new ArrayList<>(List.of("--world", Simulation.WORLD));
-    file.ifPresent(from -> arguments.addAll(List.of(OPTION, from.toString())));
-    return arguments;
   }
 }

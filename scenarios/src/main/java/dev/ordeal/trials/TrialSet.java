@@ -3,7 +3,6 @@ package dev.ordeal.trials;
 import dev.ordeal.language.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,13 +55,11 @@ public record TrialSet(
 
   /** The command that repeats {@code count} trials, starting with {@code seed}. */
   public String again(int count, long seed) {
-    List<String> arguments = new ArrayList<>(List.of("trials", file.toString()));
-    environment.ifPresent(name -> arguments.addAll(List.of("--environment", name)));
-    if (scenario.plan().compose().isEmpty()) {
-      arguments.addAll(List.of(AgentChoice.OPTION, agent().toString()));
-    }
-    delays.map(SimulationDelays::options).ifPresent(arguments::addAll);
-    arguments.addAll(List.of("--count", Integer.toString(count), "--seed", Long.toString(seed)));
-    return ShellCommand.of(arguments.toArray(String[]::new));
+    var agent = Optional.of(agent().toString()).filter(_ -> scenario.plan().compose().isEmpty());
+    var arguments = ShellCommand.arguments("trials", file, environment, agent, delays.isPresent());
+    delays
+        .flatMap(SimulationDelays::file)
+        .ifPresent(own -> arguments.addAll(List.of(SimulationDelays.OPTION, own.toString())));
+    return ShellCommand.of(arguments, "--count", "" + count, "--seed", "" + seed);
   }
 }
