@@ -5,6 +5,7 @@ import dev.ordeal.engine.StepResult.Unknown;
 import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.DurationText;
@@ -147,11 +148,11 @@ final class Settling {
       String detail = "the proxy does not answer";
       return view.reach() == Reach.REFUSED ? new Missed(detail) : new Unknown(detail);
     }
-    if (!view.up("primary").contains(leader)) {
+    if (!view.up(Event.PRIMARY).contains(leader)) {
       return new Missed("the proxy does not route writes to " + leader);
     }
     for (NodeName node : plan().takesReads() ? others : List.<NodeName>of()) {
-      if (plan().agent().takesReads(node) && !view.up("replicas").contains(node)) {
+      if (plan().agent().takesReads(node) && !view.up(Event.REPLICAS).contains(node)) {
         return new Missed("the proxy does not route reads to " + node);
       }
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
@@ -17,7 +16,7 @@ final class WriteAcknowledgements implements Consumer<Event> {
     if (event instanceof Event.ClientOperation operation
         && operation.kind() == OperationKind.APPEND
         && operation.outcome() == ClientOutcome.OK
-        && operation.path().equals(Run.PRIMARY)) {
+        && operation.path().equals(Event.PRIMARY)) {
       latestScheduledNs.accumulateAndGet(operation.scheduledNs(), Math::max);
       latestAtNs.accumulateAndGet(operation.atNs(), Math::max);
     }

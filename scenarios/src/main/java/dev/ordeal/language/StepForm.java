@@ -24,7 +24,10 @@ final class StepForm implements Shape<Step> {
       Field.optional(
           "after",
           Scalars.scalar(
-              "a time", range(), "such as 5s, or 5s..25s for a random one", StepForm::pause),
+              "a duration",
+              range(),
+              "use a value such as 5s, or 5s..25s for a random duration",
+              StepForm::pause),
           "The pause after the end of the previous step.");
   private static final Field<Duration> FOR =
       Field.optional("for", Scalars.DURATION, "The time after which the fault is healed.");
@@ -135,7 +138,8 @@ final class StepForm implements Shape<Step> {
 
   private static SequencedMap<String, Object> range() {
     SequencedMap<String, Object> schema = Shape.schema("pattern", RANGE);
-    schema.put("patternErrorMessage", "expected a time, such as 5s, or 5s..25s for a random one");
+    schema.put(
+        "patternErrorMessage", "expected a duration, such as 5s, or 5s..25s for a random duration");
     return schema;
   }
 

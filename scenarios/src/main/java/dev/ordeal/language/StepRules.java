@@ -264,8 +264,8 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
           "no member was "
               + (heal.by() == FaultType.End.START ? "stopped" : "paused")
               + " before this step",
-          "add an earlier step with one of "
-              + faults.stream().map(FaultType::yamlName).collect(Collectors.joining(", ")));
+          "add an earlier step with "
+              + faults.stream().map(FaultType::yamlName).collect(Collectors.joining(" or ")));
     }
   }
 

@@ -97,7 +97,7 @@ class CertificationRunTest {
   }
 
   @Test
-  void the_recorded_offset_is_the_one_that_was_played() {
+  void the_recorded_offset_is_the_one_that_was_used() {
     run().run(set, FIRST, this::simulate);
     Evidence seen = new RunFolder(evidence(FIRST)).read();
     long faults =
@@ -124,7 +124,7 @@ class CertificationRunTest {
   }
 
   @Test
-  void a_trial_that_was_cut_off_is_played_again_once() throws IOException {
+  void an_interrupted_trial_is_repeated_once() throws IOException {
     run().run(set, FIRST, this::simulate);
     cutOff(FIRST + 1, 50);
     run().run(set, FIRST + 1, this::simulate);
@@ -227,7 +227,7 @@ class CertificationRunTest {
   }
 
   @Test
-  void a_trial_that_could_not_be_played_gets_one_more_attempt() {
+  void a_trial_that_could_not_run_gets_one_more_attempt() {
     CertificationRun run = run();
     run.run(set, FIRST, this::simulate);
     var failures = new AtomicInteger(1);
@@ -241,7 +241,7 @@ class CertificationRunTest {
   }
 
   @Test
-  void a_machine_that_cannot_play_ends_the_call_and_not_the_certification() {
+  void a_machine_failure_ends_the_call_and_not_the_certification() {
     run().run(set, FIRST, this::simulate);
     assertThatThrownBy(() -> run().run(set, FIRST + 1, CertificationRunTest::fail))
         .isInstanceOf(IllegalStateException.class)
@@ -276,7 +276,7 @@ class CertificationRunTest {
   }
 
   @Test
-  void nothing_begins_where_the_first_trial_cannot_be_played() {
+  void nothing_begins_if_the_first_trial_cannot_run() {
     assertThatThrownBy(() ->
             run()
                 .run(

@@ -103,7 +103,7 @@ class CertificationStateTest {
   }
 
   @Test
-  void two_processes_cannot_play_in_one_folder() {
+  void two_processes_cannot_use_one_folder() {
     try (var _ = CertificationState.open(folder)) {
       assertThatThrownBy(() -> CertificationState.open(folder))
           .isInstanceOf(UnreadableEvidence.class)

@@ -112,7 +112,7 @@ class ProgressTest {
   }
 
   @Test
-  void a_story_that_was_not_played_to_its_end_shows_nothing() {
+  void a_scenario_that_did_not_finish_shows_nothing() {
     run(1, Outcome.PASS, Outcome.PASS, false);
     assertThat(progress.count("crash", WRITES)).isEqualTo(new TrialCount(0, 0, 1));
     run(1, Outcome.FAIL, Outcome.PASS, false);

@@ -131,7 +131,7 @@ class SamplingPlanTest {
   }
 
   @Test
-  void a_blind_instrument_neither_certifies_nor_refutes() {
+  void missing_observations_neither_certify_nor_refute() {
     SamplingPlan plan = SamplingPlan.of(0.95, 0.95, 59);
     Map<Result, Integer> results = certifications(plan, 0.999, 0.5);
     assertThat(results.getOrDefault(Result.NOT_SHOWN, 0)).isGreaterThan(CERTIFICATIONS * 99 / 100);

@@ -25,7 +25,7 @@ final class TrialRecorderTest {
 
   /** A certificate lists the offsets, and the evidence of most trials is not kept. */
   @Test
-  void the_recorded_offset_is_the_one_that_was_played() {
+  void the_recorded_offset_is_the_one_that_was_used() {
     Scenario written = ScenarioReader.read(FILE, new Problems()).orElseThrow();
     // Trials draw the offset from a longer time than single runs.
     TrialSet set = TrialSet.of(FILE, written, Optional.empty());

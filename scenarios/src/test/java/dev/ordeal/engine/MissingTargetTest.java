@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios whose last step has no matching member, or no such process on it. */
 final class MissingTargetTest {
-  private static final String LEFT_OUT = "skipped `pause another-replica`";
+  private static final String SKIPPED = "skipped `pause another-replica`";
   private static final String NO_SUCH_MEMBER =
       """
         - cut: { between: every-replica, and: proxy, services: rest, by: silence }
@@ -111,7 +111,7 @@ final class MissingTargetTest {
   }
 
   private static boolean isSkipped(Event.Note note) {
-    return note.words().startsWith(LEFT_OUT);
+    return note.words().startsWith(SKIPPED);
   }
 
   private static Outcome stepsOutcome(Evidence evidence) {

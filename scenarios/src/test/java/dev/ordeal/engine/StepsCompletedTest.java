@@ -56,6 +56,16 @@ class StepsCompletedTest {
     assertThat(verdict(STARTED, DONE, END).outcome()).isEqualTo(Outcome.PASS);
   }
 
+  @Test
+  void a_missed_step_after_a_skipped_one_is_inconclusive_in_old_and_new_evidence() {
+    for (String prefix : List.of("skipped", "left out")) {
+      Event note = new Event.Note(0, prefix + " `pause leader`: no running member matches");
+      assertThat(verdict(note, STARTED, MISSED, END).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    }
+    Event other = new Event.Note(0, "nothing to heal at node1");
+    assertThat(verdict(other, STARTED, MISSED, END).outcome()).isEqualTo(Outcome.FAIL);
+  }
+
   /** No step follows a missed one except the settling at the end. */
   @Test
   void a_missed_step_and_a_failed_settling_are_both_reported() {

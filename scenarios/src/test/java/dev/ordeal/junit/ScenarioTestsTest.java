@@ -56,7 +56,7 @@ class ScenarioTestsTest {
   }
 
   @Test
-  void a_canary_that_holds_fails_its_test_and_says_how_to_play_it_again() throws IOException {
+  void a_canary_that_holds_fails_its_test_and_says_how_to_repeat_it() throws IOException {
     DynamicTest test = canary(QUIET);
     assertThatThrownBy(() -> test.getExecutable().execute())
         .isInstanceOf(AssertionError.class)
@@ -71,7 +71,7 @@ class ScenarioTestsTest {
   }
 
   @Test
-  void played_again_it_leaves_the_evidence_of_the_run_before() throws Throwable {
+  void a_repeated_test_keeps_the_evidence_of_the_earlier_run() throws Throwable {
     DynamicTest test = canary(TWO_WRITERS);
     test.getExecutable().execute();
     Path first = folder.resolve("runs/canary-1/events.jsonl");

@@ -94,7 +94,7 @@ class AgentChoiceTest {
   }
 
   @Test
-  void a_run_draws_its_offset_from_a_loop_of_the_chosen_agent() {
+  void the_offset_of_a_run_is_within_a_loop_of_the_chosen_agent() {
     assertThat(scenario().offset()).isEqualTo(Duration.ofSeconds(1));
     assertThat(under("patroni:default").offset()).isEqualTo(Duration.ofSeconds(10));
     Scenario none = scenario().with(scenario().plan(), Duration.ZERO);
@@ -103,7 +103,7 @@ class AgentChoiceTest {
   }
 
   @Test
-  void a_trial_draws_its_offset_from_the_whole_ttl() {
+  void the_offset_of_a_trial_ranges_over_the_whole_ttl() {
     Scenario changed = under("patroni:default");
     assertThat(TrialSet.of(FILE, changed, Optional.empty()).scenario().offset())
         .isEqualTo(Duration.ofSeconds(30));

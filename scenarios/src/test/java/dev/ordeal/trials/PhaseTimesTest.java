@@ -44,7 +44,7 @@ class PhaseTimesTest {
   }
 
   @Test
-  void a_trial_that_could_not_be_played_is_left_out() {
+  void a_trial_that_could_not_run_is_ignored() {
     run(60, 1);
     times.endTrial(Duration.ofSeconds(61), false);
     assertThat(times.text()).isEmpty();
