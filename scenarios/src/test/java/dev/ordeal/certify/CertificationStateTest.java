@@ -81,7 +81,7 @@ class CertificationStateTest {
   @CsvSource({
     "certification.json, '\"schema\" : 1', '\"schema\" : 2', certification.json:1:1: ",
     "certification.json, '\"trials\" : 29', '\"trials\" : many', certification.json:",
-    "trials.jsonl, '{\"trial\"', '{\"trail\"', trials.jsonl:1:1: it is damaged"
+    "trials.jsonl, '{\"trial\"', '{\"trail\"', trials.jsonl:1:1: the file is damaged"
   })
   void damaged_files_are_refused_with_their_place(
       String name, String from, String to, String message) throws IOException {
