@@ -22,6 +22,11 @@ public final class ServicePorts {
 
   private ServicePorts() {}
 
+  /** Whether clients use PostgreSQL's protocol on {@code port}. */
+  public static boolean carriesSql(int port) {
+    return port == POSTGRESQL || port == PROXY_PRIMARY || port == PROXY_REPLICAS;
+  }
+
   /** Those of {@code links} whose destination offers the service. */
   public static List<Link> served(EnvironmentPlan plan, Collection<Link> links) {
     return links.stream()

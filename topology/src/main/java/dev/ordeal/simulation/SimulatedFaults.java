@@ -1,9 +1,12 @@
 package dev.ordeal.simulation;
 
+import static dev.ordeal.environment.InjectedFault.effectIf;
+
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Faults;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.NoFaultTarget;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Cut;
@@ -24,7 +27,6 @@ import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.fault.Stop;
 import dev.ordeal.environment.fault.Throttle;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.simulation.SimulatedFault.Handle;
 import dev.ordeal.simulation.agent.SimulatedAgent;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.postgres.DataDisk;
@@ -32,7 +34,6 @@ import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
@@ -77,21 +78,17 @@ final class SimulatedFaults implements Faults {
   private static AppliedFault powerOff(SimulatedCluster cluster, PowerOff fault) {
     SimulatedNode node = cluster.node(fault.node());
     node.losePower();
-    return new SimulatedFault(
+    return InjectedFault.lasting(
         cluster.world(),
         fault,
-        List.of(fault.node().value()),
         "no answers, memory lost",
-        new Handle(
-            () ->
-                observed(
-                    node.presence(ServicePorts.POSTGRESQL) == HostPresence.SILENT,
-                    node + " is silent"),
-            () -> {
-              node.boot();
-              return "started with its disk";
-            },
-            () -> true));
+        () ->
+            effectIf(
+                node.presence(ServicePorts.POSTGRESQL) == HostPresence.SILENT, node + " is silent"),
+        () -> {
+          node.boot();
+          return "started with its disk";
+        });
   }
 
   private static AppliedFault kill(SimulatedCluster cluster, Kill fault) throws FaultUnavailable {
@@ -99,22 +96,23 @@ final class SimulatedFaults implements Faults {
       if (!cluster.node(host).server().killBackend()) {
         throw new NoFaultTarget("no client backend runs on " + host);
       }
-      return momentary(
-          cluster, fault, "SIGKILL to a client backend", "the server recovers from the crash");
+      return InjectedFault.momentary(
+          cluster.world(),
+          fault,
+          "SIGKILL to a client backend",
+          () -> Optional.of(fault.component() + " has ended"),
+          "the server recovers from the crash");
     }
     SimulatedPart part = partToStop(cluster, fault.component());
-    part.kill();
-    return part.isRestartedByAgent()
-        ? momentary(cluster, fault, "SIGKILL", "the agent starts it again")
-        : untilStarted(cluster, fault, fault.component(), part, "SIGKILL");
+    part.kill().run();
+    return ended(cluster, fault, part, "SIGKILL", "the agent starts it again");
   }
 
   private static AppliedFault stop(SimulatedCluster cluster, Stop fault) throws FaultUnavailable {
     SimulatedPart part = partToStop(cluster, fault.component());
     awaitStop(cluster, part);
-    return part.isRestartedByAgent()
-        ? momentary(cluster, fault, "fast shutdown", "the agent starts the server")
-        : untilStarted(cluster, fault, fault.component(), part, "SIGTERM");
+    String means = fault.component() instanceof Component.Server ? "fast shutdown" : "SIGTERM";
+    return ended(cluster, fault, part, means, "the agent starts the server");
   }
 
   /** Processes of a node must run; a store member or the proxy may already be down. */
@@ -125,7 +123,7 @@ final class SimulatedFaults implements Faults {
         component instanceof Component.Server
             || component instanceof Component.Agent
             || component instanceof Component.Guardian;
-    if (isProcess && part.presence() == HostPresence.CLOSED) {
+    if (isProcess && part.is(HostPresence.CLOSED)) {
       throw new NoFaultTarget(component + " does not run");
     }
     return part;
@@ -133,46 +131,33 @@ final class SimulatedFaults implements Faults {
 
   private static void awaitStop(SimulatedCluster cluster, SimulatedPart part) {
     Mailbox<Boolean> stopped = cluster.world().mailbox();
-    part.stop(() -> stopped.put(true));
+    part.stop().accept(() -> stopped.put(true));
     if (stopped.take(STOP_LIMIT).isEmpty()) {
-      part.kill();
+      part.kill().run();
     }
   }
 
-  private static AppliedFault untilStarted(
+  /** The fault of a part that has ended; {@code restart} describes how its agent restarts it. */
+  private static AppliedFault ended(
       SimulatedCluster cluster,
-      Fault fault,
-      Component component,
+      Fault.OnComponent fault,
       SimulatedPart part,
-      String means) {
-    return new SimulatedFault(
+      String means,
+      String restart) {
+    String effect = fault.component() + " has ended";
+    if (part.start().isEmpty()) {
+      return InjectedFault.momentary(
+          cluster.world(), fault, means, () -> Optional.of(effect), restart);
+    }
+    return InjectedFault.lasting(
         cluster.world(),
         fault,
-        List.of(component.toString()),
         means,
-        new Handle(
-            () -> observed(part.presence() == HostPresence.CLOSED, component + " has ended"),
-            () -> {
-              part.start();
-              return "started";
-            },
-            () -> true));
-  }
-
-  private static AppliedFault momentary(
-      SimulatedCluster cluster, Fault fault, String means, String heals) {
-    Component component =
-        switch (fault) {
-          case Kill kill -> kill.component();
-          case Stop stop -> stop.component();
-          default -> throw new IllegalArgumentException("not momentary: " + fault);
-        };
-    return new SimulatedFault(
-        cluster.world(),
-        fault,
-        List.of(component.toString()),
-        means,
-        new Handle(() -> Optional.of(component + " has ended"), () -> heals, () -> false));
+        () -> effectIf(part.is(HostPresence.CLOSED), effect),
+        () -> {
+          part.start().get().run();
+          return "started";
+        });
   }
 
   private static AppliedFault restart(SimulatedCluster cluster, Restart fault)
@@ -188,43 +173,37 @@ final class SimulatedFaults implements Faults {
         () -> {
           if (!started[0]) {
             started[0] = true;
-            part.start();
+            part.start().ifPresent(Runnable::run);
           }
         };
     cluster.world().after(fault.down().toNanos(), start);
-    return new SimulatedFault(
+    return new InjectedFault(
         cluster.world(),
         fault,
-        List.of(fault.component().toString()),
         "SIGTERM, a start after " + DurationText.of(fault.down()),
-        new Handle(
-            () -> Optional.of(fault.component() + " was stopped"),
-            () -> {
-              start.run();
-              return "started early";
-            },
-            () -> !started[0]));
+        () -> Optional.of(fault.component() + " was stopped"),
+        () -> {
+          start.run();
+          return "started early";
+        },
+        () -> !started[0]);
   }
 
   private static AppliedFault pause(SimulatedCluster cluster, Pause fault) throws FaultUnavailable {
     SimulatedPart part = SimulatedPart.of(cluster, fault.component());
-    if (part.presence() != HostPresence.LISTENING) {
+    if (!part.is(HostPresence.LISTENING)) {
       throw new NoFaultTarget(fault.component() + " does not run, so it cannot be paused");
     }
-    part.freeze();
-    return new SimulatedFault(
+    part.freeze().run();
+    return InjectedFault.lasting(
         cluster.world(),
         fault,
-        List.of(fault.component().toString()),
         "no CPU time",
-        new Handle(
-            () ->
-                observed(part.presence() == HostPresence.SILENT, fault.component() + " is silent"),
-            () -> {
-              part.thaw();
-              return "resumed";
-            },
-            () -> true));
+        () -> effectIf(part.is(HostPresence.SILENT), fault.component() + " is silent"),
+        () -> {
+          part.thaw().run();
+          return "resumed";
+        });
   }
 
   private static AppliedFault promote(SimulatedCluster cluster, PromoteServer fault)
@@ -239,15 +218,12 @@ final class SimulatedFaults implements Faults {
       cluster.world().sleep(POLL_INTERVAL);
     }
     boolean promoted = node.server().isPrimary();
-    return new SimulatedFault(
+    return InjectedFault.momentary(
         cluster.world(),
         fault,
-        List.of(fault.node().value()),
         "pg_promote()",
-        new Handle(
-            () -> observed(promoted, fault.node() + " left recovery"),
-            () -> "for the agents to repair",
-            () -> false));
+        () -> effectIf(promoted, fault.node() + " left recovery"),
+        "for the agents to repair");
   }
 
   private static AppliedFault revoke(SimulatedCluster cluster, RevokeLease fault)
@@ -257,18 +233,15 @@ final class SimulatedFaults implements Faults {
     if (lease.isEmpty()) {
       throw new FaultUnavailable(fault.node() + " has no lease, or the store has no leader");
     }
-    return new SimulatedFault(
+    return InjectedFault.momentary(
         cluster.world(),
         fault,
-        List.of(fault.node().value()),
         "lease revoke",
-        new Handle(
-            () ->
-                observed(
-                    cluster.store().hasForgotten(lease.getAsLong()),
-                    "the lease of " + fault.node() + " no longer exists"),
-            () -> "for the agents to repair",
-            () -> false));
+        () ->
+            effectIf(
+                cluster.store().hasForgotten(lease.getAsLong()),
+                "the lease of " + fault.node() + " no longer exists"),
+        "for the agents to repair");
   }
 
   private static AppliedFault delete(SimulatedCluster cluster, DeleteKeys fault)
@@ -278,32 +251,26 @@ final class SimulatedFaults implements Faults {
     if (deleted == 0) {
       throw new NoFaultTarget("there is no key " + keys + ", or the store has no leader");
     }
-    return new SimulatedFault(
+    return InjectedFault.momentary(
         cluster.world(),
         fault,
-        List.of(fault.keys().words()),
         "range delete",
-        new Handle(
-            () -> Optional.of("the store has deleted " + deleted + " keys"),
-            () -> "for the agents to repair",
-            () -> false));
+        () -> Optional.of("the store has deleted " + deleted + " keys"),
+        "for the agents to repair");
   }
 
   private static AppliedFault fillDisk(SimulatedCluster cluster, FillDisk fault) {
     SimulatedNode node = cluster.node(fault.node());
     node.server().disk().fill(true);
-    return new SimulatedFault(
+    return InjectedFault.lasting(
         cluster.world(),
         fault,
-        List.of(fault.node().value()),
         "no space left",
-        new Handle(
-            () -> observed(node.server().disk().isFilled(), "the disk is full"),
-            () -> {
-              node.server().disk().fill(false);
-              return "space freed";
-            },
-            () -> true));
+        () -> effectIf(node.server().disk().isFilled(), "the disk is full"),
+        () -> {
+          node.server().disk().fill(false);
+          return "space freed";
+        });
   }
 
   private static AppliedFault slowDisk(SimulatedCluster cluster, SlowDisk fault)
@@ -326,38 +293,28 @@ final class SimulatedFaults implements Faults {
   private static AppliedFault slowDisk(
       SimulatedCluster cluster, SlowDisk fault, LongConsumer slow, LongSupplier slower) {
     slow.accept(fault.fsync().toNanos());
-    return new SimulatedFault(
+    return InjectedFault.lasting(
         cluster.world(),
         fault,
-        fault.targets(),
         "longer fsync",
-        new Handle(
-            () -> observed(slower.getAsLong() > 0, "every fsync takes longer"),
-            () -> {
-              slow.accept(0);
-              return "fsync not slowed any more";
-            },
-            () -> true));
+        () -> effectIf(slower.getAsLong() > 0, "every fsync takes longer"),
+        () -> {
+          slow.accept(0);
+          return "fsync not slowed any more";
+        });
   }
 
   private static AppliedFault skew(SimulatedCluster cluster, Skew fault) {
     SimulatedNode node = cluster.node(fault.node());
     node.skew(fault.offset());
-    return new SimulatedFault(
+    return InjectedFault.lasting(
         cluster.world(),
         fault,
-        List.of(fault.node().value()),
         "wall clock changed",
-        new Handle(
-            () -> observed(node.skew().equals(fault.offset()), "its clock is off"),
-            () -> {
-              node.skew(Duration.ZERO);
-              return "its clock is correct again";
-            },
-            () -> true));
-  }
-
-  private static Optional<String> observed(boolean visible, String text) {
-    return visible ? Optional.of(text) : Optional.empty();
+        () -> effectIf(node.skew().equals(fault.offset()), "its clock is off"),
+        () -> {
+          node.skew(Duration.ZERO);
+          return "its clock is correct again";
+        });
   }
 }

@@ -9,285 +9,138 @@ import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.simulation.proxy.SimulatedProxy;
 import dev.ordeal.simulation.store.SimulatedStore;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** The operations of process faults on any component. */
-interface SimulatedPart {
-  HostPresence presence();
-
-  void kill();
-
-  /** Stops it gracefully; {@code then} runs after the stop. */
-  void stop(Runnable then);
-
-  void start();
-
-  void freeze();
-
-  void thaw();
-
-  /** Whether the agent starts it again: then there is nothing to heal. */
-  default boolean isRestartedByAgent() {
-    return false;
-  }
-
+/**
+ * The operations of process faults on any component.
+ *
+ * @param stop stops it gracefully, and then runs its argument
+ * @param start empty if the agent starts it again, so that there is nothing to heal
+ */
+record SimulatedPart(
+    Supplier<HostPresence> presence,
+    Runnable kill,
+    Consumer<Runnable> stop,
+    Optional<Runnable> start,
+    Runnable freeze,
+    Runnable thaw) {
   /** The simulated part of a component; client backends have none. */
   static SimulatedPart of(SimulatedCluster cluster, Component component) throws FaultUnavailable {
+    NodeName host = component.host();
     return switch (component) {
-      case Component.Node(NodeName host) -> new WholeNode(cluster.node(host));
-      case Component.Agent(NodeName host) -> new Agent(cluster.node(host));
-      case Component.Server(NodeName host) -> new Server(cluster.node(host));
-      case Component.Postmaster(NodeName host) -> new Postmaster(cluster.node(host).server());
-      case Component.Guardian(NodeName host) -> new Guardian(cluster.node(host).guardian());
-      case Component.StoreMember(NodeName host) -> new Member(cluster.store(), host);
-      case Component.Proxy(NodeName host) -> new Proxy(cluster.proxy(host));
-      case Component.Backend(NodeName host) ->
+      case Component.Node _ -> node(cluster.node(host));
+      case Component.Agent _ -> agent(cluster.node(host));
+      case Component.Server _ -> server(cluster.node(host));
+      case Component.Postmaster _ -> postmaster(cluster.node(host).server());
+      case Component.Guardian _ -> guardian(cluster.node(host).guardian());
+      case Component.StoreMember _ -> storeMember(cluster.store(), host);
+      case Component.Proxy _ -> proxy(cluster.proxy(host));
+      case Component.Backend _ ->
           throw new FaultUnavailable("a client backend can only be killed: " + host);
     };
   }
 
-  record WholeNode(SimulatedNode node) implements SimulatedPart {
-    @Override
-    public HostPresence presence() {
-      if (node.isFrozen()) {
-        return HostPresence.SILENT;
-      }
-      return node.isUp() ? HostPresence.LISTENING : HostPresence.CLOSED;
-    }
-
-    @Override
-    public void kill() {
-      node.kill();
-    }
-
-    @Override
-    public void stop(Runnable then) {
-      node.stop(then);
-    }
-
-    @Override
-    public void start() {
-      node.boot();
-    }
-
-    @Override
-    public void freeze() {
-      node.freeze();
-    }
-
-    @Override
-    public void thaw() {
-      node.thaw();
-    }
+  boolean is(HostPresence state) {
+    return presence.get() == state;
   }
 
-  record Agent(SimulatedNode node) implements SimulatedPart {
-    @Override
-    public HostPresence presence() {
-      if (!node.hasAgent()) {
-        return HostPresence.CLOSED;
-      }
-      return node.agentIsFrozen() ? HostPresence.SILENT : HostPresence.LISTENING;
-    }
-
-    @Override
-    public void kill() {
-      node.killAgent();
-    }
-
-    @Override
-    public void stop(Runnable then) {
-      node.stopAgent(then);
-    }
-
-    @Override
-    public void start() {
-      node.startAgent();
-    }
-
-    @Override
-    public void freeze() {
-      node.freezeAgent();
-    }
-
-    @Override
-    public void thaw() {
-      node.thawAgent();
-    }
+  private static SimulatedPart node(SimulatedNode node) {
+    return new SimulatedPart(
+        () -> presenceOf(node.isUp() || node.isFrozen(), node.isFrozen()),
+        node::kill,
+        node::stop,
+        Optional.of(node::boot),
+        node::freeze,
+        node::thaw);
   }
 
-  record Server(SimulatedNode node) implements SimulatedPart {
-    @Override
-    public HostPresence presence() {
-      if (!node.server().isAlive()) {
-        return HostPresence.CLOSED;
-      }
-      return node.server().runs() ? HostPresence.LISTENING : node.presence(ServicePorts.POSTGRESQL);
-    }
+  private static SimulatedPart agent(SimulatedNode node) {
+    return new SimulatedPart(
+        () -> presenceOf(node.hasAgent(), node.agentIsFrozen()),
+        node::killAgent,
+        node::stopAgent,
+        Optional.of(node::startAgent),
+        node::freezeAgent,
+        node::thawAgent);
+  }
 
-    @Override
-    public void kill() {
-      node.server().kill();
-    }
-
-    @Override
-    public void stop(Runnable then) {
-      node.server().stopFast();
-      then.run();
-    }
-
-    @Override
-    public void start() {}
-
-    @Override
-    public void freeze() {
-      node.server().freeze();
-    }
-
-    @Override
-    public void thaw() {
-      node.server().thaw();
-    }
-
-    @Override
-    public boolean isRestartedByAgent() {
-      return true;
-    }
+  private static SimulatedPart server(SimulatedNode node) {
+    SimulatedServer server = node.server();
+    Supplier<HostPresence> presence =
+        () ->
+            server.isAlive() && !server.runs()
+                ? node.presence(ServicePorts.POSTGRESQL)
+                : presenceOf(server.isAlive(), false);
+    return new SimulatedPart(
+        presence,
+        server::kill,
+        atOnce(server::stopFast),
+        Optional.empty(),
+        server::freeze,
+        server::thaw);
   }
 
   /** Only the process that accepts connections: it can be paused, and nothing else. */
-  record Postmaster(SimulatedServer server) implements SimulatedPart {
-    @Override
-    public HostPresence presence() {
-      if (!server.isAlive()) {
-        return HostPresence.CLOSED;
-      }
-      return server.acceptsLogins() ? HostPresence.LISTENING : HostPresence.SILENT;
-    }
-
-    @Override
-    public void kill() {
-      throw new IllegalStateException("the postmaster alone can only be paused");
-    }
-
-    @Override
-    public void stop(Runnable then) {
-      kill();
-    }
-
-    @Override
-    public void start() {}
-
-    @Override
-    public void freeze() {
-      server.freezePostmaster();
-    }
-
-    @Override
-    public void thaw() {
-      server.thawPostmaster();
-    }
+  private static SimulatedPart postmaster(SimulatedServer server) {
+    Runnable unsupported = unsupported("the postmaster alone can only be paused");
+    return new SimulatedPart(
+        () -> server.isAlive() ? presenceOf(true, !server.acceptsLogins()) : HostPresence.CLOSED,
+        unsupported,
+        atOnce(unsupported),
+        Optional.empty(),
+        server::freezePostmaster,
+        server::thawPostmaster);
   }
 
-  record Guardian(SimulatedGuardian guardian) implements SimulatedPart {
-    @Override
-    public HostPresence presence() {
-      if (guardian.process().isDead()) {
-        return HostPresence.CLOSED;
-      }
-      return guardian.process().isFrozen() ? HostPresence.SILENT : HostPresence.LISTENING;
-    }
-
-    @Override
-    public void kill() {
-      guardian.process().die();
-    }
-
-    @Override
-    public void stop(Runnable then) {
-      throw new IllegalStateException("a guardian is killed or paused, never stopped");
-    }
-
-    @Override
-    public void start() {}
-
-    @Override
-    public void freeze() {
-      guardian.freeze();
-    }
-
-    @Override
-    public void thaw() {
-      guardian.thaw();
-    }
-
-    @Override
-    public boolean isRestartedByAgent() {
-      return true;
-    }
+  private static SimulatedPart guardian(SimulatedGuardian guardian) {
+    return new SimulatedPart(
+        () -> presenceOf(!guardian.process().isDead(), guardian.process().isFrozen()),
+        () -> guardian.process().die(),
+        atOnce(unsupported("a guardian is killed or paused, never stopped")),
+        Optional.empty(),
+        guardian::freeze,
+        guardian::thaw);
   }
 
-  record Member(SimulatedStore store, NodeName name) implements SimulatedPart {
-    @Override
-    public HostPresence presence() {
-      return store.presence(name);
-    }
-
-    @Override
-    public void kill() {
-      store.kill(name);
-    }
-
-    @Override
-    public void stop(Runnable then) {
-      store.stop(name, then);
-    }
-
-    @Override
-    public void start() {
-      store.start(name);
-    }
-
-    @Override
-    public void freeze() {
-      store.freeze(name);
-    }
-
-    @Override
-    public void thaw() {
-      store.thaw(name);
-    }
+  private static SimulatedPart storeMember(SimulatedStore store, NodeName name) {
+    return new SimulatedPart(
+        () -> store.presence(name),
+        () -> store.kill(name),
+        then -> store.stop(name, then),
+        Optional.of(() -> store.start(name)),
+        () -> store.freeze(name),
+        () -> store.thaw(name));
   }
 
-  record Proxy(SimulatedProxy proxy) implements SimulatedPart {
-    @Override
-    public HostPresence presence() {
-      return proxy.presence();
-    }
+  private static SimulatedPart proxy(SimulatedProxy proxy) {
+    return new SimulatedPart(
+        proxy::presence,
+        proxy::kill,
+        atOnce(proxy::kill),
+        Optional.of(proxy::start),
+        () -> proxy.process().freeze(),
+        () -> proxy.process().thaw());
+  }
 
-    @Override
-    public void kill() {
-      proxy.kill();
+  private static HostPresence presenceOf(boolean alive, boolean frozen) {
+    if (!alive) {
+      return HostPresence.CLOSED;
     }
+    return frozen ? HostPresence.SILENT : HostPresence.LISTENING;
+  }
 
-    @Override
-    public void stop(Runnable then) {
-      proxy.kill();
+  private static Consumer<Runnable> atOnce(Runnable stop) {
+    return then -> {
+      stop.run();
       then.run();
-    }
+    };
+  }
 
-    @Override
-    public void start() {
-      proxy.start();
-    }
-
-    @Override
-    public void freeze() {
-      proxy.process().freeze();
-    }
-
-    @Override
-    public void thaw() {
-      proxy.process().thaw();
-    }
+  private static Runnable unsupported(String message) {
+    return () -> {
+      throw new IllegalStateException(message);
+    };
   }
 }

@@ -58,6 +58,11 @@ public final class EtcdContainers implements ContainerStore {
   }
 
   @Override
+  public byte[] ping() {
+    return "GET /version HTTP/1.0\r\nHost: ordeal\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+  }
+
+  @Override
   public Fsyncs fsyncs(String address, ConnectionSecurity security) throws IOException {
     URLConnection connection =
         URI.create(security.url(address + ":" + CLIENT_PORT) + "/metrics").toURL().openConnection();

@@ -1,11 +1,13 @@
 package dev.ordeal.containers.faults;
 
+import static dev.ordeal.environment.InjectedFault.effectIf;
+
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.Skew;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,9 +26,9 @@ final class ClockSkewing {
     }
     NodeProcesses processes = new NodeProcesses(context.container(fault.node()));
     processes.control(CONTROL, offset(fault.offset()));
-    return ContainerFault.lasting(
+    return InjectedFault.lasting(
+        context.world(),
         fault,
-        List.of(fault.node().value()),
         "libfaketime",
         () -> check(context, fault),
         () -> {
@@ -51,8 +53,8 @@ final class ClockSkewing {
             context, fault.node(), "select extract(epoch from clock_timestamp())");
     double actual = Double.parseDouble(seconds.orElse("NaN")) - System.currentTimeMillis() / 1000.0;
     double expected = fault.offset().toMillis() / 1000.0;
-    return Math.abs(actual - expected) < Math.max(1, Math.abs(expected) / 10)
-        ? Optional.of("the server's clock is off by %.1f s".formatted(actual))
-        : Optional.empty();
+    return effectIf(
+        Math.abs(actual - expected) < Math.max(1, Math.abs(expected) / 10),
+        "the server's clock is off by %.1f s".formatted(actual));
   }
 }

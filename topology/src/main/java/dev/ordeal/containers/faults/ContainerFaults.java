@@ -26,7 +26,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Applies and heals faults in containers; each kind has a class of its own. */
+/** Applies and heals faults in containers. */
 public final class ContainerFaults implements Faults {
   private final FaultContext context;
   private final List<AppliedFault> applied = new ArrayList<>();
@@ -56,10 +56,10 @@ public final class ContainerFaults implements Faults {
       case Restart restart -> Restarting.apply(context, restart);
       case Pause pause -> Pausing.apply(context, pause);
       case Cut cut -> Cutting.apply(context, cut);
-      case Slow slow -> Slowing.apply(context, slow);
-      case Throttle throttle -> Throttling.apply(context, throttle);
+      case Slow slow -> ToxicFaults.slow(context, slow);
+      case Throttle throttle -> ToxicFaults.throttle(context, throttle);
       case Reset reset -> Resetting.apply(context, reset);
-      case Slice slice -> Slicing.apply(context, slice);
+      case Slice slice -> ToxicFaults.slice(context, slice);
       case FillDisk fillDisk -> DiskFilling.apply(context, fillDisk);
       case SlowDisk slowDisk -> DiskSlowing.apply(context, slowDisk);
       case Skew skew -> ClockSkewing.apply(context, skew);

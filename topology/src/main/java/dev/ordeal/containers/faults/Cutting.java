@@ -1,74 +1,94 @@
 package dev.ordeal.containers.faults;
 
 import dev.ordeal.containers.faults.LinkCheck.Response;
+import dev.ordeal.containers.links.Toxics;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
+import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Cuts links: silence by dropped packets, refusal by disabled proxies, stall by a toxic that holds
  * data back.
  */
 final class Cutting {
+  /** Longer than any fault lasts. */
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  /**
+   * Links that are cut: how, the response of a new connection with its description, and the end.
+   */
+  record Interruption(String means, Response response, String effect, InjectedFault.Healing end) {}
+
   private Cutting() {}
 
   static AppliedFault apply(FaultContext context, Cut fault) throws IOException, FaultUnavailable {
-    return switch (fault.manner()) {
-      case SILENCE -> silence(context, fault);
-      case STALL -> stall(context, fault);
-      case REFUSAL -> refusal(context, fault);
-    };
+    Interruption cut =
+        switch (fault.manner()) {
+          case SILENCE -> drop(context, fault.flows());
+          case STALL -> stall(context, fault.flows());
+          case REFUSAL -> refuse(context, fault);
+        };
+    List<Link> links = fault.links().stream().distinct().toList();
+    return InjectedFault.lasting(
+        context.world(),
+        fault,
+        cut.means(),
+        () -> LinkCheck.all(context, links, cut.response(), cut.effect()),
+        cut.end());
   }
 
-  private static List<Link> links(Cut fault) {
-    return fault.flows().stream().map(Cut.Flow::link).distinct().toList();
-  }
-
-  static List<String> names(List<Link> links) {
-    return links.stream().map(Link::toString).toList();
-  }
-
-  private static AppliedFault silence(FaultContext context, Cut fault)
+  /** Drops all packets. */
+  static Interruption drop(FaultContext context, List<Cut.Flow> flows)
       throws IOException, FaultUnavailable {
-    Silence silence = Silence.drop(context, fault.flows());
-    return ContainerFault.lasting(
-        fault,
-        names(links(fault)),
-        silence.means(),
-        () -> LinkCheck.all(context, links(fault), List.of(Response.SILENT), "silence"),
-        silence::end);
+    Optional<String> obstacle = context.links().filter().obstacle();
+    if (obstacle.isPresent()) {
+      throw new FaultUnavailable("this engine's kernel cannot drop packets: " + obstacle.get());
+    }
+    Object holder = new Object();
+    context.links().filter().hold(holder, flows);
+    return new Interruption(
+        "packet drop",
+        Response.SILENT,
+        "silence",
+        () -> {
+          context.links().filter().release(holder);
+          return "packets pass again";
+        });
   }
 
-  private static AppliedFault stall(FaultContext context, Cut fault) throws IOException {
-    Silence stall = Silence.stall(context, fault.flows());
-    return ContainerFault.lasting(
-        fault,
-        names(links(fault)),
-        stall.means(),
-        () ->
-            LinkCheck.all(
-                context,
-                links(fault),
-                List.of(Response.ACCEPTS_AND_SAYS_NOTHING),
-                "accepted, no answer"),
-        stall::end);
+  /** Holds all data back for an hour. None is lost, and connections are accepted. */
+  private static Interruption stall(FaultContext context, List<Cut.Flow> flows) throws IOException {
+    Toxics toxics = new Toxics(context.links(), context.uniqueName("stall"));
+    Toxics.Kind hold = (list, name, direction) -> list.latency(name, direction, HOUR_MILLIS);
+    for (Cut.Flow flow : flows) {
+      if (flow.requests()) {
+        toxics.add(flow.link(), ToxicDirection.UPSTREAM, hold);
+      }
+      if (flow.answers()) {
+        toxics.add(flow.link(), ToxicDirection.DOWNSTREAM, hold);
+      }
+    }
+    return new Interruption(
+        "toxic latency 1 h", Response.STALLS, "accepted, no answer", toxics::remove);
   }
 
-  private static AppliedFault refusal(FaultContext context, Cut fault)
+  private static Interruption refuse(FaultContext context, Cut fault)
       throws IOException, FaultUnavailable {
     if (fault.flows().stream().anyMatch(flow -> !flow.requests() || !flow.answers())) {
       throw new FaultUnavailable("a refusal always affects both directions");
     }
     Object holder = new Object();
-    context.links().refusals().hold(holder, links(fault));
-    return ContainerFault.lasting(
-        fault,
-        names(links(fault)),
+    context.links().refusals().hold(holder, fault.links());
+    return new Interruption(
         "disabled proxies",
-        () -> LinkCheck.all(context, links(fault), List.of(Response.REFUSES), "connection refused"),
+        Response.REFUSES,
+        "connection refused",
         () -> {
           context.links().refusals().release(holder);
           return "proxies enabled";

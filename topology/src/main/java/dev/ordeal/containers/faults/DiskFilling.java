@@ -1,13 +1,15 @@
 package dev.ordeal.containers.faults;
 
+import static dev.ordeal.environment.InjectedFault.effectIf;
+
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.FillDisk;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -38,12 +40,12 @@ final class DiskFilling {
     }
     // Checked at once, because an agent may free some of its own space soon.
     Optional<String> seen =
-        written.errors().contains("No space left on device")
-            ? Optional.of("a write of one more byte failed: No space left on device")
-            : Optional.empty();
-    return ContainerFault.lasting(
+        effectIf(
+            written.errors().contains("No space left on device"),
+            "a write of one more byte failed: No space left on device");
+    return InjectedFault.lasting(
+        context.world(),
         fault,
-        List.of(fault.node().value()),
         "ballast file",
         () -> seen,
         () -> {

@@ -1,8 +1,11 @@
 package dev.ordeal.containers.faults;
 
+import static dev.ordeal.environment.InjectedFault.effectIf;
+
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
@@ -43,9 +46,9 @@ final class DiskSlowing {
       throws IOException {
     NodeProcesses processes = new NodeProcesses(context.container(host));
     processes.control(CONTROL, Long.toString(fault.fsync().toMillis()));
-    return ContainerFault.lasting(
+    return InjectedFault.lasting(
+        context.world(),
         fault,
-        fault.targets(),
         "slowed fsync",
         () -> check(processes, fault.fsync().toMillis()),
         () -> {
@@ -60,8 +63,8 @@ final class DiskSlowing {
 
   private static Optional<String> check(NodeProcesses processes, long minimum) {
     String answer = processes.run("bash", "-c", CHECK).output().strip();
-    return !answer.isEmpty() && Long.parseLong(answer) >= minimum
-        ? Optional.of("a synced write took " + answer + " ms")
-        : Optional.empty();
+    return effectIf(
+        !answer.isEmpty() && Long.parseLong(answer) >= minimum,
+        "a synced write took " + answer + " ms");
   }
 }

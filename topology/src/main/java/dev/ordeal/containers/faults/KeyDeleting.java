@@ -2,10 +2,10 @@ package dev.ordeal.containers.faults;
 
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.NoFaultTarget;
 import dev.ordeal.environment.fault.DeleteKeys;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** Deletes keys directly at the store and not through a link. */
@@ -24,9 +24,9 @@ final class KeyDeleting {
     if (deleted == 0) {
       throw new NoFaultTarget("there is no key " + keys);
     }
-    return ContainerFault.momentary(
+    return InjectedFault.momentary(
+        context.world(),
         fault,
-        List.of(fault.keys().words()),
         "range delete",
         () -> Optional.of("the store has deleted " + deleted + " keys"),
         "for the agents to repair");

@@ -2,9 +2,9 @@ package dev.ordeal.containers.faults;
 
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.RevokeLease;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** Revokes the lease of a node directly at the store and not through a link. */
@@ -22,9 +22,8 @@ final class LeaseRevoking {
             .orElseThrow(() ->
                 new FaultUnavailable(fault.node() + " has no lease, or the store does not answer"));
     context.store().revoke(lease, LIMIT);
-    return ContainerFault.momentary(
+    return InjectedFault.momentary(context.world(),
         fault,
-        List.of(fault.node().value()),
         "lease revoke",
         () ->
             context.store().isRevoked(lease, LIMIT)

@@ -1,5 +1,6 @@
 package dev.ordeal.containers.faults;
 
+import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import java.io.IOException;
@@ -24,7 +25,7 @@ final class LinkCheck {
   /** How a connection attempt ended. */
   enum Response {
     ANSWERS,
-    ACCEPTS_AND_SAYS_NOTHING,
+    STALLS,
     REFUSES,
     SILENT
   }
@@ -34,9 +35,9 @@ final class LinkCheck {
 
   private LinkCheck() {}
 
-  /** Returns {@code words} when every one of {@code links} responds in an expected way. */
+  /** Returns {@code description} when every one of {@code links} responds as expected. */
   static Optional<String> all(
-      FaultContext context, List<Link> links, List<Response> expected, String words)
+      FaultContext context, List<Link> links, Response expected, String description)
       throws IOException {
     List<Future<Response>> responses = new ArrayList<>();
     try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -46,7 +47,7 @@ final class LinkCheck {
     }
     for (Future<Response> response : responses) {
       try {
-        if (!expected.contains(response.get())) {
+        if (response.get() != expected) {
           return Optional.empty();
         }
       } catch (ExecutionException e) {
@@ -56,18 +57,19 @@ final class LinkCheck {
         throw new IOException(e);
       }
     }
-    return Optional.of(words + " on " + links.size() + (links.size() == 1 ? " link" : " links"));
+    return Optional.of(
+        description + " on " + links.size() + (links.size() == 1 ? " link" : " links"));
   }
 
   static Response response(FaultContext context, Link link) throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(context.links().listen(link).socketAddress(), CONNECT_MILLIS);
       socket.setSoTimeout(ANSWER_MILLIS);
-      socket.getOutputStream().write(request(link));
+      socket.getOutputStream().write(request(context, link));
       try {
         return socket.getInputStream().read() < 0 ? Response.REFUSES : Response.ANSWERS;
       } catch (SocketTimeoutException e) {
-        return Response.ACCEPTS_AND_SAYS_NOTHING;
+        return Response.STALLS;
       }
     } catch (SocketTimeoutException e) {
       return Response.SILENT;
@@ -82,7 +84,7 @@ final class LinkCheck {
       socket.connect(context.links().listen(link).socketAddress(), limitMillis);
       socket.setSoTimeout(limitMillis);
       long begin = System.nanoTime();
-      socket.getOutputStream().write(request(link));
+      socket.getOutputStream().write(request(context, link));
       List<Integer> pieces = new ArrayList<>();
       byte[] buffer = new byte[65536];
       long end = begin;
@@ -109,13 +111,13 @@ final class LinkCheck {
   }
 
   /** A request that the server behind the link answers at once. */
-  private static byte[] request(Link link) {
-    return switch (link.port()) {
-      case ServicePorts.POSTGRESQL, ServicePorts.PROXY_PRIMARY, ServicePorts.PROXY_REPLICAS ->
-          startupMessage();
-      case ServicePorts.REST -> get("/patroni");
-      default -> get("/version");
-    };
+  private static byte[] request(FaultContext context, Link link) {
+    if (ServicePorts.carriesSql(link.port())) {
+      return startupMessage();
+    }
+    return link.port() == ServicePorts.REST
+        ? get("/patroni")
+        : ContainerStore.of(context.plan().store().kind()).ping();
   }
 
   private static byte[] get(String path) {

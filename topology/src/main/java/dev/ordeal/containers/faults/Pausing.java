@@ -1,15 +1,17 @@
 package dev.ordeal.containers.faults;
 
+import static dev.ordeal.environment.InjectedFault.effectIf;
+
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.Pause;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,57 +26,55 @@ final class Pausing {
 
   static AppliedFault apply(FaultContext context, Pause fault)
       throws IOException, FaultUnavailable {
-    List<String> targets = List.of(fault.component().toString());
+    NodeName host = fault.component().host();
     return switch (fault.component()) {
-      case Component.Node(NodeName host) -> container(context, fault, host);
-      case Component.StoreMember(NodeName host) -> container(context, fault, host);
-      case Component.Proxy(NodeName host) -> container(context, fault, host);
-      case Component.Agent(NodeName host) -> {
+      case Component.Node _, Component.StoreMember _, Component.Proxy _ ->
+          container(context, fault, host);
+      case Component.Agent _ -> {
         Processes processes = context.processes(host);
         String pid = processes.agent();
         processes.signal("STOP", pid);
-        yield ContainerFault.lasting(
+        yield InjectedFault.lasting(
+            context.world(),
             fault,
-            targets,
             "SIGSTOP",
             () -> silent(context.probes().agent(host, PROBE_LIMIT).reach(), processes, pid),
             () -> resume(processes, pid));
       }
-      case Component.Server(NodeName host) -> {
+      case Component.Server _ -> {
         Processes processes = context.processes(host);
         processes.server();
         processes.signalServer("STOP");
-        yield ContainerFault.lasting(
+        yield InjectedFault.lasting(
+            context.world(),
             fault,
-            targets,
             "SIGSTOP to the postmaster and all its children",
             () ->
-                silent(
-                    context.probes().server(host, PROBE_LIMIT).reach(),
+                effectIf(
+                    context.probes().server(host, PROBE_LIMIT).reach() == Reach.SILENT,
                     "the server does not answer"),
             () -> resumeServer(processes));
       }
-      case Component.Postmaster(NodeName host) -> {
+      case Component.Postmaster _ -> {
         Processes processes = context.processes(host);
-        String pid = processes.server();
-        processes.signal("STOP", pid);
-        yield ContainerFault.lasting(
-            fault,
-            targets,
-            "SIGSTOP to the postmaster alone",
-            () -> stopped(processes, pid),
-            () -> resume(processes, pid));
+        yield process(
+            context, fault, "SIGSTOP to the postmaster alone", processes, processes.server());
       }
-      case Component.Guardian(NodeName host) -> {
+      case Component.Guardian _ -> {
         Processes processes = context.processes(host);
-        String pid = processes.guardian();
-        processes.signal("STOP", pid);
-        yield ContainerFault.lasting(
-            fault, targets, "SIGSTOP", () -> stopped(processes, pid), () -> resume(processes, pid));
+        yield process(context, fault, "SIGSTOP", processes, processes.guardian());
       }
-      case Component.Backend(NodeName host) ->
+      case Component.Backend _ ->
           throw new FaultUnavailable("a client backend cannot be paused alone: " + host);
     };
+  }
+
+  private static AppliedFault process(
+      FaultContext context, Pause fault, String means, Processes processes, String pid)
+      throws IOException {
+    processes.signal("STOP", pid);
+    return InjectedFault.lasting(
+        context.world(), fault, means, () -> stopped(processes, pid), () -> resume(processes, pid));
   }
 
   /**
@@ -85,7 +85,7 @@ final class Pausing {
       throws IOException {
     return reach == Reach.REFUSED && processes.runs(pid)
         ? stopped(processes, pid)
-        : silent(reach, "the agent does not answer");
+        : effectIf(reach == Reach.SILENT, "the agent does not answer");
   }
 
   /**
@@ -95,13 +95,7 @@ final class Pausing {
     if (!processes.runs(pid)) {
       return Optional.of("process " + pid + " has been replaced");
     }
-    return processes.state(pid).equals("T")
-        ? Optional.of("process " + pid + " is stopped")
-        : Optional.empty();
-  }
-
-  private static Optional<String> silent(Reach reach, String words) {
-    return reach == Reach.SILENT ? Optional.of(words) : Optional.empty();
+    return effectIf(processes.state(pid).equals("T"), "process " + pid + " is stopped");
   }
 
   /** A process that was killed meanwhile, even during this call, needs no SIGCONT. */
@@ -133,9 +127,9 @@ final class Pausing {
   private static AppliedFault container(FaultContext context, Pause fault, NodeName host) {
     MemberContainer container = context.container(host);
     container.pause();
-    return ContainerFault.lasting(
+    return InjectedFault.lasting(
+        context.world(),
         fault,
-        List.of(host.value()),
         "freezer",
         () ->
             container.status().equals("paused")

@@ -5,6 +5,7 @@ import dev.ordeal.containers.faults.LinkCheck.Response;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.PowerOff;
@@ -27,7 +28,7 @@ final class PoweringOff {
             .filter(link -> link.source().equals(node) || link.destination().equals(node))
             .map(link -> new Cut.Flow(link, true, true))
             .toList();
-    Silence silence = Silence.drop(context, flows);
+    Cutting.Interruption silence = Cutting.drop(context, flows);
     MemberLifecycle life = MemberLifecycle.of(context, fault.node());
     NetworkPlug plug = context.plug().apply(fault.node());
     try {
@@ -35,23 +36,22 @@ final class PoweringOff {
       life.kill();
     } catch (DockerException | EnvironmentFailed | IOException e) {
       plug.insert();
-      silence.end();
+      silence.end().heal();
       throw e;
     }
     List<Link> towards =
         flows.stream().map(Cut.Flow::link).filter(link -> link.destination().equals(node)).toList();
-    return ContainerFault.lasting(
+    return InjectedFault.lasting(
+        context.world(),
         fault,
-        List.of(node),
         silence.means() + ", then SIGKILL",
         () ->
             life.container().status().equals("exited")
-                ? LinkCheck.all(
-                    context, towards, List.of(Response.SILENT), "container killed, no answer")
+                ? LinkCheck.all(context, towards, Response.SILENT, "container killed, no answer")
                 : Optional.empty(),
         () -> {
           plug.insert();
-          return life.start() + "; " + silence.end();
+          return life.start() + "; " + silence.end().heal();
         });
   }
 }

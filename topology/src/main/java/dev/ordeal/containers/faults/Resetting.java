@@ -1,8 +1,11 @@
 package dev.ordeal.containers.faults;
 
+import static dev.ordeal.environment.InjectedFault.effectIf;
+
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.links.Toxics;
 import dev.ordeal.environment.AppliedFault;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Reset;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
@@ -44,12 +47,8 @@ final class Resetting {
         seen = resetByToxics(context, fault.links(), testConnection);
       }
       Optional<String> effect = seen.map(outcome -> outcome + " on " + first);
-      return ContainerFault.momentary(
-          fault,
-          Cutting.names(fault.links()),
-          means,
-          () -> effect,
-          "nothing to heal: new connections work");
+      return InjectedFault.momentary(
+          context.world(), fault, means, () -> effect, "nothing to heal: new connections work");
     }
   }
 
@@ -93,9 +92,7 @@ final class Resetting {
       throws IOException {
     try {
       testConnection.setSoTimeout((int) limit.toMillis());
-      return testConnection.getInputStream().read() < 0
-          ? Optional.of("an open connection was closed")
-          : Optional.empty();
+      return effectIf(testConnection.getInputStream().read() < 0, "an open connection was closed");
     } catch (SocketTimeoutException e) {
       return Optional.empty();
     } catch (SocketException e) {

@@ -3,6 +3,7 @@ package dev.ordeal.containers.faults;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.Restart;
 import dev.ordeal.world.DurationText;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class Restarting {
       throw new FaultUnavailable(
           "the agent decides when its server starts; restart-server asks it for a restart");
     }
-    AppliedFault stopped = Stopping.of(context, fault, fault.component());
+    AppliedFault stopped = Stopping.apply(context, fault);
     Optional<String> seen = stopped.observeEffect(Duration.ofSeconds(1));
     context
         .world()
@@ -30,9 +31,9 @@ final class Restarting {
               context.world().sleep(fault.down());
               stopped.heal();
             });
-    return ContainerFault.passing(
+    return new InjectedFault(
+        context.world(),
         fault,
-        stopped.targets(),
         "SIGTERM, a start after " + DurationText.of(fault.down()),
         () -> seen,
         stopped::heal,

@@ -1,12 +1,12 @@
 package dev.ordeal.containers.faults;
 
 import dev.ordeal.environment.AppliedFault;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.PromoteServer;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** Promotes a server by {@code pg_promote()}, without its agent. */
@@ -21,9 +21,9 @@ final class ServerPromoting {
     SuperuserSession.query(context, fault.node(), "select pg_promote(false)");
     // Remembered, because the agent may have demoted the server before the check.
     boolean promoted = leavesRecovery(context, fault);
-    return ContainerFault.momentary(
+    return InjectedFault.momentary(
+        context.world(),
         fault,
-        List.of(fault.node().value()),
         "pg_promote()",
         () ->
             promoted || isPrimary(context, fault)

@@ -1,6 +1,9 @@
 package dev.ordeal.containers.faults;
 
+import static dev.ordeal.environment.InjectedFault.effectIf;
+
 import dev.ordeal.containers.store.ContainerStore.Fsyncs;
+import dev.ordeal.environment.InjectedFault;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -8,7 +11,7 @@ import java.util.Optional;
  * Checks a store member's own statistics for slow fsync calls. It considers only the calls since
  * the previous check, because over a longer time fast calls would hide a slow one.
  */
-final class SlowFsyncs implements ContainerFault.Check {
+final class SlowFsyncs implements InjectedFault.Check {
   private final Statistics statistics;
   private final long minimumMillis;
   private Fsyncs before;
@@ -30,8 +33,8 @@ final class SlowFsyncs implements ContainerFault.Check {
     double calls = now.calls() - before.calls();
     long millis = Math.round((now.seconds() - before.seconds()) * 1000 / calls);
     before = now;
-    return calls > 0 && millis >= minimumMillis
-        ? Optional.of("the store waited " + millis + " ms for an fsync of its log")
-        : Optional.empty();
+    return effectIf(
+        calls > 0 && millis >= minimumMillis,
+        "the store waited " + millis + " ms for an fsync of its log");
   }
 }

@@ -3,13 +3,12 @@ package dev.ordeal.containers.faults;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.Fault;
-import dev.ordeal.environment.fault.Stop;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 
 /** Stops a component cleanly: a container or an agent by SIGTERM, a server by a fast shutdown. */
 final class Stopping {
@@ -17,48 +16,43 @@ final class Stopping {
 
   private Stopping() {}
 
-  static AppliedFault apply(FaultContext context, Stop fault) throws IOException, FaultUnavailable {
-    return of(context, fault, fault.component());
-  }
-
-  /** Stops {@code component}; healing starts it again. */
-  static AppliedFault of(FaultContext context, Fault fault, Component component)
+  /** Stops the component; healing starts it again. */
+  static AppliedFault apply(FaultContext context, Fault.OnComponent fault)
       throws IOException, FaultUnavailable {
-    List<String> targets = List.of(component.toString());
-    return switch (component) {
-      case Component.Node(NodeName host) -> container(context, fault, host);
-      case Component.StoreMember(NodeName host) -> container(context, fault, host);
-      case Component.Proxy(NodeName host) -> container(context, fault, host);
-      case Component.Agent(NodeName host) -> {
+    NodeName host = fault.component().host();
+    return switch (fault.component()) {
+      case Component.Node _, Component.StoreMember _, Component.Proxy _ ->
+          container(context, fault, host);
+      case Component.Agent _ -> {
         Processes processes = context.processes(host);
         String pid = processes.agent();
         processes.signal("TERM", pid);
         awaitEnd(context, processes, pid);
-        yield ContainerFault.lasting(
+        yield InjectedFault.lasting(
+            context.world(),
             fault,
-            targets,
             "SIGTERM",
             () -> Killing.gone(processes, pid),
-            Killing.agentStarter(processes));
+            processes::startAgent);
       }
-      case Component.Server(NodeName host) -> {
+      case Component.Server _ -> {
         Processes processes = context.processes(host);
         String pid = processes.server();
         processes.stopServer();
         awaitEnd(context, processes, pid);
-        yield ContainerFault.momentary(
+        yield InjectedFault.momentary(
+            context.world(),
             fault,
-            targets,
             "fast shutdown",
             () -> Killing.gone(processes, pid),
             "the agent starts the server");
       }
-      case Component.Postmaster(NodeName host) ->
+      case Component.Postmaster _ ->
           throw new FaultUnavailable("the postmaster alone can only be paused: " + host);
-      case Component.Guardian(NodeName host) ->
+      case Component.Guardian _ ->
           throw new FaultUnavailable(
               "a guardian cannot be stopped, only killed or paused: " + host);
-      case Component.Backend(NodeName host) ->
+      case Component.Backend _ ->
           throw new FaultUnavailable("a client backend cannot be stopped, only killed: " + host);
     };
   }
@@ -77,11 +71,7 @@ final class Stopping {
   private static AppliedFault container(FaultContext context, Fault fault, NodeName host) {
     MemberLifecycle life = MemberLifecycle.of(context, host);
     life.stop(STOP_LIMIT);
-    return ContainerFault.lasting(
-        fault,
-        List.of(host.value()),
-        "SIGTERM",
-        () -> Killing.exited(life.container()),
-        life::start);
+    return InjectedFault.lasting(
+        context.world(), fault, "SIGTERM", () -> Killing.exited(life.container()), life::start);
   }
 }

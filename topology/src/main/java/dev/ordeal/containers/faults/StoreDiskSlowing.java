@@ -5,6 +5,7 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
@@ -35,9 +36,9 @@ final class StoreDiskSlowing {
     String address = context.addresses().of(host);
     var check = new SlowFsyncs(() -> store.fsyncs(address, context.plan().security()), millis);
     control(member, store.user(), millis);
-    return ContainerFault.lasting(
+    return InjectedFault.lasting(
+        context.world(),
         fault,
-        fault.targets(),
         "slowed fsync",
         check,
         () -> {

@@ -29,6 +29,9 @@ public interface ContainerStore {
   /** The operating system user that runs the server in Ordeal's image. */
   String user();
 
+  /** A request that a member answers at once on each of its ports; it shows the state of a link. */
+  byte[] ping();
+
   /**
    * Queries the member at {@code address} for the time that it has spent in fsync.
    *

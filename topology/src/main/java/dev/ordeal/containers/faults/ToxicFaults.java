@@ -1,0 +1,121 @@
+package dev.ordeal.containers.faults;
+
+import static dev.ordeal.environment.InjectedFault.effectIf;
+
+import dev.ordeal.containers.links.Toxics;
+import dev.ordeal.environment.AppliedFault;
+import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.InjectedFault;
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.fault.Fault;
+import dev.ordeal.environment.fault.Slice;
+import dev.ordeal.environment.fault.Slow;
+import dev.ordeal.environment.fault.Throttle;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The faults that add one of Toxiproxy's toxics to both directions of links. */
+final class ToxicFaults {
+  private ToxicFaults() {}
+
+  static AppliedFault slow(FaultContext context, Slow fault) throws IOException {
+    Toxics.Kind latency =
+        (list, name, direction) ->
+            list.latency(name, direction, fault.latency().toMillis())
+                .setJitter(fault.jitter().toMillis());
+    return apply(context, fault, "toxic latency", latency, () -> check(context, fault));
+  }
+
+  static AppliedFault slice(FaultContext context, Slice fault) throws IOException {
+    Toxics.Kind slicer =
+        (list, name, direction) ->
+            list.slicer(name, direction, fault.averageBytes(), fault.pause().toNanos() / 1000)
+                .setSizeVariation(fault.averageBytes() / 2);
+    return apply(context, fault, "toxic slicer", slicer, () -> check(context, fault));
+  }
+
+  static AppliedFault throttle(FaultContext context, Throttle fault)
+      throws IOException, FaultUnavailable {
+    if (fault.bytesPerSecond() < Throttle.LEAST) {
+      throw new FaultUnavailable("Toxiproxy's lowest rate is 1 kB/s");
+    }
+    long rate = fault.bytesPerSecond() / Throttle.LEAST;
+    Toxics.Kind bandwidth = (list, name, direction) -> list.bandwidth(name, direction, rate);
+    return apply(context, fault, "toxic bandwidth", bandwidth, () -> check(context, fault));
+  }
+
+  /** The effect is confirmed by {@code check} on one link, and by Toxiproxy's list on all. */
+  private static AppliedFault apply(
+      FaultContext context,
+      Fault.OnLinks fault,
+      String means,
+      Toxics.Kind kind,
+      InjectedFault.Check check)
+      throws IOException {
+    Toxics toxics = new Toxics(context.links(), context.uniqueName(fault.yamlName()));
+    for (Link link : fault.links()) {
+      toxics.addBoth(link, kind);
+    }
+    InjectedFault.Check confirmed =
+        () -> {
+          Optional<String> observed = check.run();
+          return toxics.listed().flatMap(listed -> observed.map(effect -> effect + "; " + listed));
+        };
+    return InjectedFault.lasting(context.world(), fault, means, confirmed, toxics::remove);
+  }
+
+  /** A request and its answer take twice the latency, less twice the jitter at most. */
+  private static Optional<String> check(FaultContext context, Slow fault) throws IOException {
+    Duration minimum = fault.latency().minus(fault.jitter()).multipliedBy(2);
+    int limit = (int) fault.latency().plus(fault.jitter()).multipliedBy(2).toMillis() + 2000;
+    Link link = fault.links().getFirst();
+    LinkCheck.Reply reply = LinkCheck.reply(context, link, limit);
+    long millis = reply.nanos() / 1_000_000;
+    return effectIf(
+        !reply.pieces().isEmpty() && millis >= Math.max(1, minimum.toMillis()),
+        "an answer took " + millis + " ms on " + link);
+  }
+
+  private static Optional<String> check(FaultContext context, Slice fault) throws IOException {
+    Link link = fault.links().getFirst();
+    LinkCheck.Reply reply = LinkCheck.reply(context, link, 5000);
+    int bytes = reply.pieces().stream().mapToInt(Integer::intValue).sum();
+    if (bytes > 0 && bytes <= fault.averageBytes()) {
+      return Optional.of("an answer on " + link + " is too short to be sliced");
+    }
+    return effectIf(
+        reply.pieces().size() > 1,
+        bytes + " bytes arrived in " + reply.pieces().size() + " pieces on " + link);
+  }
+
+  /**
+   * Reads half a second's worth of data through a link to a server; other links carry too little to
+   * measure.
+   */
+  private static Optional<String> check(FaultContext context, Throttle fault) throws IOException {
+    Optional<Link> server =
+        fault.links().stream().filter(link -> ServicePorts.carriesSql(link.port())).findFirst();
+    if (server.isEmpty()) {
+      LinkCheck.Reply reply = LinkCheck.reply(context, fault.links().getFirst(), 5000);
+      return reply.pieces().isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              "an answer came on %s, which carries too little to measure"
+                  .formatted(fault.links().getFirst()));
+    }
+    long bytes = Math.min(fault.bytesPerSecond() / 2, 2_000_000);
+    Link link = server.get();
+    long begin = System.nanoTime();
+    SuperuserSession.query(
+        context,
+        context.links().listen(link),
+        "select repeat('x', " + bytes + ")",
+        Duration.ofSeconds(5));
+    double seconds = (System.nanoTime() - begin) / 1e9;
+    return effectIf(
+        bytes / seconds <= fault.bytesPerSecond(),
+        "%d bytes took %.2f s on %s".formatted(bytes, seconds, link));
+  }
+}
