@@ -1,0 +1,106 @@
+package dev.ordeal.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The kind of store, the route, the images and the security come from the plan; none is assumed. */
+@AnalyzeClasses(packages = "dev.ordeal", importOptions = ImportOption.DoNotIncludeTests.class)
+class CompositionTest {
+  private static final List<String> MODULES =
+      List.of("topology/world", "reference-agent", "reports", "topology", "scenarios");
+
+  /** The classes that choose an adapter for the kind of store. */
+  private static final String CHOOSERS = "ContainerStore|SimulatedStore|DcsSections";
+
+  /** The word, except in the released member names etcd1 and etcd2; etcd3 is a section too. */
+  private static final Pattern ETCD = Pattern.compile("(?i)etcd(?![12]\\b)");
+
+  /** Other files that may name etcd. */
+  private static final Set<String> MAY_NAME_ETCD =
+      Set.of(
+          // Declares the kinds.
+          "StoreKind",
+          // The released YAML keys compose.ports.etcd and compose.ports.etcd-peers.
+          "ComposeForm",
+          // The names of sections in the user's patroni.yml.
+          "PatroniKeys",
+          // Recognizes the kind of store in the user's Compose file.
+          "ServiceKind",
+// The member name etcd3 in sample evidence.
+"EvidenceBuilder");
+
+  @ArchTest
+  static final ArchRule only_the_choosers_use_an_adapter =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("..etcd..")
+          .and()
+          .haveNameNotMatching(".*\\.(" + CHOOSERS + ")(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("..etcd..")
+          .because("this covers jetcd too; everything else uses the interface of its world");
+
+  @ArchTest
+  static final ArchRule nothing_assumes_one_proxy =
+      noClasses()
+          .should()
+          .callMethod(EnvironmentPlan.class, "proxy")
+          .because("a route has any number of proxies: use EnvironmentPlan.route()");
+
+  @Test
+  void etcd_is_named_only_in_its_adapters_and_where_the_kind_is_chosen() throws IOException {
+    SortedSet<String> found = sourcesOutsideAdaptersWith(ETCD);
+    found.removeIf(name -> name.matches(CHOOSERS));
+    assertThat(found).as("write \"store\", or ask the plan's StoreKind").containsExactlyInAnyOrderElementsOf(MAY_NAME_ETCD);
+  }
+
+  /** The agent reads its security settings from its own configuration, not from a plan. */
+  @Test
+  void the_scheme_of_urls_comes_from_the_plan() throws IOException {
+    assertThat(sourcesWith(Pattern.compile("\"[^\"\\n]*http://(?!www\\.w3\\.org)"), file -> !file.startsWith("dev/ordeal/agent/")))
+        .containsExactly("ConnectionSecurity");
+  }
+
+  @Test
+  void the_system_properties_of_images_are_read_in_one_place() throws IOException {
+    assertThat(sourcesWith(Pattern.compile("\"ordeal\\.image\\."), _ -> true)).containsExactly("Images");
+  }
+
+  private static SortedSet<String> sourcesOutsideAdaptersWith(Pattern pattern) throws IOException {
+    return sourcesWith(pattern, file -> !file.contains("/etcd/"));
+  }
+
+  /** The class names of the main sources that contain {@code pattern}. */
+  private static SortedSet<String> sourcesWith(Pattern pattern, Predicate<String> included) throws IOException {
+    SortedSet<String> found = new TreeSet<>();
+    for (String module : MODULES) {
+      Path root = Path.of(System.getProperty("ordeal.home"), module, "src/main/java");
+      try (Stream<Path> files = Files.walk(root)) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          if (included.test(root.relativize(file).toString()) && pattern.matcher(Files.readString(file)).find()) {
+            found.add(file.getFileName().toString().replace(".java", ""));
+          }
+        }
+      }
+    }
+    return found;
+  }
+}
