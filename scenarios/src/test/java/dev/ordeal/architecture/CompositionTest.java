@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The kind of store, the route, the images and the security come from the plan; none is assumed. */
+/**
+ * The kind of store, the route, the images and the security come from the plan; none is assumed.
+ */
 @AnalyzeClasses(packages = "dev.ordeal", importOptions = ImportOption.DoNotIncludeTests.class)
 class CompositionTest {
   private static final List<String> MODULES =
@@ -43,8 +45,8 @@ class CompositionTest {
           "PatroniKeys",
           // Recognizes the kind of store in the user's Compose file.
           "ServiceKind",
-// The member name etcd3 in sample evidence.
-"EvidenceBuilder");
+          // The member name etcd3 in sample evidence.
+          "EvidenceBuilder");
 
   @ArchTest
   static final ArchRule only_the_choosers_use_an_adapter =
@@ -69,19 +71,25 @@ class CompositionTest {
   void etcd_is_named_only_in_its_adapters_and_where_the_kind_is_chosen() throws IOException {
     SortedSet<String> found = sourcesOutsideAdaptersWith(ETCD);
     found.removeIf(name -> name.matches(CHOOSERS));
-    assertThat(found).as("write \"store\", or ask the plan's StoreKind").containsExactlyInAnyOrderElementsOf(MAY_NAME_ETCD);
+    assertThat(found)
+        .as("write \"store\", or ask the plan's StoreKind")
+        .containsExactlyInAnyOrderElementsOf(MAY_NAME_ETCD);
   }
 
   /** The agent reads its security settings from its own configuration, not from a plan. */
   @Test
   void the_scheme_of_urls_comes_from_the_plan() throws IOException {
-    assertThat(sourcesWith(Pattern.compile("\"[^\"\\n]*http://(?!www\\.w3\\.org)"), file -> !file.startsWith("dev/ordeal/agent/")))
+    assertThat(
+            sourcesWith(
+                Pattern.compile("\"[^\"\\n]*http://(?!www\\.w3\\.org)"),
+                file -> !file.startsWith("dev/ordeal/agent/")))
         .containsExactly("ConnectionSecurity");
   }
 
   @Test
   void the_system_properties_of_images_are_read_in_one_place() throws IOException {
-    assertThat(sourcesWith(Pattern.compile("\"ordeal\\.image\\."), _ -> true)).containsExactly("Images");
+    assertThat(sourcesWith(Pattern.compile("\"ordeal\\.image\\."), _ -> true))
+        .containsExactly("Images");
   }
 
   private static SortedSet<String> sourcesOutsideAdaptersWith(Pattern pattern) throws IOException {
@@ -89,13 +97,15 @@ class CompositionTest {
   }
 
   /** The class names of the main sources that contain {@code pattern}. */
-  private static SortedSet<String> sourcesWith(Pattern pattern, Predicate<String> included) throws IOException {
+  private static SortedSet<String> sourcesWith(Pattern pattern, Predicate<String> included)
+      throws IOException {
     SortedSet<String> found = new TreeSet<>();
     for (String module : MODULES) {
       Path root = Path.of(System.getProperty("ordeal.home"), module, "src/main/java");
       try (Stream<Path> files = Files.walk(root)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          if (included.test(root.relativize(file).toString()) && pattern.matcher(Files.readString(file)).find()) {
+          if (included.test(root.relativize(file).toString())
+              && pattern.matcher(Files.readString(file)).find()) {
             found.add(file.getFileName().toString().replace(".java", ""));
           }
         }

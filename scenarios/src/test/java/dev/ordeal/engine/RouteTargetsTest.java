@@ -1,7 +1,5 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.workload.MemoryRecorder;
-import dev.ordeal.language.StepAction.Part;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,9 +8,11 @@ import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.language.StepAction.Part;
 import dev.ordeal.language.Target;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.SimulatedEnvironment;
+import dev.ordeal.workload.MemoryRecorder;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.World;
@@ -28,7 +28,10 @@ class RouteTargetsTest {
 
   @Test
   void every_proxy_of_the_route_is_a_target() {
-    SimulatedWorld.run(1, SimulationLimits.USUAL, world -> {
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
           TargetResolver targets = targets(world, "east", "west");
           assertThat(targets.members(PROXY)).containsExactly("east", "west");
           assertThat(targets.components(Part.WHOLE, new Target.Named("west")))
@@ -38,7 +41,10 @@ class RouteTargetsTest {
 
   @Test
   void without_a_proxy_the_target_matches_nothing() {
-    SimulatedWorld.run(1, SimulationLimits.USUAL, world -> {
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
           TargetResolver targets = targets(world);
           assertThatThrownBy(() -> targets.members(PROXY)).isInstanceOf(UnresolvedTarget.class);
         });
@@ -46,7 +52,9 @@ class RouteTargetsTest {
 
   private static TargetResolver targets(World world, String... proxies) {
     List<ProxyPlan> route =
-        Stream.of(proxies).map(name -> read("proxy: { name: " + name + " }").route().proxies().getFirst()).toList();
+        Stream.of(proxies)
+            .map(name -> read("proxy: { name: " + name + " }").route().proxies().getFirst())
+            .toList();
     EnvironmentPlan plan = read("nodes: 3").withRoute(ClientRoute.through(route));
     var environment = new SimulatedEnvironment(plan, world, Set.of());
     var run = RunContext.of(world, environment, new MemoryRecorder(world), List.of());

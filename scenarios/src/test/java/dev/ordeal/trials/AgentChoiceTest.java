@@ -66,7 +66,7 @@ class AgentChoiceTest {
     assertThat(problems.inOrder())
         .singleElement()
         .asString()
-        .contains("Patroni refuses a ttl of less than 20s");
+        .contains("Patroni does not accept a ttl of less than 20s");
   }
 
   @Test

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 /**
  * Something that not every engine can do, and that a part of Ordeal needs.
  *
- * @param name what it is, in a few words
+ * @param name a short description
  * @param obstacle why this engine cannot do it; empty if it can
  * @param without what does not work then
  */
@@ -79,9 +79,9 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
               "fill-disk"));
       found.add(
           new EngineAbility(
-              "slow etcd's disk",
+              "slow the store's disk",
               attempt(() -> answer(store, "timeout 5 fsync-gate /dev/null sync /dev/shm")),
-              "slow-disk of a member of etcd"));
+              "slow-disk of a store member"));
       found.add(new EngineAbility("skew clocks", attempt(() -> answer(node, SKEWED)), "skew"));
       found.addAll(limits(engine.client().infoCmd().exec()));
       return found;
@@ -103,7 +103,7 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
     String without = "limits of a compose project's services";
     return List.of(
         limit("limit memory", engine.getMemoryLimit(), without),
-        limit("limit processor time", engine.getCpuCfsQuota(), without));
+        limit("limit CPU time", engine.getCpuCfsQuota(), without));
   }
 
   private static EngineAbility limit(String name, Boolean there, String without) {
@@ -111,7 +111,7 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
         name,
         Boolean.TRUE.equals(there)
             ? Optional.empty()
-            : Optional.of("the engine has no control group for it"),
+            : Optional.of("the container engine has no cgroup controller for it"),
         without);
   }
 
@@ -151,7 +151,9 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
     member.pause();
     String status = member.status();
     member.resume();
-    return status.equals("paused") ? Optional.empty() : Optional.of("it stays " + status);
+    return status.equals("paused")
+        ? Optional.empty()
+        : Optional.of("the container stays " + status);
   }
 
   /** Empty if the command succeeds, else its answer. */

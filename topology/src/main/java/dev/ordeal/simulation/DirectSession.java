@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The judge's persistent session to one server, reopened on demand. */
+/** The probes' persistent session to one server, reopened on demand. */
 final class DirectSession {
   private final SimulatedCluster cluster;
   private final Link link;

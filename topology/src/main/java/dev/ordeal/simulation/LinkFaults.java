@@ -21,7 +21,8 @@ final class LinkFaults {
   static AppliedFault cut(SimulatedCluster cluster, Cut fault) throws FaultUnavailable {
     boolean oneWay = fault.flows().stream().anyMatch(flow -> !flow.requests() || !flow.answers());
     if (fault.manner() == Cut.Manner.REFUSAL && oneWay) {
-      throw new FaultUnavailable("a refusal always affects both directions");
+      throw new FaultUnavailable(
+          "a one-way cut by refusal is not supported; cut both directions, or use `by: silence`");
     }
     Network network = cluster.network();
     network.cut(fault);

@@ -94,8 +94,8 @@ final class SimulatedCluster {
     return delays;
   }
 
-  long drawAgentStart() {
-    return delays.agentStart().draw(random);
+  long sampleAgentStart() {
+    return delays.agentStart().sample(random);
   }
 
   /** The planted mistakes. */
@@ -128,7 +128,7 @@ final class SimulatedCluster {
     return clients;
   }
 
-  /** The process of the judge's probes. */
+  /** The process of the probes. */
   OsProcess judge() {
     return judge;
   }

@@ -85,7 +85,7 @@ public final class SimulatedEnvironment implements Environment {
   @Override
   public void start() {
     if (closed || cluster.isPresent()) {
-      throw new IllegalStateException("an environment is started once");
+      throw new IllegalStateException("the environment was already started");
     }
     startNew();
   }
@@ -98,7 +98,7 @@ public final class SimulatedEnvironment implements Environment {
 
   private void startNew() {
     if (!(world instanceof SimulatedWorld simulated)) {
-      throw new EnvironmentFailed("a simulated environment runs in a simulated world only");
+      throw new EnvironmentFailed("a SimulatedEnvironment requires a SimulatedWorld");
     }
     SimulatedCluster started =
         new SimulatedCluster(plan, simulated, mistakes, delays.microseconds());
@@ -176,7 +176,7 @@ public final class SimulatedEnvironment implements Environment {
         Files.write(folder.resolve(log.getKey() + ".log"), log.getValue());
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the logs cannot be written", e);
+      throw new UncheckedIOException("could not write the logs to " + folder, e);
     }
   }
 
@@ -208,6 +208,6 @@ public final class SimulatedEnvironment implements Environment {
 
   /** The running cluster, for tests that need more than the environment's faults. */
   SimulatedCluster running() {
-    return cluster.orElseThrow(() -> new IllegalStateException("the environment does not run"));
+    return cluster.orElseThrow(() -> new IllegalStateException("the environment is not running"));
   }
 }

@@ -163,8 +163,7 @@ final class SimulatedFaults implements Faults {
   private static AppliedFault restart(SimulatedCluster cluster, Restart fault)
       throws FaultUnavailable {
     if (fault.component() instanceof Component.Server) {
-      throw new FaultUnavailable(
-          "the agent decides when its server starts; restart-server asks it for a restart");
+      throw new FaultUnavailable("cannot restart a server without its agent; use `restart-server`");
     }
     SimulatedPart part = SimulatedPart.of(cluster, fault.component());
     awaitStop(cluster, part);

@@ -92,7 +92,7 @@ final class SimulatedNode {
     cluster
         .world()
         .after(
-            cluster.drawAgentStart(),
+            cluster.sampleAgentStart(),
             () -> {
               if (startNumber == starts && up && !hasAgent()) {
                 createAgent();

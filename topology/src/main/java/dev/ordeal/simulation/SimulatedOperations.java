@@ -54,7 +54,9 @@ final class SimulatedOperations implements Operations {
       case Operation.Reinitialize(NodeName node) ->
           send("POST", node, "/reinitialize", json(Map.of("force", true)), limit);
       case Operation.ReplaceAgent _ ->
-          new Answer(0, "there is only one agent in simulation, the reference agent");
+          new Answer(
+              0,
+              "replace-agent is not supported in simulation, which runs only the reference agent");
       case Operation.Maintenance(boolean on) ->
           send(
               "PATCH",

@@ -98,7 +98,7 @@ record SimulatedPart(
     return new SimulatedPart(
         () -> presenceOf(!guardian.process().isDead(), guardian.process().isFrozen()),
         () -> guardian.process().die(),
-        atOnce(unsupported("a guardian is killed or paused, never stopped")),
+        atOnce(unsupported("a guardian cannot be stopped, only killed or paused")),
         Optional.empty(),
         guardian::freeze,
         guardian::thaw);

@@ -67,7 +67,7 @@ class WithoutPacketDropIT {
     var cut = new Cut(List.of(new Cut.Flow(link, true, true)), Cut.Manner.SILENCE);
     assertThatThrownBy(() -> started.environment.faults().apply(cut))
         .isInstanceOf(FaultUnavailable.class)
-        .hasMessage("this engine's kernel cannot drop packets: taken away");
+        .hasMessage("the container engine's kernel cannot drop packets: taken away");
   }
 
   @Test

@@ -46,8 +46,12 @@ final class ClientRouteTest {
 
   private static EnvironmentPlan through(NodeName... names) {
     List<ProxyPlan> proxies =
-        Stream.of(names).map(name -> Plans.read("proxy", "proxy: { name: " + name + " }").route().proxies().getFirst()).toList();
-    return Plans.read("route", "nodes: 2\nstore: { members: [store] }").withRoute(ClientRoute.through(proxies));
+        Stream.of(names)
+            .map(name ->
+                Plans.read("proxy", "proxy: { name: " + name + " }").route().proxies().getFirst())
+            .toList();
+    return Plans.read("route", "nodes: 2\nstore: { members: [store] }")
+        .withRoute(ClientRoute.through(proxies));
   }
 
   @Test
@@ -55,26 +59,46 @@ final class ClientRouteTest {
     assertThat(DIRECT.members()).map(NodeName::value).containsExactly("node1", "node2", "store");
     assertThat(DIRECT.writeLinks()).isEqualTo(TO_NODES);
     assertThat(DIRECT.readLinks()).isEqualTo(TO_NODES);
-    assertThat(LinkList.of(DIRECT)).map(Link::toString)
-        .containsExactly("link node1->node2:5432", "link node1->node2:8008", "link node1->store:2379",
-            "link node2->node1:5432", "link node2->node1:8008", "link node2->store:2379",
-            "link clients->node1:5432", "link clients->node2:5432");
+    assertThat(LinkList.of(DIRECT))
+        .map(Link::toString)
+        .containsExactly(
+            "link node1->node2:5432",
+            "link node1->node2:8008",
+            "link node1->store:2379",
+            "link node2->node1:5432",
+            "link node2->node1:8008",
+            "link node2->store:2379",
+            "link clients->node1:5432",
+            "link clients->node2:5432");
   }
 
   @Test
   void without_a_proxy_no_node_is_taken_for_the_primary() {
     assertThatThrownBy(() -> new Sessions.Entry.Primary().link(DIRECT))
-        .isInstanceOf(EnvironmentFailed.class).hasMessageContaining("without a proxy");
-    assertThat(new Sessions.Entry.Beside(new NodeName("node2")).link(DIRECT)).isEqualTo(TO_NODES.getLast());
+        .isInstanceOf(EnvironmentFailed.class)
+        .hasMessageContaining("without a proxy");
+    assertThat(new Sessions.Entry.Beside(new NodeName("node2")).link(DIRECT))
+        .isEqualTo(TO_NODES.getLast());
   }
 
   @Test
   void each_proxy_adds_its_own_links() {
-    assertThat(TWO.writeLinks()).map(Link::toString).containsExactly("link clients->east:5000", "link clients->west:5000");
-    assertThat(TWO.readLinks()).map(Link::toString).containsExactly("link clients->east:5001", "link clients->west:5001");
+    assertThat(TWO.writeLinks())
+        .map(Link::toString)
+        .containsExactly("link clients->east:5000", "link clients->west:5000");
+    assertThat(TWO.readLinks())
+        .map(Link::toString)
+        .containsExactly("link clients->east:5001", "link clients->west:5001");
     List<Link> expected = new ArrayList<>(LinkList.of(DIRECT));
     for (String proxy : List.of("east", "west")) {
-      expected.addAll(List.of(new Link(proxy, "node1", 5432), new Link(proxy, "node1", 8008), new Link(proxy, "node2", 5432), new Link(proxy, "node2", 8008), new Link(Link.CLIENTS, proxy, 5000), new Link(Link.CLIENTS, proxy, 5001)));
+      expected.addAll(
+          List.of(
+              new Link(proxy, "node1", 5432),
+              new Link(proxy, "node1", 8008),
+              new Link(proxy, "node2", 5432),
+              new Link(proxy, "node2", 8008),
+              new Link(Link.CLIENTS, proxy, 5000),
+              new Link(Link.CLIENTS, proxy, 5001)));
     }
     assertThat(LinkList.of(TWO)).containsExactlyInAnyOrderElementsOf(expected);
   }
@@ -84,7 +108,8 @@ final class ClientRouteTest {
     var addresses = new AddressPlan(Subnet.all().getFirst(), TWO);
     assertThat(TWO.members().stream().map(addresses::of)).hasSize(5).doesNotHaveDuplicates();
     assertThat(addresses.hostsOf(WEST)).containsOnlyKeys("node1", "node2");
-    assertThat(addresses.hostsOf(WEST).values()).doesNotContainAnyElementsOf(addresses.hostsOf(EAST).values());
+    assertThat(addresses.hostsOf(WEST).values())
+        .doesNotContainAnyElementsOf(addresses.hostsOf(EAST).values());
   }
 
   @Test
@@ -95,7 +120,9 @@ final class ClientRouteTest {
 
   @Test
   void a_fault_of_one_proxy_leaves_the_other_running() {
-    SimulationTestSupport.run(TWO, (world, environment) -> {
+    SimulationTestSupport.run(
+        TWO,
+        (world, environment) -> {
           Probes probes = environment.probes();
           assertThat(probes.proxy(WEST, SECOND).reach()).isEqualTo(Reach.ANSWERED);
           environment.faults().apply(new Kill(new Component.Proxy(WEST)));
@@ -108,10 +135,19 @@ final class ClientRouteTest {
   /** The targets of the proxy sensors that start for a running cluster. */
   private static List<String> proxySensors(EnvironmentPlan plan) {
     List<String> targets = new ArrayList<>();
-    SimulatedWorld.run(7, SimulationLimits.USUAL, world -> {
+    SimulatedWorld.run(
+        7,
+        SimulationLimits.USUAL,
+        world -> {
           var cluster = new SimulatedCluster(plan, world, new Mistakes(Set.of()), Delays.shipped());
           cluster.start();
-          var sensors = new Sensors(world, new ProxySensors(world, targets), new SimulatedProbes(() -> cluster), plan, SamplingIntervals.USUAL);
+          var sensors =
+              new Sensors(
+                  world,
+                  new ProxySensors(world, targets),
+                  new SimulatedProbes(() -> cluster),
+                  plan,
+                  SamplingIntervals.USUAL);
           sensors.start();
           world.sleep(SECOND);
           sensors.stop();

@@ -50,7 +50,7 @@ public final class HaproxyConfiguration {
     int unfilled = filled.indexOf("${");
     if (unfilled >= 0) {
       throw new IllegalArgumentException(
-          "the HAProxy template asks for an unknown name: "
+          "unknown placeholder in docker/haproxy.cfg.template: "
               + filled.substring(unfilled, filled.indexOf('}', unfilled) + 1));
     }
     return filled;

@@ -29,7 +29,7 @@ public final class Home {
       throw new EnvironmentFailed(
           "cannot read "
               + path
-              + "; the system property ordeal.home should be the path of the repository",
+              + "; set the system property ordeal.home to the path of the repository",
           e);
     }
   }

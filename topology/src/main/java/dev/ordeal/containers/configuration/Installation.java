@@ -36,8 +36,8 @@ final class Installation {
     URL known = Installation.class.getResource(KNOWN_FILE);
     if (known == null) {
       throw new EnvironmentFailed(
-          "runs need the artifact ordeal-images, which is not on the class path, or the repository,"
-              + " whose path the system property ordeal.home should be");
+          "could not find Ordeal's docker folder; add the artifact ordeal-images to the class path,"
+              + " or set the system property ordeal.home to the path of the repository");
     }
     try {
       var cache = new VersionedCache(CacheFolder.find());
@@ -50,7 +50,8 @@ final class Installation {
       }
       return cache.keep(Path.of(URI.create(known.toString())).resolve("../..").normalize());
     } catch (IOException | URISyntaxException e) {
-      throw new EnvironmentFailed("cannot unpack the files that runs need from " + known, e);
+      throw new EnvironmentFailed(
+          "could not unpack " + known + " to the cache folder (XDG_CACHE_HOME): " + e, e);
     }
   }
 }

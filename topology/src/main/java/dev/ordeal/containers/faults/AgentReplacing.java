@@ -26,12 +26,17 @@ public final class AgentReplacing {
    * @throws IOException when the old agent does not end
    */
   public void replace(NodeName node, AgentPlan.Kind by) throws IOException, FaultUnavailable {
-    context.requireOwnImages("replace their agent");
+    context.requireOwnImages("replace an agent");
     var processes = new NodeProcesses(context.container(node));
     String pid = processes.agent();
     String program = "/opt/ordeal/agents/" + Scalars.word(by) + "/agent";
     if (!processes.run("test", "-x", program).ok()) {
-      throw new FaultUnavailable("the image of " + node + " contains no other agent");
+      throw new FaultUnavailable(
+          "the image of "
+              + node
+              + " does not contain the "
+              + Scalars.word(by)
+              + " agent; use the image of the reference agent");
     }
     processes.signal("TERM", pid);
     Stopping.awaitEnd(context, processes, pid);

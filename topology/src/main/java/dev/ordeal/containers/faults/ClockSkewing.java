@@ -22,7 +22,9 @@ final class ClockSkewing {
   static AppliedFault apply(FaultContext context, Skew fault) throws IOException, FaultUnavailable {
     context.requireOwnImages("skew a clock");
     if (!context.plan().skewableClocks()) {
-      throw new FaultUnavailable("the nodes of this environment run without libfaketime");
+      throw new FaultUnavailable(
+          "cannot skew a clock: the nodes were started without libfaketime; use a scenario with"
+              + " `skew`");
     }
     NodeProcesses processes = new NodeProcesses(context.container(fault.node()));
     processes.control(CONTROL, offset(fault.offset()));

@@ -85,7 +85,7 @@ public final class ContainerFaults implements Faults {
       }
     }
     if (!problems.isEmpty()) {
-      throw new EnvironmentFailed("could not be healed: " + String.join("; ", problems));
+      throw new EnvironmentFailed("could not heal faults: " + String.join("; ", problems));
     }
   }
 }

@@ -48,7 +48,8 @@ final class Cutting {
       throws IOException, FaultUnavailable {
     Optional<String> obstacle = context.links().filter().obstacle();
     if (obstacle.isPresent()) {
-      throw new FaultUnavailable("this engine's kernel cannot drop packets: " + obstacle.get());
+      throw new FaultUnavailable(
+          "the container engine's kernel cannot drop packets: " + obstacle.get());
     }
     Object holder = new Object();
     context.links().filter().hold(holder, flows);
@@ -81,7 +82,8 @@ final class Cutting {
   private static Interruption refuse(FaultContext context, Cut fault)
       throws IOException, FaultUnavailable {
     if (fault.flows().stream().anyMatch(flow -> !flow.requests() || !flow.answers())) {
-      throw new FaultUnavailable("a refusal always affects both directions");
+      throw new FaultUnavailable(
+          "a one-way cut by refusal is not supported; cut both directions, or use `by: silence`");
     }
     Object holder = new Object();
     context.links().refusals().hold(holder, fault.links());

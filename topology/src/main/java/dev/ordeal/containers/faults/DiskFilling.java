@@ -36,7 +36,10 @@ final class DiskFilling {
         toxiproxy.exec(
             "root", LIMIT, "bash", "-c", FILL, "fill", ballast, Integer.toString(SHARED));
     if (written.exitCode() == SHARED) {
-      throw new FaultUnavailable("the data of " + fault.node() + " has no disk of its own");
+      throw new FaultUnavailable(
+          "cannot fill the disk of "
+              + fault.node()
+              + ": its data is on the container engine's own disk");
     }
     // Checked at once, because an agent may free some of its own space soon.
     Optional<String> seen =

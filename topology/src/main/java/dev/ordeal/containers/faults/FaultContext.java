@@ -50,13 +50,16 @@ public record FaultContext(
 
   /** The agents' keys in the store. */
   AgentKeys agentKeys() throws FaultUnavailable {
-    return keys.orElseThrow(() -> new FaultUnavailable("no keys of the agents are known"));
+    return keys.orElseThrow(() ->
+        new FaultUnavailable(
+            "the agents' key prefix is unknown; set `compose.keys` in the environment file"));
   }
 
   /** Fails unless the nodes run Ordeal's own images, which have what {@code purpose} needs. */
   void requireOwnImages(String purpose) throws FaultUnavailable {
     if (plan.compose().isPresent()) {
-      throw new FaultUnavailable("only Ordeal's own images can " + purpose);
+      throw new FaultUnavailable(
+          "cannot " + purpose + " in a Compose environment: that needs Ordeal's own images");
     }
   }
 

@@ -20,6 +20,6 @@ public interface NetworkPlug {
   /** Lets nothing in or out any more. Idempotent. */
   void pull() throws IOException;
 
-  /** Ends {@link #pull}; nobody hears of the connections from before. Idempotent. */
+  /** Ends {@link #pull}; peers are not notified about earlier connections. Idempotent. */
   void insert() throws IOException;
 }

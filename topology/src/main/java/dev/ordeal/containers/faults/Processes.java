@@ -50,6 +50,6 @@ public interface Processes {
   /** Asks the server for a fast shutdown and does not wait for it. */
   void stopServer() throws IOException;
 
-  /** Starts the agent again, which ended; does nothing when one runs. Says how. */
+  /** Starts the agent again, which ended; does nothing if one runs. Returns a description. */
   String startAgent();
 }

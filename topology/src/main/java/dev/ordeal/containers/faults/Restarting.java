@@ -17,8 +17,7 @@ final class Restarting {
   static AppliedFault apply(FaultContext context, Restart fault)
       throws IOException, FaultUnavailable {
     if (fault.component() instanceof Component.Server) {
-      throw new FaultUnavailable(
-          "the agent decides when its server starts; restart-server asks it for a restart");
+      throw new FaultUnavailable("cannot restart a server without its agent; use `restart-server`");
     }
     AppliedFault stopped = Stopping.apply(context, fault);
     Optional<String> seen = stopped.observeEffect(Duration.ofSeconds(1));

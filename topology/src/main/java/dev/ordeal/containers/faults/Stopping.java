@@ -62,7 +62,8 @@ final class Stopping {
     Moment deadline = context.world().monotonic().plus(STOP_LIMIT);
     while (processes.runs(pid)) {
       if (context.world().monotonic().isAfter(deadline)) {
-        throw new IOException("process " + pid + " did not stop within " + STOP_LIMIT);
+        throw new IOException(
+            "process " + pid + " did not stop within " + STOP_LIMIT.toSeconds() + " s");
       }
       context.world().sleep(Duration.ofMillis(50));
     }

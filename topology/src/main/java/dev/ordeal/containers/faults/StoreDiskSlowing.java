@@ -29,8 +29,8 @@ final class StoreDiskSlowing {
     if (!member.exec(store.user(), LIMIT, "test", "-e", CONTROL + ".ready").ok()) {
       throw new FaultUnavailable(
           host
-              + " runs without a gate to slow its disk: its image has none, or the engine allows"
-              + " none, as the container's log then says");
+              + " runs without fsync-gate, so its disk cannot be slowed; use Ordeal's image,"
+              + " and see the container's log for the reason");
     }
     long millis = fault.fsync().toMillis();
     String address = context.addresses().of(host);

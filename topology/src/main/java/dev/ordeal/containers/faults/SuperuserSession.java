@@ -25,7 +25,12 @@ final class SuperuserSession {
   static Optional<String> query(FaultContext context, Endpoint endpoint, String sql, Duration limit)
       throws IOException {
     Login superuser =
-        context.superuser().orElseThrow(() -> new IOException("no login of a superuser is known"));
+        context
+            .superuser()
+            .orElseThrow(() ->
+                new IOException(
+                    "no superuser login is known; set `compose.logins.superuser` in the environment"
+                        + " file"));
     try {
       return SingleStatement.execute(endpoint, superuser, sql, limit);
     } catch (SQLException e) {

@@ -39,7 +39,8 @@ final class ToxicFaults {
   static AppliedFault throttle(FaultContext context, Throttle fault)
       throws IOException, FaultUnavailable {
     if (fault.bytesPerSecond() < Throttle.LEAST) {
-      throw new FaultUnavailable("Toxiproxy's lowest rate is 1 kB/s");
+      throw new FaultUnavailable(
+          "cannot throttle below 1 kB/s, Toxiproxy's lowest rate; use a higher rate");
     }
     long rate = fault.bytesPerSecond() / Throttle.LEAST;
     Toxics.Kind bandwidth = (list, name, direction) -> list.bandwidth(name, direction, rate);
@@ -102,7 +103,7 @@ final class ToxicFaults {
       return reply.pieces().isEmpty()
           ? Optional.empty()
           : Optional.of(
-              "an answer came on %s, which carries too little to measure"
+              "a response arrived on %s, but was too small to measure the rate"
                   .formatted(fault.links().getFirst()));
     }
     long bytes = Math.min(fault.bytesPerSecond() / 2, 2_000_000);

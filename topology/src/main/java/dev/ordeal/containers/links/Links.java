@@ -83,7 +83,7 @@ public final class Links implements AutoCloseable {
         open(link, limit);
       }
     } catch (IOException e) {
-      throw new EnvironmentFailed("the links could not be made", e);
+      throw new EnvironmentFailed("could not create the links in Toxiproxy: " + e.getMessage(), e);
     }
   }
 
@@ -110,7 +110,8 @@ public final class Links implements AutoCloseable {
     try {
       filter.refuse(upstreams(members));
     } catch (IOException e) {
-      throw new EnvironmentFailed("the links could not be closed", e);
+      throw new EnvironmentFailed(
+          "could not close the links to " + members + ": " + e.getMessage(), e);
     }
   }
 
@@ -119,7 +120,8 @@ public final class Links implements AutoCloseable {
     try {
       filter.admit(upstreams(members));
     } catch (IOException e) {
-      throw new EnvironmentFailed("the links could not be opened", e);
+      throw new EnvironmentFailed(
+          "could not open the links to " + members + ": " + e.getMessage(), e);
     }
   }
 
@@ -135,7 +137,7 @@ public final class Links implements AutoCloseable {
       clearToxics();
       api.reset(RESET_LIMIT);
     } catch (IOException e) {
-      throw new EnvironmentFailed("the links could not be reset", e);
+      throw new EnvironmentFailed("could not reset the links: " + e.getMessage(), e);
     }
   }
 

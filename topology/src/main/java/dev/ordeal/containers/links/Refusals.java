@@ -68,7 +68,7 @@ public final class Refusals {
     enable(List.of(link));
   }
 
-  /** Refuses again after the proxy of {@code link} has been made anew. */
+  /** Refuses again after the proxy of {@code link} has been recreated. */
   synchronized void restore(Link link) throws IOException {
     if (refused().contains(link)) {
       links.api().enable(links.proxy(link), false, LIMIT);

@@ -65,7 +65,7 @@ public final class Toxics {
     }
   }
 
-  /** How many toxics Toxiproxy lists, in words; empty when one is missing. */
+  /** How many toxics Toxiproxy lists, as text; empty when one is missing. */
   public Optional<String> listed() throws IOException {
     Map<Link, List<String>> expected = new LinkedHashMap<>();
     for (Toxic toxic : toxics) {
@@ -86,7 +86,7 @@ public final class Toxics {
   /**
    * Removes them all. Idempotent.
    *
-   * @return how they were removed, in words
+   * @return a description of how they were removed
    */
   public String remove() throws IOException {
     // First, so that a restart of Toxiproxy brings none of them back.
@@ -112,8 +112,7 @@ public final class Toxics {
     }
     return forced.isEmpty()
         ? "toxics removed"
-        : "toxics removed; by force, with a break of connections, from "
-            + String.join(", ", forced);
+        : "toxics removed; connections had to be closed by force on " + String.join(", ", forced);
   }
 
   private boolean removedByForce(Toxic toxic) {

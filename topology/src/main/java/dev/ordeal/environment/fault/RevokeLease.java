@@ -4,8 +4,8 @@ import dev.ordeal.names.NodeName;
 
 /**
  * The store revokes a node's lease early and deletes its keys: the member key, and the leader key
- * if the node leads. A stuck etcd member can do that to valid leases (etcd issue 15247), and so can
- * an operator. Exercises leader uniqueness: a lease does not fence the old leader. Nothing to heal:
+ * if the node is the leader. A stuck store member can do that to valid leases, and so can an
+ * operator. Exercises leader uniqueness: a lease does not fence the old leader. Nothing to heal:
  * the agents have to repair it.
  */
 public record RevokeLease(NodeName node) implements Fault.OnNode {

@@ -18,7 +18,7 @@ final class ComposeForm {
 
   static final Field<Located<String>> COMPOSE_FILE =
       Field.required(
-          "file", Scalars.TEXT.located(), "The compose file; its path from this file's folder.");
+          "file", Scalars.TEXT.located(), "The path of the Compose file, relative to this file.");
   static final Field<List<String>> PROFILES =
       Field.optional(
           "profiles", Shapes.oneOrMore("profiles", Scalars.TEXT), "The active profiles.");
@@ -26,31 +26,30 @@ final class ComposeForm {
       Field.optional(
           "variables",
           Scalars.TEXT.located(),
-          "The file with Compose's variables, its --env-file; .env without it.");
+          "The file with Compose's variables (--env-file). Default: .env.");
   static final Field<SortedMap<String, Located<String>>> SERVICES =
       Field.optional(
           "services",
           Shapes.mapOf("services by member", Scalars.TEXT.located()),
-          "The services of members that have other names.");
+          "The Compose service of each member whose service has a different name.");
 
   static final Field<Integer> POSTGRESQL_PORT =
-      Field.optional("postgresql", port(), "The port of the servers; 5432 without it.");
+      Field.optional("postgresql", port(), "The port of PostgreSQL. Default: 5432.");
   static final Field<Optional<Integer>> REST_PORT =
       Field.optional(
           "rest-api", portOrNone(), "The port of the agents' REST API, or none; usually 8008.");
   static final Field<Integer> STORE_PORT =
-      Field.optional("etcd", port(), "The port of etcd for clients; 2379 without it.");
+      Field.optional("etcd", port(), "The client port of etcd. Default: 2379.");
   static final Field<Integer> STORE_PEER_PORT =
-      Field.optional("etcd-peers", port(), "The port of etcd for its members; 2380 without it.");
+      Field.optional("etcd-peers", port(), "The peer port of etcd. Default: 2380.");
   static final Field<Integer> WRITES_PORT =
-      Field.optional(
-          "writes", port(), "The proxy's port that leads to the primary; 5000 without it.");
+      Field.optional("writes", port(), "The proxy's port for the primary. Default: 5000.");
   static final Field<Optional<Integer>> READS_PORT =
       Field.optional(
-          "reads", portOrNone(), "The proxy's port that leads to replicas, or none; usually 5001.");
+          "reads", portOrNone(), "The proxy's port for replicas, or none. Default: 5001.");
   static final Field<Optional<Integer>> STATISTICS_PORT =
       Field.optional(
-          "statistics", portOrNone(), "The port of HAProxy's statistics page; none without it.");
+          "statistics", portOrNone(), "The port of HAProxy's statistics page. Default: none.");
   static final Field<Values> PORTS =
       Field.optional(
           "ports",
@@ -70,8 +69,8 @@ final class ComposeForm {
           "keys",
           Scalars.TEXT.that(
               text -> text.matches("/?[^/\\s]+(/[^/\\s]+)*/?"),
-              "not a prefix of keys",
-              "Patroni's namespace and scope, such as /service/demo/"),
+              "invalid key prefix",
+              "use Patroni's namespace and scope, such as /service/demo/"),
           "The prefix of the agents' keys in the store, such as /service/demo/.");
 
   static final Field<String> USER = Field.required("user", Scalars.TEXT, "The name of the user.");
@@ -79,15 +78,14 @@ final class ComposeForm {
       Field.required(
           "password",
           PasswordSource.SHAPE,
-          "The password; better ${NAME}, a variable of the compose project, or the file that has"
-              + " it.");
+          "The password, or preferably a reference to it: a Compose variable ${NAME} or a file.");
   static final Field<String> DATABASE =
-      Field.optional("database", Scalars.TEXT, "The database; postgres without it.");
+      Field.optional("database", Scalars.TEXT, "The database. Default: postgres.");
   static final Field<Values> CLIENTS =
       Field.optional(
           "clients",
           Form.of("`clients`", USER, PASSWORD, DATABASE),
-          "The user of the workload, which may create a schema; the superuser without it.");
+          "The workload's user; it must be allowed to create a schema. Default: the superuser.");
   static final Field<Values> SUPERUSER =
       Field.optional(
           "superuser",
@@ -100,7 +98,10 @@ final class ComposeForm {
           "The user of the agents' REST API, for switchovers and restarts.");
   static final Form LOGINS_FORM = Form.of("`logins`", CLIENTS, SUPERUSER, REST_API);
   static final Field<Values> LOGINS =
-      Field.required("logins", LOGINS_FORM, "How to log in; `superuser` or `clients` at least.");
+      Field.required(
+          "logins",
+          LOGINS_FORM,
+          "The logins; at least one of `superuser` and `clients` is required.");
 
   /** All of it. */
   static final Field<Values> COMPOSE =
@@ -108,7 +109,7 @@ final class ComposeForm {
           "compose",
           Form.of("`compose`", COMPOSE_FILE, PROFILES, VARIABLES, SERVICES, PORTS, KEYS, LOGINS)
               .partly(),
-          "The compose file of which the environment is a copy; `./ordeal adopt` writes this.");
+          "The Compose project that this environment copies; `./ordeal adopt` writes this.");
 
   private ComposeForm() {}
 

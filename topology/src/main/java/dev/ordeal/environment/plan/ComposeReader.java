@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads what an environment file says about the compose file of which it is a copy. */
+/** Reads the {@code compose} section of an environment file. */
 final class ComposeReader {
   private static final String USUAL_DATABASE = "postgres";
 
@@ -53,7 +53,7 @@ final class ComposeReader {
     return new ComposeReader(values, plan, problems).read();
   }
 
-  /** The places of passwords that are no reference. */
+  /** The positions of passwords that are given as plain text. */
   static List<Position> plainPasswords(Values compose) {
     return Stream.of(CLIENTS, SUPERUSER, REST_API)
         .flatMap(login -> compose.need(LOGINS).get(login).stream())
@@ -82,7 +82,7 @@ final class ComposeReader {
         new PasswordReader(
             project,
             folder,
-            // Only nodes have the passwords of PostgreSQL and the agents for sure.
+            // Only the nodes are certain to have the passwords of PostgreSQL and the agents.
             plan.nodes().stream().map(node -> member(node, nodePorts()).service()).toList(),
             problems);
     Optional<Logins> logins = logins(values.need(LOGINS), passwords);
@@ -109,7 +109,7 @@ final class ComposeReader {
       problems.add(
           path.position(),
           "there is no file `" + path.value() + "`",
-          "a path from the folder of this file");
+          "use a path relative to this file");
     }
     return file;
   }
@@ -137,7 +137,7 @@ final class ComposeReader {
         problems.add(
             services.containsKey(name) ? services.get(name).position() : values.position(),
             "the service `" + member.service() + "` is both " + other + " and " + name,
-            "a service of its own for each member");
+            "use a separate service for each member");
       }
     });
     return members;
@@ -190,7 +190,7 @@ final class ComposeReader {
         given.get(CLIENTS).map(login -> databaseLogin(login, passwords)).or(() -> superuser);
     if (clients.isEmpty()) {
       return problems.none(
-          given.position(), "nobody can log in to PostgreSQL", "`superuser` or `clients`");
+          given.position(), "no login for PostgreSQL is given", "add `superuser` or `clients`");
     }
     return Optional.of(
         new Logins(

@@ -26,7 +26,7 @@ final class EnvironmentForm {
       Scalars.scalar(
               "a name",
               pattern("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"),
-              "lowercase letters, digits and hyphens, such as node1",
+              "use lowercase letters, digits and hyphens, such as node1",
               text -> NodeName.isValid(text) ? Optional.of(new NodeName(text)) : Optional.empty())
           .located();
 
@@ -56,26 +56,28 @@ final class EnvironmentForm {
   static final Field<List<Located<NodeName>>> MEMBERS =
       Field.optional(
           "members",
-          names("etcd", 0),
-          "How many members etcd has (etcd1, etcd2, ...), or their names; an odd number.");
+          names(StoreKind.DEFAULT.product(), 0),
+          "How many members the store has (etcd1, etcd2, ...), or their names; an odd number.");
   static final Field<Duration> HEARTBEAT =
       Field.optional(
           "heartbeat",
-          Scalars.milliseconds("etcd", Duration.ofMillis(1), Duration.ofSeconds(10)),
-          "The interval of the heartbeats of etcd's leader.");
+          Scalars.milliseconds("the store", Duration.ofMillis(1), Duration.ofSeconds(10)),
+          "The interval between heartbeats of the store's leader.");
   static final Field<Duration> ELECTION_TIMEOUT =
       Field.optional(
           "election-timeout",
-          Scalars.milliseconds("etcd", Duration.ofMillis(5), Duration.ofSeconds(50)),
-          "How long etcd's followers wait for a heartbeat; at least five heartbeat intervals.");
+          Scalars.milliseconds("the store", Duration.ofMillis(5), Duration.ofSeconds(50)),
+          "How long the store's followers wait for a heartbeat; at least five heartbeat"
+              + " intervals.");
   static final Field<Boolean> PRE_VOTE =
       Field.optional(
           "pre-vote",
           Scalars.SWITCH,
-          "Whether a store member asks the others before it starts an election.");
+          "Whether a store member polls the others before it starts an election (Raft pre-vote).");
   static final Form STORE_FORM = Form.of("`store`", MEMBERS, HEARTBEAT, ELECTION_TIMEOUT, PRE_VOTE);
   static final Field<Values> STORE =
-      Field.optional("store", STORE_FORM.partly(), "The configuration store: etcd.");
+      Field.optional(
+          "store", STORE_FORM.partly(), "The configuration store (DCS) that holds the leader key.");
 
   static final Field<Located<NodeName>> PROXY_NAME =
       Field.optional("name", NAME, "The name of the proxy.");
@@ -88,7 +90,7 @@ final class EnvironmentForm {
       Field.optional(
           "check",
           Scalars.oneOf("a health check", ProxyPlan.Check.class),
-          "http asks each agent for its role; tcp only checks the port, a common mistake.");
+          "http queries each agent for its role; tcp only checks the port, a common mistake.");
   static final Field<Duration> CHECK_INTERVAL =
       Field.optional(
           "check-interval",
@@ -98,7 +100,8 @@ final class EnvironmentForm {
       Field.optional(
           "fall", Scalars.count(1, 100), "Failed checks in a row that mark a server down.");
   static final Field<Integer> RISE =
-      Field.optional("rise", Scalars.count(1, 100), "Good checks in a row that mark a server up.");
+      Field.optional(
+          "rise", Scalars.count(1, 100), "Successful checks in a row that mark a server up.");
   static final Field<Boolean> SHUTDOWN_SESSIONS =
       Field.optional(
           "shutdown-sessions",
@@ -118,7 +121,7 @@ final class EnvironmentForm {
       Field.optional(
           "kind",
           Scalars.oneOf("a kind of agent", AgentPlan.Kind.class),
-          "Which agent runs; other only in the copy of a compose file.");
+          "Which agent runs; `other` is only valid in a Compose environment.");
 
   static final Field<Duration> TTL =
       Field.optional(
@@ -156,7 +159,7 @@ final class EnvironmentForm {
                   Scalars.scalar(
                       "the value of a tag",
                       anyScalar(),
-                      "as in patroni.yml",
+                      "write it as in patroni.yml",
                       EnvironmentForm::tagValue))),
           "Patroni's tags of nodes, such as nofailover.");
   static final Field<Values> AGENT = agent(KIND);
@@ -167,7 +170,10 @@ final class EnvironmentForm {
           Shapes.mapOf(
               "PostgreSQL parameters",
               Scalars.scalar(
-                  "the value of a parameter", anyScalar(), "as in postgresql.conf", Optional::of)),
+                  "the value of a parameter",
+                  anyScalar(),
+                  "write it as in postgresql.conf",
+                  Optional::of)),
           "PostgreSQL parameters, as in postgresql.conf.");
   static final Form POSTGRESQL_FORM = Form.of("`postgresql`", PARAMETERS);
   static final Field<Values> POSTGRESQL =
@@ -178,8 +184,8 @@ final class EnvironmentForm {
           "disk",
           Scalars.SIZE.that(
               size -> size >= 256L << 20 && size <= 1L << 40 && size % (1 << 20) == 0,
-              "a data volume cannot have this size",
-              "256MB to 1TB, in whole megabytes"),
+              "invalid size for a data volume",
+              "use 256MB to 1TB, in whole megabytes"),
           "The size of each node's data volume, which fill-disk fills.");
 
   static final Field<String> BASED_ON =
@@ -235,12 +241,12 @@ final class EnvironmentForm {
         "The high-availability agent on every node.");
   }
 
-  /** Its settings are in place of the key before an environment is read. */
+  /** The key is replaced by the file's settings before an environment is read. */
   private static Field<String> configurationFile(String what) {
     return Field.optional(
         ConfigurationFiles.KEY,
         Scalars.TEXT,
-        "Your " + what + ", whose settings are taken over; the keys beside it win.");
+        "Your " + what + ", whose settings are imported; the keys next to this one override them.");
   }
 
   /** A number of members named {@code prefix1} and so on, or a list of names. */

@@ -92,7 +92,7 @@ public final class EnvironmentLibrary {
         ? problems.none(
             position,
             "there is no file `" + name + "`",
-            "a path relative to the scenario, or the name of an environment")
+            "use a path relative to the scenario, or the name of an environment")
         : problems.none(
             position, "there is no environment `" + name + "`", Suggestion.words(name, names()));
   }
@@ -116,7 +116,7 @@ public final class EnvironmentLibrary {
   public Optional<Path> file(String name) {
     if (isPath(name)) {
       Path named = start.resolve(name).normalize();
-      // The command line names a chosen file so, and means that one whatever the folder has.
+      // An absolute path comes from the command line and overrides the run folder's copy.
       if (Path.of(name).isAbsolute() && Files.exists(named)) {
         return Optional.of(named);
       }

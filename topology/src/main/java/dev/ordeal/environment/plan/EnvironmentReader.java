@@ -81,8 +81,8 @@ public final class EnvironmentReader {
     if (root.filter(EnvironmentReader::isScenario).isPresent()) {
       return problems.none(
           root.get().position(),
-          "this is a scenario, not an environment",
-          "a file with keys such as "
+          "this file is a scenario, not an environment",
+          "use a file with keys such as "
               + String.join(", ", FILE.fields().stream().map(Field::name).toList()));
     }
     Optional<EnvironmentPlan> plan =
@@ -126,7 +126,7 @@ public final class EnvironmentReader {
     CHANGES.readPartly(node, problems);
   }
 
-  /** The places of passwords that stand in an environment file itself. */
+  /** The positions of plain-text passwords in an environment file. */
   public static List<Position> plainPasswords(LocatedNode root) {
     var ignored = new Problems();
     return FILE.readPartly(root, ignored)

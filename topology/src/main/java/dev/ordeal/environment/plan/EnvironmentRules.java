@@ -28,12 +28,12 @@ final class EnvironmentRules {
   private static final Duration LEAST_LOOP_WAIT = Duration.ofSeconds(1);
   private static final Duration LEAST_RETRY_TIMEOUT = Duration.ofSeconds(3);
 
-  /** The minimums of the reference agent: etcd leases below two seconds are unsafe. */
+  /** The minimums of the reference agent: leases below two seconds are unsafe. */
   private static final Duration LEAST_TTL_OF_REFERENCE = Duration.ofSeconds(2);
 
   private static final Duration LEAST_TIME_OF_REFERENCE = Duration.ofMillis(500);
 
-  /** etcd refuses less: {@code --election-timeout should be at least as 5 times as heartbeat}. */
+  /** The store does not start with an election timeout of fewer heartbeats. */
   private static final int LEAST_HEARTBEATS = 5;
 
   /** The environment's network has one address for each linked pair of members. */
@@ -87,7 +87,7 @@ final class EnvironmentRules {
     ownKeys(plan, file, problems);
   }
 
-  /** The copy of a compose file runs as that file says: an environment file only describes it. */
+  /** A Compose project has its own configuration: an environment file only describes it. */
   private static void checkCopy(Values file, Problems problems) {
     if (file.has(POSTGRESQL)) {
       refuseChange(file, POSTGRESQL, problems);
@@ -114,8 +114,8 @@ final class EnvironmentRules {
   private static void refuseChange(Values group, Field<?> key, Problems problems) {
     problems.add(
         group.keyOf(key),
-        "`" + key.name() + "` cannot be set for the copy of a compose file",
-        "its own configuration decides");
+        "`" + key.name() + "` cannot be set for a Compose environment",
+        "change it in the Compose project instead");
   }
 
   private static void checkChangesOfCopy(Values changes, Problems problems) {
@@ -130,8 +130,8 @@ final class EnvironmentRules {
     if (agent.kind() == AgentPlan.Kind.OTHER) {
       problems.add(
           place(file, AGENT, KIND),
-          "Ordeal has no images with another agent",
-          "patroni, reference, or `compose` with a project of your own");
+          "agent kind `other` is only valid in a Compose environment",
+          "use patroni or reference, or add `compose` for your own project");
     }
   }
 
@@ -173,7 +173,7 @@ final class EnvironmentRules {
             name.value().equals("clients")
                 ? "the name `clients` is reserved for the clients of the proxy"
                 : "the name `" + name + "` is a duplicate",
-            "a different name for every node, store member and proxy");
+            "use a different name for every node, store member and proxy");
       }
     }
   }
@@ -184,8 +184,8 @@ final class EnvironmentRules {
     if (asynchronous && replication.synchronousStandbys() > 0) {
       problems.add(
           place(file, REPLICATION, STANDBYS),
-          "in asynchronous mode, commits wait for no standby",
-          "no `standbys`, or the mode synchronous, strict or quorum");
+          "`standbys` cannot be set in asynchronous mode",
+          "remove it, or set `mode` to synchronous, strict or quorum");
     }
     if (!asynchronous && replication.synchronousStandbys() >= plan.nodes().size()) {
       problems.add(
@@ -194,19 +194,20 @@ final class EnvironmentRules {
               + " synchronous standbys are too many for "
               + plan.nodes().size()
               + " nodes",
-          "at most " + (plan.nodes().size() - 1));
+          "use at most " + (plan.nodes().size() - 1));
     }
   }
 
   private static void checkStore(StorePlan store, Values file, Problems problems) {
     int members = store.members().size();
     if (members == 0) {
-      problems.add(place(file, STORE, MEMBERS), "the agents need etcd", "an odd number");
+      problems.add(
+          place(file, STORE, MEMBERS), "the store needs at least one member", "use an odd number");
     } else if (members % 2 == 0) {
       problems.add(
           place(file, STORE, MEMBERS),
           members + " store members survive no more failures than " + (members - 1),
-          "an odd number");
+          "use an odd number");
     }
     if (store.electionTimeout().compareTo(store.heartbeatInterval().multipliedBy(LEAST_HEARTBEATS))
         < 0) {
@@ -217,8 +218,9 @@ final class EnvironmentRules {
               file.get(STORE).filter(s -> s.has(ELECTION_TIMEOUT)).isPresent()
                   ? ELECTION_TIMEOUT
                   : HEARTBEAT),
-          "etcd refuses an election timeout of less than five heartbeats",
-          "at least " + Quantity.words(store.heartbeatInterval().multipliedBy(LEAST_HEARTBEATS)));
+          "the election timeout of the store is shorter than five heartbeats",
+          "use at least "
+              + Quantity.words(store.heartbeatInterval().multipliedBy(LEAST_HEARTBEATS)));
     }
   }
 
@@ -228,8 +230,8 @@ final class EnvironmentRules {
     if (members > MOST_STORE_MEMBERS) {
       problems.add(
           place(file, STORE, MEMBERS),
-          "the network of an environment has no addresses for " + members + " store members",
-          "at most " + MOST_STORE_MEMBERS);
+          "the environment's network has too few addresses for " + members + " store members",
+          "use at most " + MOST_STORE_MEMBERS);
     } else if (linkedPairs(plan, nodes) > MOST_LINKED_PAIRS) {
       int most = nodes;
       while (most > 1 && linkedPairs(plan, most) > MOST_LINKED_PAIRS) {
@@ -237,12 +239,12 @@ final class EnvironmentRules {
       }
       problems.add(
           file.has(NODES) ? file.positionOf(NODES) : place(file, STORE, MEMBERS),
-          "the network of an environment has no addresses for the links of "
+          "the environment's network has too few addresses for the links of "
               + nodes
               + " nodes and "
               + members
               + " store members",
-          "at most " + most + " nodes with them");
+          "use at most " + most + " nodes, or fewer store members");
     }
   }
 
@@ -293,8 +295,8 @@ final class EnvironmentRules {
     if (time.compareTo(least) < 0) {
       problems.add(
           position,
-          "the reference agent takes at least " + Quantity.words(least) + " here",
-          "at least " + Quantity.words(least));
+          "the reference agent requires at least " + Quantity.words(least) + " here",
+          "use at least " + Quantity.words(least));
     }
   }
 
@@ -314,7 +316,7 @@ final class EnvironmentRules {
       problems.add(
           place(file, AGENT, TTL),
           "the ttl is shorter than loop-wait + 2 * retry-timeout, which Patroni would change",
-          "a ttl of at least " + Quantity.words(needed) + ", or lower values of the others");
+          "use a ttl of at least " + Quantity.words(needed) + ", or lower the other two");
     }
   }
 
@@ -323,10 +325,10 @@ final class EnvironmentRules {
     if (time.compareTo(least) < 0) {
       problems.add(
           position,
-          "Patroni refuses a " + key + " of less than " + Quantity.words(least),
-          "at least " + Quantity.words(least));
+          "Patroni does not accept a " + key + " of less than " + Quantity.words(least),
+          "use at least " + Quantity.words(least));
     } else if (time.toMillis() % 1000 != 0) {
-      problems.add(position, "Patroni accepts " + key + " in whole seconds only", "");
+      problems.add(position, "Patroni accepts " + key + " in whole seconds only", "round it");
     }
   }
 
@@ -352,13 +354,15 @@ final class EnvironmentRules {
           problems.add(
               entry.key().position(),
               "`" + entry.key().text() + "` cannot be set here",
-              own.isEmpty() ? "Ordeal and the agent set it" : "meant `" + own + "`?");
+              own.isEmpty()
+                  ? "remove it: Ordeal and the agent set it"
+                  : "use `" + own + "` instead");
         }
       }
     }
   }
 
-  /** Of {@code postgresql} the environment has the parameters only. */
+  /** Whether it is {@code postgresql} without parameters, which alone have a key of their own. */
   private static boolean isFurther(LocatedNode.Entry entry) {
     return entry.key().text().equals("postgresql")
         && entry.value() instanceof LocatedNode.Mapping mapping

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Keeps passwords that stand in an environment file out of its copy in a run folder. */
+/** Keeps the plain-text passwords of an environment file out of its copy in a run folder. */
 public final class KeptPasswords {
   private static final String HEADING = "# The passwords of the original file were removed.";
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds passwords where an environment file says that they stand. */
+/** Resolves the password references of an environment file. */
 final class PasswordReader {
   private final ComposeProject project;
   private final Path folder;
@@ -24,7 +24,7 @@ final class PasswordReader {
 
   /**
    * @param folder that of the environment file
-   * @param members the services whose variables are looked at first, in order
+   * @param members the services whose variables are searched first, in order
    */
   PasswordReader(ComposeProject project, Path folder, List<String> members, Problems problems) {
     this.project = project;
@@ -66,7 +66,7 @@ final class PasswordReader {
           : problems.none(
               variable.position(),
               "the compose project has no variable `" + variable.name() + "`",
-              "one of a member's service, of `.env` or of this shell");
+              "set it in a node's service, in `.env` or in this shell");
     } catch (ComposeFailed failure) {
       failed = true;
       return problems.none(
@@ -82,7 +82,7 @@ final class PasswordReader {
       return problems.none(
           source.position(),
           "there is no file `" + source.file() + "`",
-          "a path from the folder of this file");
+          "use a path relative to this file");
     }
     Optional<String> text = TextFile.read(file, problems);
     if (source.key().isEmpty()) {
@@ -100,7 +100,7 @@ final class PasswordReader {
       int line =
           syntax.inOrder().stream().findFirst().map(first -> first.position().line()).orElse(1);
       return problems.none(
-          reference, "`%s` is not valid YAML in its line %d".formatted(name, line), "");
+          reference, "`%s` has invalid YAML in line %d".formatted(name, line), "fix its syntax");
     }
     Optional<LocatedNode> node = root.get().at(key);
     return node.isPresent() && node.get() instanceof LocatedNode.Scalar scalar
@@ -108,6 +108,6 @@ final class PasswordReader {
         : problems.none(
             reference,
             "`" + name + "` has no value `" + key + "`",
-            "the keys above it with dots in between");
+            "give the full path of the key, separated by dots");
   }
 }

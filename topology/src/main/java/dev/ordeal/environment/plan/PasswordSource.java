@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where the password of a login stands, so that environment files need not repeat it. */
+/** Where the password of a login is stored, so that environment files need not repeat it. */
 sealed interface PasswordSource {
   Position position();
 
@@ -38,20 +38,22 @@ sealed interface PasswordSource {
 
   Pattern REFERENCE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
 
-  Field<String> FILE = Field.required("file", Scalars.TEXT, "Its path from this file's folder.");
+  Field<String> FILE =
+      Field.required(
+          "file", Scalars.TEXT, "The path of the file with the password, relative to this file.");
   Field<String> VARIABLE =
       Field.required(
           "variable",
           Scalars.TEXT.that(
               name -> REFERENCE.matcher("${" + name + "}").matches(),
-              "not the name of a variable",
-              "such as PATRONI_CONFIGURATION"),
+              "invalid variable name",
+              "use a name such as PATRONI_CONFIGURATION"),
           "A variable of the compose project, such as PATRONI_CONFIGURATION.");
   Field<String> KEY =
       Field.optional(
           "key",
           Scalars.TEXT,
-          "Its key in YAML text, such as postgresql.authentication.superuser.password.");
+          "The password's YAML key, such as postgresql.authentication.superuser.password.");
 
   Shape<PasswordSource> SHAPE =
       Shapes.either(

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param rise good checks in a row that mark it up
  * @param shutdownSessions whether sessions are closed when their server is marked down
  * @param maximumLagBytes replicas that lag more are not used for reads; 0 for no limit
- * @param checkTimes the times of checks beside their interval
+ * @param checkTimes further intervals and the timeout of checks
  * @param connections how connections to servers are made and ended
  */
 public record ProxyPlan(
@@ -28,7 +28,7 @@ public record ProxyPlan(
     long maximumLagBytes,
     CheckTimes checkTimes,
     Connections connections) {
-  /** Ordeal's own times of checks and connections. */
+  /** With Ordeal's default timeouts for checks and connections. */
   public ProxyPlan(
       NodeName name,
       Balance balance,
@@ -75,7 +75,7 @@ public record ProxyPlan(
    */
   public record Connections(
       Duration connectTimeout, int retries, boolean redispatch, Duration idleTimeout) {
-    /** The sessions are long, since one that was cut in silence must hang as its client lets it. */
+    /** The idle timeout is long: a silently cut session must hang until its client gives up. */
     static final Connections USUAL =
         new Connections(Duration.ofSeconds(1), 2, true, Duration.ofHours(1));
   }

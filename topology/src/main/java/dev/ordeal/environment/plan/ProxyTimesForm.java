@@ -12,20 +12,23 @@ final class ProxyTimesForm {
   private static final Field<Duration> INTERVAL_WHILE_CHANGING =
       time(
           "interval-while-changing",
-          "How often a server is checked that is about to be marked up or down; fastinter.");
+          "The check interval while a server is about to be marked up or down (fastinter).");
   private static final Field<Duration> INTERVAL_WHILE_DOWN =
       time(
           "interval-while-down",
-          "How often a server is checked that is down; downinter. Without it, the reference agent"
+          "The check interval while a server is down (downinter). If unset, the reference agent"
               + " holds a check open until its node is ready.");
   private static final Field<Duration> CHECK_TIMEOUT =
       time("check-timeout", "How long a check waits for its answer.");
   private static final Field<Duration> CONNECT_TIMEOUT =
       time("connect-timeout", "How long the proxy waits for a connection to a server.");
   private static final Field<Duration> IDLE_TIMEOUT =
-      time("idle-timeout", "How long a session may be silent; timeout client and timeout server.");
+      time("idle-timeout", "How long a session may be idle (timeout client and timeout server).");
   private static final Field<Integer> RETRIES =
-      Field.optional("retries", Scalars.count(0, 100), "Further attempts to connect to a server.");
+      Field.optional(
+          "retries",
+          Scalars.count(0, 100),
+          "How often a failed connection attempt to a server is retried.");
   private static final Field<Boolean> REDISPATCH =
       Field.optional(
           "redispatch", Scalars.SWITCH, "Whether the last attempt goes to another server.");

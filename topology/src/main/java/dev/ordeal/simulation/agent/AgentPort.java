@@ -55,7 +55,7 @@ public final class AgentPort implements Host.Listener {
             && request.query().isEmpty()
             && request.patience().isZero();
     world.after(
-        answerDelay.draw(random),
+        answerDelay.sample(random),
         () ->
             process.handle(() -> {
               if (published) {

@@ -43,7 +43,7 @@ public final class NodeConfiguration implements SettingsReader {
     try {
       return ConfigurationReader.read(Optional.empty(), Map.of("PATRONI_CONFIGURATION", file));
     } catch (BadConfiguration e) {
-      throw new IllegalStateException("the configuration of a node is wrong: " + e.lines(), e);
+      throw new IllegalStateException("invalid configuration of a simulated node: " + e.lines(), e);
     }
   }
 

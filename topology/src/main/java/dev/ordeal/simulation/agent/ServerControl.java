@@ -4,8 +4,8 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
@@ -24,7 +24,7 @@ final class ServerControl {
   private final SimulatedLocalSession session;
   private final SimulatedServerInspection inspection;
   private final SimulatedServerConfiguration configuration;
-  private final DrawnDelays delays;
+  private final DelaySampler delays;
   private final boolean neverStopsPrimary;
   private long interrupts;
 
@@ -38,7 +38,7 @@ final class ServerControl {
       SimulatedLocalSession session,
       SimulatedServerInspection inspection,
       SimulatedServerConfiguration configuration,
-      DrawnDelays delays,
+      DelaySampler delays,
       boolean neverStopsPrimary) {
     this.world = world;
     this.server = server;
@@ -53,8 +53,8 @@ final class ServerControl {
   void bootstrap() {
     inspection.setState(ServerState.INITIALIZING);
     world.sleep(Duration.ofNanos(delays.nanos(Delays::initdb)));
-    int draw = delays.random().nextInt(1_000_000_000);
-    server.data().initialize(Long.toString(7_000_000_000_000_000_000L + draw));
+    int suffix = delays.random().nextInt(1_000_000_000);
+    server.data().initialize(Long.toString(7_000_000_000_000_000_000L + suffix));
     start(false, Optional.empty(), Duration.ofSeconds(60));
   }
 
@@ -69,10 +69,10 @@ final class ServerControl {
   /** Starts the server and returns once it accepts connections. */
   void start(boolean replica, Optional<Upstream> upstream, Duration limit) {
     if (server.isAlive()) {
-      throw new PortFailure.Refused("the server runs already");
+      throw new PortFailure.Refused("the server is already running");
     }
     if (!server.data().hasCluster()) {
-      throw new PortFailure.Refused("there is nothing to start");
+      throw new PortFailure.Refused("cannot start the server: the data directory is empty");
     }
     server.disk().useReserveIfFull();
     server.data().files().setStandbySignal(replica);

@@ -12,8 +12,8 @@ import dev.ordeal.agent.rest.RestSettings;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Host;
@@ -62,7 +62,7 @@ public final class SimulatedAgent {
     EnvironmentPlan plan = context.plan();
     NodeConfiguration configuration = new NodeConfiguration(plan, node);
     String scope = NodeConfiguration.scope(plan);
-    DrawnDelays delays = new DrawnDelays(context.delays(), world.random("agent " + node));
+    DelaySampler delays = new DelaySampler(context.delays(), world.random("agent " + node));
     Dcs dcs =
         context
             .store()

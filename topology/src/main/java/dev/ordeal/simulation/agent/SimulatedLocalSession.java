@@ -1,7 +1,7 @@
 package dev.ordeal.simulation.agent;
 
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
@@ -16,12 +16,12 @@ final class SimulatedLocalSession {
 
   private final SimulatedWorld world;
   private final SimulatedServer server;
-  private final DrawnDelays delays;
+  private final DelaySampler delays;
 
   /** The incarnation of the server that the open session belongs to. */
   private long openTo = -1;
 
-  SimulatedLocalSession(SimulatedWorld world, SimulatedServer server, DrawnDelays delays) {
+  SimulatedLocalSession(SimulatedWorld world, SimulatedServer server, DelaySampler delays) {
     this.world = world;
     this.server = server;
     this.delays = delays;

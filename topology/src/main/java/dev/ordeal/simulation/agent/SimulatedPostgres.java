@@ -18,8 +18,8 @@ import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.WrittenTimeline;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.simulation.postgres.SimulatedServer;
@@ -51,7 +51,7 @@ public final class SimulatedPostgres implements Postgres {
   private final SimulatedWorld world;
   private final OsProcess process;
   private final SimulatedServer server;
-  private final DrawnDelays delays;
+  private final DelaySampler delays;
   private final SimulatedLocalSession session;
   private final SimulatedServerInspection inspection;
   private final SimulatedConnectionProbe connectionProbe;
@@ -74,7 +74,7 @@ public final class SimulatedPostgres implements Postgres {
       OsProcess process,
       SimulatedServer server,
       Function<String, SimulatedServer> servers,
-      DrawnDelays delays,
+      DelaySampler delays,
       boolean neverStopsPrimary) {
     String name = process.host().name();
     OutgoingConnections connections = new OutgoingConnections(world, network, process);
@@ -177,7 +177,7 @@ public final class SimulatedPostgres implements Postgres {
 
   @Override
   public void copyFromRemote(StandbyCluster remote) {
-    throw new PortFailure.Refused("in simulation there is no other cluster to copy from");
+    throw new PortFailure.Refused("copying from another cluster is not supported in simulation");
   }
 
   @Override
@@ -244,7 +244,7 @@ public final class SimulatedPostgres implements Postgres {
         && inspection.controlFile().filter(ControlData::wasReplica).isPresent();
   }
 
-  /** Simulated work takes a finite time, so it stands still only while a process is frozen. */
+  /** Simulated work takes a finite time, so it stalls only while a process is frozen. */
   @Override
   public Optional<Progress> progress() {
     return Optional.of(new Progress(false, server.acceptsLogins() ? world.nanos() : 0));
@@ -301,8 +301,8 @@ public final class SimulatedPostgres implements Postgres {
   }
 
   @Override
-  public SortedMap<String, Lsn> keepSlots(StoreView store, boolean leads, Set<String> retained) {
-    slots.keep(store, leads, retained);
+  public SortedMap<String, Lsn> keepSlots(StoreView store, boolean isLeader, Set<String> retained) {
+    slots.keep(store, isLeader, retained);
     return new TreeMap<>();
   }
 

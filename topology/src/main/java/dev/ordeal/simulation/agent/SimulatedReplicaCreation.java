@@ -4,8 +4,8 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.simulation.delays.Delay;
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.Mailbox;
@@ -24,7 +24,7 @@ final class SimulatedReplicaCreation {
   private final SimulatedServer server;
   private final Function<String, SimulatedServer> servers;
   private final OutgoingConnections connections;
-  private final DrawnDelays delays;
+  private final DelaySampler delays;
 
   /**
    * @param servers the servers of all nodes, by name
@@ -34,7 +34,7 @@ final class SimulatedReplicaCreation {
       SimulatedServer server,
       Function<String, SimulatedServer> servers,
       OutgoingConnections connections,
-      DrawnDelays delays) {
+      DelaySampler delays) {
     this.world = world;
     this.server = server;
     this.servers = servers;

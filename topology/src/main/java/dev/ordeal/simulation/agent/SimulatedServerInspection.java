@@ -3,8 +3,8 @@ package dev.ordeal.simulation.agent;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.SimulatedWorld;
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class SimulatedServerInspection {
   private final SimulatedWorld world;
   private final SimulatedServer server;
   private final SimulatedLocalSession session;
-  private final DrawnDelays delays;
+  private final DelaySampler delays;
   private ServerState state = ServerState.STOPPED;
   private boolean stopRequested = true;
   private Optional<String> systemIdentifier = Optional.empty();
@@ -29,7 +29,7 @@ final class SimulatedServerInspection {
       SimulatedWorld world,
       SimulatedServer server,
       SimulatedLocalSession session,
-      DrawnDelays delays) {
+      DelaySampler delays) {
     this.world = world;
     this.server = server;
     this.session = session;

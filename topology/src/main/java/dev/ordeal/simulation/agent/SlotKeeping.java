@@ -33,14 +33,14 @@ final class SlotKeeping {
    *
    * @param retained slots of absent members
    */
-  void keep(StoreView store, boolean leads, Set<String> retained) {
+  void keep(StoreView store, boolean isLeader, Set<String> retained) {
     if (!configuration.dynamic().slots().used()) {
       return;
     }
     Set<String> wanted =
-        PhysicalSlots.wanted(store, configuration.dynamic(), name, leads, retained).keySet();
+        PhysicalSlots.wanted(store, configuration.dynamic(), name, isLeader, retained).keySet();
     if (!session.run(() -> change(wanted))) {
-      throw new PortFailure.Unavailable("cannot keep the slots");
+      throw new PortFailure.Unavailable("could not update the replication slots");
     }
   }
 

@@ -45,7 +45,7 @@ final class TimelineComparison {
     this.written = written;
   }
 
-  /** How this node's WAL fits that of {@code leader}; empty where one of both does not answer. */
+  /** Compares this node's WAL with that of {@code leader}; empty if either does not answer. */
   Optional<WalComparison> compareWal(Upstream leader) {
     Optional<TimelineFork.Here> here =
         server.isAlive()

@@ -21,7 +21,7 @@ public final class Delay {
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public Delay(List<Long> microseconds) {
     if (microseconds.size() < 2) {
-      throw new IllegalArgumentException("a distribution has two quantiles or more");
+      throw new IllegalArgumentException("a distribution needs at least two quantiles");
     }
     quantiles = new long[microseconds.size()];
     for (int i = 0; i < quantiles.length; i++) {
@@ -47,7 +47,7 @@ public final class Delay {
   }
 
   /** A random delay, in nanoseconds. */
-  public long draw(RandomGenerator random) {
+  public long sample(RandomGenerator random) {
     double place = random.nextDouble() * (quantiles.length - 1);
     int below = (int) place;
     return quantiles[below] + (long) ((quantiles[below + 1] - quantiles[below]) * (place - below));

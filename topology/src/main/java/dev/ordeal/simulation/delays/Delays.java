@@ -82,7 +82,7 @@ public record Delays(
     try {
       return JSON.convertValue(byName, Delays.class);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException("not valid delays: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException("invalid delays: " + e.getOriginalMessage(), e);
     }
   }
 

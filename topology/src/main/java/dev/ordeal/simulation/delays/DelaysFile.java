@@ -50,8 +50,7 @@ public record DelaysFile(String measured, String machine, Delays microseconds) {
     try {
       return Delays.JSON.readValue(json, DelaysFile.class);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException(
-          "not a valid file of delays: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException("invalid delays file: " + e.getOriginalMessage(), e);
     }
   }
 

@@ -109,7 +109,7 @@ public final class EtcdServer implements Host.Listener {
   /** A leader transfers its leadership first, and waits for that up to the request timeout. */
   void stop(Runnable then) {
     raft.transferLeadership();
-    waitUntil(() -> !raft.leads(), then, then);
+    waitUntil(() -> !raft.isLeader(), then, then);
   }
 
   public NodeName name() {
@@ -128,8 +128,8 @@ public final class EtcdServer implements Host.Listener {
         : java.util.Optional.of(cluster.name(raft.leader()));
   }
 
-  boolean leads() {
-    return raft.leads();
+  boolean isLeader() {
+    return raft.isLeader();
   }
 
   @Override
@@ -150,7 +150,7 @@ public final class EtcdServer implements Host.Listener {
 
   private void applied(long index, RaftEntry entry) {
     KeyValues.Applied applied = disk.keys.apply(entry.command());
-    if (raft.leads()) {
+    if (raft.isLeader()) {
       switch (entry.command()) {
         case EntryCommand.Grant(long lease, long seconds) ->
             lessor.refresh(lease, seconds, cluster.world().nanos());
@@ -178,11 +178,11 @@ public final class EtcdServer implements Host.Listener {
 
   private void revokeExpired() {
     cluster.world().after(EXPIRY_CHECK_NANOS, () -> process.handle(this::revokeExpired));
-    if (raft.leads()) {
+    if (raft.isLeader()) {
       List<Long> expired = lessor.expired(cluster.world().nanos());
       if (!expired.isEmpty()) {
         raft.readIndex(confirmed -> {
-          if (raft.leads()) {
+          if (raft.isLeader()) {
             expired.forEach(lease -> raft.propose(new EntryCommand.Revoke(lease), 0));
           }
         });
@@ -210,14 +210,14 @@ public final class EtcdServer implements Host.Listener {
     int requester = number;
     withLeader(
         () -> {
-          if (raft.leads()) {
+          if (raft.isLeader()) {
             raft.readIndex(then);
             return;
           }
           send(
               raft.leader(),
               other -> {
-                if (other.raft.leads()) {
+                if (other.raft.isLeader()) {
                   other.raft.readIndex(index -> other.send(requester, back -> then.accept(index)));
                 }
               });
@@ -262,12 +262,12 @@ public final class EtcdServer implements Host.Listener {
         : new EtcdResponse.NoLease();
   }
 
-  /** Deletes keys. This member must lead. */
+  /** Deletes keys. This member must be the leader. */
   void delete(List<Write> deletes) {
     raft.propose(new EntryCommand.Transact(List.of(), deletes), 0);
   }
 
-  /** Revokes a lease early. This member must lead. */
+  /** Revokes a lease early. This member must be the leader. */
   void revoke(long lease) {
     raft.propose(new EntryCommand.Revoke(lease), 0);
   }
@@ -278,14 +278,14 @@ public final class EtcdServer implements Host.Listener {
     int requester = number;
     withLeader(
         () -> {
-          if (raft.leads()) {
+          if (raft.isLeader()) {
             work.accept(this, answer);
             return;
           }
           send(
               raft.leader(),
               other -> {
-                if (other.raft.leads()) {
+                if (other.raft.isLeader()) {
                   work.accept(other, found -> other.send(requester, back -> answer.accept(found)));
                 }
               });
@@ -295,7 +295,7 @@ public final class EtcdServer implements Host.Listener {
 
   private void renew(long lease, Consumer<EtcdResponse> answer) {
     raft.readIndex(confirmed -> {
-      if (!raft.leads()) {
+      if (!raft.isLeader()) {
         return;
       }
       if (!disk.keys.knows(lease)) {
@@ -313,14 +313,14 @@ public final class EtcdServer implements Host.Listener {
     waiting.put(request, answer);
     withLeader(
         () -> {
-          if (raft.leads()) {
+          if (raft.isLeader()) {
             raft.propose(command, request);
             return;
           }
           send(
               raft.leader(),
               other -> {
-                if (other.raft.leads()) {
+                if (other.raft.isLeader()) {
                   other.raft.propose(command, request);
                 }
               });

@@ -45,11 +45,11 @@ final class Raft {
     LEADER
   }
 
-  /** The kind of a vote request; {@code HANDED_OVER} follows a leadership transfer. */
-  private enum Ballot {
+  /** The kind of a vote request; {@code TRANSFER} follows a leadership transfer. */
+  private enum VoteKind {
     PRE_VOTE,
     VOTE,
-    HANDED_OVER
+    TRANSFER
   }
 
   /** All in nanoseconds. */
@@ -103,7 +103,7 @@ final class Raft {
     watchElection(electionDue);
   }
 
-  boolean leads() {
+  boolean isLeader() {
     return role == Role.LEADER;
   }
 
@@ -130,13 +130,13 @@ final class Raft {
       // The process was frozen: missed ticks are not made up for.
       resetElection();
     } else if (role != Role.LEADER && now >= electionDue) {
-      campaign(timing.preVote() ? Ballot.PRE_VOTE : Ballot.VOTE);
+      campaign(timing.preVote() ? VoteKind.PRE_VOTE : VoteKind.VOTE);
     }
     watchElection(Math.max(electionDue, now + timing.heartbeat()));
   }
 
-  private void campaign(Ballot ballot) {
-    boolean preVote = ballot == Ballot.PRE_VOTE;
+  private void campaign(VoteKind kind) {
+    boolean preVote = kind == VoteKind.PRE_VOTE;
     resetElection();
     leader = NONE;
     role = preVote ? Role.PRE_CANDIDATE : Role.CANDIDATE;
@@ -149,7 +149,7 @@ final class Raft {
       disk.votedFor = me;
     }
     if (votes >= followers.majority()) {
-      won(ballot);
+      won(kind);
       return;
     }
     long last = disk.last();
@@ -157,15 +157,15 @@ final class Raft {
     int from = me;
     for (int to = 0; to < members; to++) {
       if (to != me) {
-        transport.send(to, other -> other.onVoteRequest(from, term, last, lastTerm, ballot));
+        transport.send(to, other -> other.onVoteRequest(from, term, last, lastTerm, kind));
       }
     }
   }
 
-  private void onVoteRequest(int from, long term, long last, long lastTerm, Ballot ballot) {
-    boolean preVote = ballot == Ballot.PRE_VOTE;
+  private void onVoteRequest(int from, long term, long last, long lastTerm, VoteKind kind) {
+    boolean preVote = kind == VoteKind.PRE_VOTE;
     boolean hasLeader = role == Role.LEADER || world.nanos() - heardOfLeader < timing.election();
-    if (hasLeader && ballot != Ballot.HANDED_OVER) {
+    if (hasLeader && kind != VoteKind.TRANSFER) {
       return;
     }
     if (!preVote) {
@@ -188,31 +188,31 @@ final class Raft {
     world.after(
         preVote ? 0 : transport.fsync(),
         () ->
-            process.handle(() ->
-                transport.send(from, other -> other.onVote(voter, answered, granted, ballot))));
+            process.handle(
+                () -> transport.send(from, other -> other.onVote(voter, answered, granted, kind))));
   }
 
-  private void onVote(int from, long term, boolean granted, Ballot ballot) {
+  private void onVote(int from, long term, boolean granted, VoteKind kind) {
     if (!granted) {
       adoptNewerTerm(term);
       return;
     }
     boolean expected =
-        ballot == Ballot.PRE_VOTE
+        kind == VoteKind.PRE_VOTE
             ? role == Role.PRE_CANDIDATE && term == disk.term + 1
             : role == Role.CANDIDATE && term == disk.term;
     if (expected && !voted[from]) {
       voted[from] = true;
       votes++;
       if (votes >= followers.majority()) {
-        won(ballot);
+        won(kind);
       }
     }
   }
 
-  private void won(Ballot ballot) {
-    if (ballot == Ballot.PRE_VOTE) {
-      campaign(Ballot.VOTE);
+  private void won(VoteKind kind) {
+    if (kind == VoteKind.PRE_VOTE) {
+      campaign(VoteKind.VOTE);
       return;
     }
     role = Role.LEADER;
@@ -284,7 +284,7 @@ final class Raft {
 
   private void onTimeoutNow(long term) {
     if (term == disk.term && role != Role.LEADER) {
-      campaign(Ballot.HANDED_OVER);
+      campaign(VoteKind.TRANSFER);
     }
   }
 
@@ -424,7 +424,7 @@ final class Raft {
 
   /**
    * Calls {@code then} with the index that must be applied before a read, once a majority has
-   * confirmed that this member still leads; never if it does not.
+   * confirmed that this member is still the leader; never if it is not.
    */
   void readIndex(Consumer<Long> then) {
     reads.add(then);

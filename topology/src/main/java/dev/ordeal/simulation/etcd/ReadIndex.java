@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads that wait until a majority has confirmed that this member still leads (Ongaro, Consensus:
- * Bridging Theory and Practice, section 6.4). Each append carries the number of the latest read,
- * and each answer to it confirms all reads up to that number.
+ * Reads that wait until a majority has confirmed that this member is still the leader (Ongaro,
+ * Consensus: Bridging Theory and Practice, section 6.4). Each append carries the number of the
+ * latest read, and each answer to it confirms all reads up to that number.
  */
 final class ReadIndex {
   private final int me;
@@ -44,7 +44,7 @@ final class ReadIndex {
     ready.forEach(read -> read.then().accept(commit));
   }
 
-  /** Drops all reads without an answer: the member leads no more. */
+  /** Drops all reads without an answer: the member is no longer the leader. */
   void clear() {
     waiting.clear();
   }

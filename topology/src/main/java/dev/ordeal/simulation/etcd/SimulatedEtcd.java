@@ -72,7 +72,7 @@ public final class SimulatedEtcd implements SimulatedStore {
     EtcdServer server = new EtcdServer(this, number, member, process, disks.get(number));
     servers.set(number, server);
     world.after(
-        delays.storeStart().draw(random),
+        delays.storeStart().sample(random),
         () ->
             process.handle(() -> {
               host.listen(CLIENT_PORT, server);
@@ -152,7 +152,7 @@ public final class SimulatedEtcd implements SimulatedStore {
   public OptionalLong revokeLeaseOf(String key) {
     for (EtcdServer server : running()) {
       EtcdMemberApi.Entry entry = server.keys().below(key).entries().get("");
-      if (server.leads() && entry != null && entry.lease() != 0) {
+      if (server.isLeader() && entry != null && entry.lease() != 0) {
         server.revoke(entry.lease());
         return OptionalLong.of(entry.lease());
       }
@@ -163,7 +163,7 @@ public final class SimulatedEtcd implements SimulatedStore {
   @Override
   public int deleteBelow(String prefix) {
     for (EtcdServer server : running()) {
-      if (server.leads()) {
+      if (server.isLeader()) {
         List<Write> deletes =
             server.keys().below(prefix).entries().keySet().stream()
                 .<Write>map(name -> new Write.Delete(prefix + name))
@@ -177,7 +177,7 @@ public final class SimulatedEtcd implements SimulatedStore {
 
   @Override
   public Runnable snapshot() {
-    EtcdServer leader = running().stream().filter(EtcdServer::leads).findFirst().orElseThrow();
+    EtcdServer leader = running().stream().filter(EtcdServer::isLeader).findFirst().orElseThrow();
     EtcdDisk source = disks.get(indexOf(leader.name()));
     List<RaftEntry> applied = source.after(0).subList(0, (int) source.applied);
     return () -> {
@@ -190,7 +190,7 @@ public final class SimulatedEtcd implements SimulatedStore {
   @Override
   public boolean hasForgotten(long lease) {
     return running().stream()
-        .filter(EtcdServer::leads)
+        .filter(EtcdServer::isLeader)
         .noneMatch(server -> server.keys().knows(lease));
   }
 
@@ -246,7 +246,7 @@ public final class SimulatedEtcd implements SimulatedStore {
   }
 
   long fsync() {
-    return delays.fsync().draw(random);
+    return delays.fsync().sample(random);
   }
 
   long minimumLeaseSeconds() {

@@ -18,7 +18,7 @@ final class MistakenSynchronousSteps {
   static Decision keyFirst(Observation seen, Decision original) {
     List<Action> actions = new ArrayList<>();
     for (Action action : original.actions()) {
-      if (action instanceof Action.SetSynchronousNames(String names) && leads(seen, original)) {
+      if (action instanceof Action.SetSynchronousNames(String names) && isLeader(seen, original)) {
         Set<String> all = new TreeSet<>(seen.store().sync().standbys());
         all.addAll(SynchronousNames.parse(names).set());
         int quorum = seen.settings().isQuorum() ? all.size() - 1 : 0;
@@ -39,7 +39,7 @@ final class MistakenSynchronousSteps {
     for (Action action : original.actions()) {
       boolean removes =
           action instanceof Action.WriteSync(SyncState state)
-              && leads(seen, original)
+              && isLeader(seen, original)
               && seen.store().sync().standbys().containsAll(state.standbys())
               && !state
                   .standbys()
@@ -54,7 +54,7 @@ final class MistakenSynchronousSteps {
     return original;
   }
 
-  private static boolean leads(Observation seen, Decision original) {
+  private static boolean isLeader(Observation seen, Decision original) {
     return seen.leads()
         && seen.server().isPrimary()
         && original.actions().stream().noneMatch(Action.Promote.class::isInstance);

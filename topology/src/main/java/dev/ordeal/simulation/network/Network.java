@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * without a listener, and then closes it.
  */
 public final class Network {
-  /** The host of the judge's own probes; faults do not affect its links. */
+  /** The host of the probes; faults do not affect its links. */
   public static final String JUDGE = "judge";
 
   private final SimulatedWorld world;
@@ -173,9 +173,9 @@ public final class Network {
   /** A random one-way latency. */
   long latency(LinkState linkState) {
     if (linkState.isLocal()) {
-      return local.draw(random);
+      return local.sample(random);
     }
-    long nanos = hop.draw(random) + linkState.latencyNanos();
+    long nanos = hop.sample(random) + linkState.latencyNanos();
     if (linkState.jitterNanos() > 0) {
       nanos += (long) ((random.nextDouble() * 2 - 1) * linkState.jitterNanos());
     }

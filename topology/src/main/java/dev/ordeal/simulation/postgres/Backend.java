@@ -39,7 +39,7 @@ final class Backend implements SqlPort {
 
   @Override
   public long workNanos() {
-    return postmaster.draw(Delays::query);
+    return postmaster.sample(Delays::query);
   }
 
   @Override

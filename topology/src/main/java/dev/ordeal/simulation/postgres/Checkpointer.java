@@ -52,7 +52,7 @@ final class Checkpointer {
 
   private void afterWriting(Runnable work) {
     postmaster.after(
-        postmaster.draw(Delays::checkpoint) + FILES_OF_A_CHECKPOINT * disk.slowerFsyncNanos(),
+        postmaster.sample(Delays::checkpoint) + FILES_OF_A_CHECKPOINT * disk.slowerFsyncNanos(),
         work);
   }
 }

@@ -71,7 +71,7 @@ final class Instance implements Host.Listener {
     postmaster.process().host().listen(ServicePorts.POSTGRESQL, this);
     boolean clean = data.isCleanlyStopped();
     postmaster.after(
-        postmaster.draw(clean ? Delays::serverStart : Delays::crashRecovery),
+        postmaster.sample(clean ? Delays::serverStart : Delays::crashRecovery),
         () -> recovered(!clean));
   }
 
@@ -108,7 +108,7 @@ final class Instance implements Host.Listener {
     promoting = true;
     receiver.stop();
     postmaster.after(
-        postmaster.draw(Delays::promotion) + FSYNCS_OF_A_PROMOTION * disk.slowerFsyncNanos(),
+        postmaster.sample(Delays::promotion) + FSYNCS_OF_A_PROMOTION * disk.slowerFsyncNanos(),
         () -> promoted(minimumTimeline));
   }
 
@@ -140,7 +140,7 @@ final class Instance implements Host.Listener {
     endSessions("57P02", "terminating connection because of crash of another server process");
     senders.crash();
     data.losePower();
-    postmaster.after(postmaster.draw(Delays::crashRecovery), () -> recovered(true));
+    postmaster.after(postmaster.sample(Delays::crashRecovery), () -> recovered(true));
   }
 
   private void endSessions(String state, String message) {
@@ -160,7 +160,7 @@ final class Instance implements Host.Listener {
     int sessions = backends.count();
     endSessions("57P01", "terminating connection due to administrator command");
     postmaster.after(
-        postmaster.draw(Delays::sessionEnd) * (sessions + 1),
+        postmaster.sample(Delays::sessionEnd) * (sessions + 1),
         () -> {
           if (before == ServerPhase.PRIMARY) {
             checkpointer.shutDown(() -> {
@@ -192,7 +192,7 @@ final class Instance implements Host.Listener {
 
   /** An immediate shutdown: without a checkpoint and without waiting for standbys. */
   void stopImmediate() {
-    postmaster.after(postmaster.draw(Delays::stopImmediate), () -> onEnd.accept(this));
+    postmaster.after(postmaster.sample(Delays::stopImmediate), () -> onEnd.accept(this));
   }
 
   /** Kills all processes immediately. */
@@ -247,7 +247,7 @@ final class Instance implements Host.Listener {
   /** Reloads the configuration files after the delay {@code reload}. */
   void reload() {
     postmaster.after(
-        postmaster.draw(Delays::reload),
+        postmaster.sample(Delays::reload),
         () -> {
           synchronous.readNames();
           if (phase == ServerPhase.REPLICA && !promoting) {

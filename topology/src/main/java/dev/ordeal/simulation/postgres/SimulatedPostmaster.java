@@ -2,8 +2,8 @@ package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.simulation.delays.Delay;
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.ConnectionAttempt;
 import dev.ordeal.simulation.network.Network;
@@ -25,11 +25,11 @@ final class SimulatedPostmaster {
   /** The postmaster without its children. */
   private final OsProcess parent;
 
-  private final DrawnDelays delays;
+  private final DelaySampler delays;
   private int generation;
 
   SimulatedPostmaster(
-      SimulatedWorld world, Network network, OsProcess process, DrawnDelays delays) {
+      SimulatedWorld world, Network network, OsProcess process, DelaySampler delays) {
     this.world = world;
     this.network = network;
     this.process = process;
@@ -55,7 +55,7 @@ final class SimulatedPostmaster {
   }
 
   /** A random delay of a kind, in nanoseconds. */
-  long draw(Function<Delays, Delay> kind) {
+  long sample(Function<Delays, Delay> kind) {
     return delays.nanos(kind);
   }
 
@@ -75,7 +75,7 @@ final class SimulatedPostmaster {
 
   /** Starts a child process for a new connection, which then does {@code work}. */
   void fork(Runnable work) {
-    parent.handle(() -> after(draw(Delays::backendStart), work));
+    parent.handle(() -> after(sample(Delays::backendStart), work));
   }
 
   private void runIn(int child, Runnable work) {

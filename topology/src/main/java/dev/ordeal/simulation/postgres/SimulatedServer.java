@@ -3,8 +3,8 @@ package dev.ordeal.simulation.postgres;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Simulated: WAL positions in bytes, timelines with their history, streaming replication with slots
  * and timeouts, commits that wait for FIRST and ANY standbys (a cancelled wait leaves a visible
  * row), promotion, crash recovery, group commit, row locks, {@code max_connections}, a full and a
- * slow disk, a postmaster that stands still beside its children, the order of a fast shutdown, a
- * standby that can neither be promoted nor started while the segment of a new timeline is
- * incomplete, nor be promoted while its disk is full, and the disk space that an agent reserves for
- * that case.
+ * slow disk, a frozen postmaster with running children, the order of a fast shutdown, a standby
+ * that can neither be promoted nor started while the segment of a new timeline is incomplete, nor
+ * be promoted while its disk is full, and the disk space that an agent reserves for that case.
  *
  * <p>Not simulated: SQL beyond the statements of {@link Query}; pages, buffers and vacuum; removal
  * of old WAL, hence no standby that is too far behind; archives; WAL or a checkpoint that cannot be
@@ -37,7 +36,7 @@ public final class SimulatedServer {
   private final SimulatedWorld world;
   private final Network network;
   private final Host host;
-  private final DrawnDelays delays;
+  private final DelaySampler delays;
   private final boolean acknowledgesEarly;
   private final SimulatedDataDirectory data = new SimulatedDataDirectory();
   private final DataDisk disk = new DataDisk();
@@ -54,7 +53,7 @@ public final class SimulatedServer {
     this.world = world;
     this.network = network;
     this.host = host;
-    this.delays = new DrawnDelays(delays, world.random("server " + host.name()));
+    this.delays = new DelaySampler(delays, world.random("server " + host.name()));
     this.acknowledgesEarly = acknowledgesEarly;
   }
 
@@ -72,7 +71,7 @@ public final class SimulatedServer {
   /** Starts the server on its current data. */
   public void start() {
     if (instance != null) {
-      throw new IllegalStateException("the server of " + host + " runs already");
+      throw new IllegalStateException("the server of " + host + " is already running");
     }
     SimulatedPostmaster postmaster =
         new SimulatedPostmaster(world, network, new OsProcess(host, "postgres"), delays);

@@ -204,7 +204,7 @@ final class WalReceiver {
     }
     long wait =
         Math.max(
-            postmaster.draw(Delays::backendStart), lastFailure + RETRY_NANOS - postmaster.now());
+            postmaster.sample(Delays::backendStart), lastFailure + RETRY_NANOS - postmaster.now());
     lastFailure = postmaster.now() + wait;
     postmaster.after(
         wait,

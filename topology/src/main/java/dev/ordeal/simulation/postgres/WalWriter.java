@@ -41,7 +41,7 @@ final class WalWriter {
 
   /** A random duration of an fsync. */
   long fsyncNanos() {
-    return postmaster.draw(Delays::fsync) + disk.slowerFsyncNanos();
+    return postmaster.sample(Delays::fsync) + disk.slowerFsyncNanos();
   }
 
   /** Marks all WAL as flushed after an fsync that the sender has timed. */

@@ -138,15 +138,15 @@ class ComposeReaderTest {
           """
           compose: {file: none.yml, LOGIN}                                     | 1:17: there is no file `none.yml`
           compose: {file: docker-compose.yml}                                  | 1:10: `compose` needs the key `logins`
-          compose: {file: docker-compose.yml, logins: {}}                      | 1:45: nobody can log in to PostgreSQL
+          compose: {file: docker-compose.yml, logins: {}}                      | 1:45: no login for PostgreSQL is given
           compose: {file: docker-compose.yml, services: {nod1: a}, LOGIN}      | 1:54: there is no member `nod1`
           compose: {file: docker-compose.yml, services: {node1: node2}, LOGIN} | 1:10: the service `node2` is both node1 and node2
           compose: {file: docker-compose.yml, ports: {reads: no}, LOGIN}       | 1:52: expected a whole number, not `no`
           compose: {file: docker-compose.yml, LOGIN}, disk: 1GB, agent: {except: {node1: patroni}} | 1:114: `except` cannot be set for the copy
           compose: {file: docker-compose.yml, LOGIN}, proxy: {fall: 3}         | 1:103: `fall` cannot be set for the copy
           compose: {file: docker-compose.yml, LOGIN}, postgresql: {parameters: {work_mem: 8MB}} | 1:95: `postgresql` cannot be set
-          agent: {kind: other}                                                 | 1:15: Ordeal has no images with another agent
-          store: {members: 0}                                                  | 1:18: the agents need etcd
+          agent: {kind: other}                                                 | 1:15: agent kind `other` is only valid in a Compose environment
+          store: {members: 0}                                                  | 1:18: the store needs at least one member
           """)
   void a_problem_is_reported_at_its_position(String text, String expected) throws IOException {
     String line = "{" + text.replace("LOGIN", LOGIN) + "}";
@@ -177,7 +177,7 @@ class ComposeReaderTest {
     assertThat(problems.inOrder())
         .extracting(Problem::toString)
         .containsExactly(
-            "s.yaml:1:25: `agent` cannot be set for the copy of a compose file; its own"
+            "s.yaml:1:25: `agent` cannot be set for a Compose environment; its own"
                 + " configuration decides");
   }
 }

@@ -49,13 +49,13 @@ class EnvironmentReaderTest {
           store: {members: 4}                                 | e.yaml:1:18: 4 store members
           replication: {mode: synchronous, standbys: 3}       | e.yaml:1:44: 3 synchronous standbys
           replication: {standbys: 1}                          | e.yaml:1:25: in asynchronous mode
-          agent: {kind: patroni, ttl: 5s}                     | e.yaml:1:29: Patroni refuses a ttl
-          agent: {kind: patroni, loop-wait: 500ms}            | e.yaml:1:35: Patroni refuses a loop-wait
-          agent: {kind: patroni, retry-timeout: 2s}           | e.yaml:1:39: Patroni refuses a retry-timeout
+          agent: {kind: patroni, ttl: 5s}                     | e.yaml:1:29: Patroni does not accept a ttl
+          agent: {kind: patroni, loop-wait: 500ms}            | e.yaml:1:35: Patroni does not accept a loop-wait
+          agent: {kind: patroni, retry-timeout: 2s}           | e.yaml:1:39: Patroni does not accept a retry-timeout
           agent: {kind: patroni, retry-timeout: 10s}          | e.yaml:1:8: the ttl is shorter
           agent: {kind: patroni, loop-wait: 1500ms}           | e.yaml:1:35: Patroni accepts loop-wait in whole
           agent: {except: {node4: patroni}}                   | e.yaml:1:17: there is no node `node4`
-          agent: {except: {node3: patroni}, ttl: 5s}          | e.yaml:1:40: Patroni refuses a ttl
+          agent: {except: {node3: patroni}, ttl: 5s}          | e.yaml:1:40: Patroni does not accept a ttl
           agent: {except: {node3: stolon}}                    | e.yaml:1:25: `stolon` is not a kind of agent
           agent: {ttl: 1s}                                    | e.yaml:1:14: the reference agent takes at least
           agent: {kind: stolon}                               | e.yaml:1:15: `stolon` is not a kind of agent

@@ -27,8 +27,10 @@ class ImagesTest {
     Images images = OWN.with("etcd", "example/etcd:3.6");
     EnvironmentPlan plan = Plans.threeNodes().withImages(images).withSkewableClocks();
     var problems = new Problems();
-    var changes = LocatedYaml.read("changes", "{ based-on: test, nodes: 4 }", problems).orElseThrow();
-    assertThat(EnvironmentReader.changed(plan, changes, problems).orElseThrow().images()).isEqualTo(images);
+    var changes =
+        LocatedYaml.read("changes", "{ based-on: test, nodes: 4 }", problems).orElseThrow();
+    assertThat(EnvironmentReader.changed(plan, changes, problems).orElseThrow().images())
+        .isEqualTo(images);
   }
 
   @Test

@@ -5,8 +5,8 @@ import dev.ordeal.contracts.postgres.ServerFixture.Commit;
 import dev.ordeal.contracts.postgres.ServerFixture.Node;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.delays.DrawnDelays;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
@@ -58,7 +58,7 @@ record SimulatedServerNode(
       String name,
       Function<String, SimulatedServer> servers) {
     OsProcess process = new OsProcess(network.host(name), "agent");
-    DrawnDelays delays = new DrawnDelays(Delays.shipped(), world.random("agent " + name));
+    DelaySampler delays = new DelaySampler(Delays.shipped(), world.random("agent " + name));
     return new SimulatedPostgres(world, network, process, server, servers, delays, false);
   }
 

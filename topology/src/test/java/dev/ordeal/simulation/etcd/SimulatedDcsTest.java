@@ -48,7 +48,7 @@ final class SimulatedDcsTest implements DcsContract {
     @Override
     public NodeName leader() {
       return etcd.running().stream()
-          .filter(EtcdServer::leads)
+          .filter(EtcdServer::isLeader)
           .map(EtcdServer::name)
           .findFirst()
           .orElseThrow();
@@ -163,7 +163,7 @@ final class SimulatedDcsTest implements DcsContract {
       place.world().sleep(Duration.ofSeconds(3));
       place.etcd().kill(place.leader());
       place.world().sleep(Duration.ofMillis(400));
-      assertThat(place.etcd().running()).noneMatch(EtcdServer::leads);
+      assertThat(place.etcd().running()).noneMatch(EtcdServer::isLeader);
     });
   }
 

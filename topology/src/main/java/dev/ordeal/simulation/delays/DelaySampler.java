@@ -4,9 +4,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /** The delays of one component, with its own random stream. */
-public record DrawnDelays(Delays delays, RandomGenerator random) {
+public record DelaySampler(Delays delays, RandomGenerator random) {
   /** The next random delay of a kind, in nanoseconds. */
   public long nanos(Function<Delays, Delay> kind) {
-    return kind.apply(delays).draw(random);
+    return kind.apply(delays).sample(random);
   }
 }
