@@ -2,7 +2,6 @@ package dev.ordeal.containers;
 
 import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.addresses.Endpoint;
-import dev.ordeal.containers.configuration.DynamicConfiguration;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
@@ -112,7 +111,7 @@ public final class ContainerEnvironment
       resetOthers(wait);
     }
     String key = PatroniConfiguration.prefix(plan) + "config";
-    String value = JsonMapper.shared().writeValueAsString(DynamicConfiguration.of(plan));
+    String value = JsonMapper.shared().writeValueAsString(PatroniConfiguration.dynamic(plan));
     wait.until(() -> store().put(key, value, CALL_LIMIT), STORE_NOT_WRITABLE);
     checkAbandoned();
     if (recycled) {

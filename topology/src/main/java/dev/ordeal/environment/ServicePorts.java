@@ -5,12 +5,13 @@ import dev.ordeal.names.NodeName;
 import java.util.Collection;
 import java.util.List;
 
-/** The ports on which the parts of an environment listen; links use the same ones. */
+/**
+ * The ports of nodes and proxies; links use the same ones. Those of the store depend on its kind.
+ */
 public final class ServicePorts {
   public static final int POSTGRESQL = 5432;
   public static final int REST = 8008;
-  public static final int ETCD_CLIENTS = 2379;
-  public static final int ETCD_PEERS = 2380;
+
   public static final int PROXY_PRIMARY = 5000;
   public static final int PROXY_REPLICAS = 5001;
 

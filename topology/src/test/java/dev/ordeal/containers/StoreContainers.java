@@ -7,7 +7,6 @@ import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.store.ContainerStore;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StoreKind;
@@ -69,7 +68,7 @@ public final class StoreContainers implements AutoCloseable {
 
   /** The URL at which clients reach a member. */
   public URI endpoint(NodeName member) {
-    return URI.create("http://" + address(member) + ":" + ServicePorts.ETCD_CLIENTS);
+    return URI.create("http://" + address(member) + ":" + plan.kind().clientPort());
   }
 
   /** The container of a member. */

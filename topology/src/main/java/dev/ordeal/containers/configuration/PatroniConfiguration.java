@@ -1,6 +1,7 @@
 package dev.ordeal.containers.configuration;
 
 import dev.ordeal.containers.addresses.Subnet;
+import dev.ordeal.environment.DynamicConfiguration;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
@@ -53,6 +54,26 @@ public final class PatroniConfiguration {
     }
     return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build())
         .dumpToString(root);
+  }
+
+  /**
+   * The key {@code config} in the store. Ordeal writes it before the agents start, because nodes
+   * that start from a template data directory never run the bootstrap that would write it.
+   */
+  public static Map<String, Object> dynamic(EnvironmentPlan plan) {
+    Map<String, Object> parameters = new LinkedHashMap<>();
+    parameters.put("wal_level", "replica");
+    parameters.put("hot_standby", "on");
+    parameters.put("wal_log_hints", "on");
+    parameters.put("max_connections", 200);
+    parameters.put("max_wal_size", "256MB");
+    parameters.put("fsync", "on");
+    parameters.put("shared_buffers", "32MB");
+    parameters.put("wal_keep_size", "32MB");
+    // Each timeline has its own file for the WAL segment in which it begins. None can be removed
+    // before the WAL is two segments further, which takes half an hour when there are few writes.
+    parameters.put("archive_timeout", "5min");
+    return DynamicConfiguration.of(plan, parameters);
   }
 
   private static Map<String, Object> postgresql(NodeName node, Subnet subnet) {

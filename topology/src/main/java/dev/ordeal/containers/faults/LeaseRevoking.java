@@ -22,7 +22,8 @@ final class LeaseRevoking {
             .orElseThrow(() ->
                 new FaultUnavailable(fault.node() + " has no lease, or the store does not answer"));
     context.store().revoke(lease, LIMIT);
-    return InjectedFault.momentary(context.world(),
+    return InjectedFault.momentary(
+        context.world(),
         fault,
         "lease revoke",
         () ->

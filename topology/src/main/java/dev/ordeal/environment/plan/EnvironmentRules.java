@@ -296,7 +296,7 @@ final class EnvironmentRules {
       problems.add(
           position,
           "the reference agent requires at least " + Quantity.words(least) + " here",
-          "use at least " + Quantity.words(least));
+          "raise this value");
     }
   }
 

@@ -6,20 +6,15 @@ import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.cycle.SettingsReader;
 import dev.ordeal.agent.policy.model.DynamicSettings;
-import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.names.NodeName;
-import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * The configuration of a simulated node's agent: its file, parsed by the agent's own reader, and
@@ -84,43 +79,7 @@ public final class NodeConfiguration implements SettingsReader {
 
   /** The initial value of the key {@code config}. */
   static Map<String, Object> initialConfiguration(EnvironmentPlan plan) {
-    Map<String, Object> configuration = new LinkedHashMap<>();
-    AgentPlan agent = plan.agent();
-    configuration.put("ttl", seconds(agent.timeToLive()));
-    configuration.put("loop_wait", seconds(agent.loopWait()));
-    configuration.put("retry_timeout", seconds(agent.retryTimeout()));
-    Replication replication = plan.replication();
-    configuration.put("maximum_lag_on_failover", replication.maximumLagOnFailoverBytes());
-    if (replication.mode() == Replication.Mode.ASYNCHRONOUS) {
-      configuration.put("synchronous_mode", false);
-    } else {
-      configuration.put(
-          "synchronous_mode", replication.mode() == Replication.Mode.QUORUM ? "quorum" : true);
-      configuration.put("synchronous_mode_strict", replication.mode() == Replication.Mode.STRICT);
-      configuration.put("synchronous_node_count", replication.synchronousStandbys());
-    }
-    agent.configuration().forEach((key, value) -> configuration.put(key, scalar(value)));
-    Map<String, Object> parameters = new LinkedHashMap<>();
-    parameters.put("max_connections", 200);
-    parameters.putAll(plan.parameters());
-    Map<String, Object> postgresql = new LinkedHashMap<>();
-    postgresql.put("use_pg_rewind", true);
-    postgresql.put("use_slots", true);
-    if (configuration.get("postgresql") instanceof Map<?, ?> own) {
-      own.forEach((key, value) -> postgresql.put(String.valueOf(key), value));
-    }
-    postgresql.put("parameters", parameters);
-    configuration.put("postgresql", postgresql);
-    return configuration;
-  }
-
-  private static Object scalar(String value) {
-    Object loaded = new Load(LoadSettings.builder().build()).loadFromString(value);
-    return loaded == null ? value : loaded;
-  }
-
-  private static Number seconds(Duration time) {
-    return time.toMillis() % 1000 == 0 ? time.toSeconds() : (Number) (time.toMillis() / 1000.0);
+    return DynamicConfiguration.of(plan, Map.of("max_connections", 200));
   }
 
   /** Parses the configuration only after a change: the agent calls this in every cycle. */

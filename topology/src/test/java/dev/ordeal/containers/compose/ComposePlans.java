@@ -37,7 +37,7 @@ final class ComposePlans {
       members.put(node, member(node, ServicePorts.POSTGRESQL, ServicePorts.REST));
     }
     for (String store : List.of("etcd1", "etcd2", "etcd3")) {
-      members.put(store, member(store, ServicePorts.ETCD_CLIENTS, ServicePorts.ETCD_PEERS));
+      members.put(store, member(store, 2379, 2380));
     }
     members.put(
         "haproxy",

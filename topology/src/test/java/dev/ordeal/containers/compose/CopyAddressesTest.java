@@ -122,7 +122,7 @@ class CopyAddressesTest {
         plan.nodes(),
         plan.replication(),
         plan.store(),
-        plan.proxy(),
+        plan.route().proxies().getFirst(),
         plan.agent(),
         plan.parameters(),
         plan.diskMegabytes(),

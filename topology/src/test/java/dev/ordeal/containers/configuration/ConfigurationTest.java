@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.containers.Plans;
 import dev.ordeal.containers.addresses.Subnet;
+import dev.ordeal.environment.DynamicConfiguration;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -21,9 +22,9 @@ class ConfigurationTest {
 
   @Test
   void the_dynamic_configuration_uses_patronis_keys() {
-    assertThat(DynamicConfiguration.of(PLAN))
+    assertThat(PatroniConfiguration.dynamic(PLAN))
         .containsEntry("ttl", 20L)
-        .containsEntry("loop_wait", 5L)
+        .containsEntry("loop_wait", 1L)
         .containsEntry("synchronous_mode", true)
         .containsEntry("synchronous_node_count", 1);
   }

@@ -71,8 +71,7 @@ class ToxicsTest {
   @Test
   void a_toxic_removed_by_force_leaves_the_link_open() throws IOException {
     toxiproxy.failToRemove(1);
-    assertThat(slow.remove())
-        .endsWith("by force, with a break of connections, from node1-node2-5432");
+    assertThat(slow.remove()).endsWith("connections had to be closed by force on node1-node2-5432");
     assertThat(toxiproxy.toxics()).isEmpty();
     assertThat(toxiproxy.disabled()).isEmpty();
   }

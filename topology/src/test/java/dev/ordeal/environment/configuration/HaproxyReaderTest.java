@@ -45,7 +45,7 @@ class HaproxyReaderTest {
     ConfiguredPlan read = read("percona");
 
     assertThat(read.plan().nodes()).hasSize(3);
-    assertThat(read.plan().proxy())
+    assertThat(read.plan().route().proxies().getFirst())
         .isEqualTo(
             new ProxyPlan(
                 NAME,
@@ -72,7 +72,7 @@ class HaproxyReaderTest {
   void autobase_is_taken_over_with_its_lag() {
     ConfiguredPlan read = read("autobase");
 
-    ProxyPlan proxy = read.plan().proxy();
+    ProxyPlan proxy = read.plan().route().proxies().getFirst();
     assertThat(proxy.rise()).isEqualTo(4);
     assertThat(proxy.maximumLagBytes()).isEqualTo(100L << 20);
     assertThat(proxy.checkTimes()).isEqualTo(times(1, 3, 15));
@@ -87,7 +87,7 @@ class HaproxyReaderTest {
     ConfiguredPlan read = read("pigsty");
 
     assertThat(read.plan().nodes()).hasSize(4);
-    ProxyPlan proxy = read.plan().proxy();
+    ProxyPlan proxy = read.plan().route().proxies().getFirst();
     assertThat(proxy.balance()).isEqualTo(Balance.LEAST_CONNECTIONS);
     assertThat(proxy.checkTimes()).isEqualTo(times(1, 5, 3));
     assertThat(read.notes())
@@ -102,7 +102,7 @@ class HaproxyReaderTest {
     ConfiguredPlan read = read("edb");
 
     assertThat(read.plan().nodes()).hasSize(2);
-    assertThat(read.plan().proxy())
+    assertThat(read.plan().route().proxies().getFirst())
         .as("a number without unit is milliseconds; HAProxy's own defaults hold for the rest")
         .isEqualTo(
             new ProxyPlan(
@@ -135,7 +135,7 @@ class HaproxyReaderTest {
               server b 198.18.0.2:5432 check
             """);
 
-    assertThat(read.plan().proxy().check()).isEqualTo(Check.TCP);
+    assertThat(read.plan().route().proxies().getFirst().check()).isEqualTo(Check.TCP);
     assertThat(read.notes().getFirst())
         .contains("TCP-only checks in `pg-rw`, which any running server passes");
   }

@@ -196,10 +196,10 @@ class PatroniReaderTest {
       delimiter = '|',
       textBlock =
           """
-          ttl: 10                                 | patroni.yml:1:6: Patroni refuses a ttl of less than 20s; at least 20s
+          ttl: 10                                 | patroni.yml:1:6: Patroni does not accept a ttl of less than 20s; use at least 20s
           ttl: __TTL__                            | patroni.yml:1:6: expected a whole number for `ttl`; use a value such as 30
-          '{ttl: 30, retry_timeout: 20}'          | patroni.yml:1:7: the ttl is shorter than loop-wait + 2 * retry-timeout, which Patroni would change; a ttl of at least 50s, or lower values of the others
-          '{synchronous_mode: on, synchronous_node_count: 3}' | patroni.yml:1:48: 3 synchronous standbys are too many for 3 nodes; at most 2
+          '{ttl: 30, retry_timeout: 20}'          | patroni.yml:1:7: the ttl is shorter than loop-wait + 2 * retry-timeout, which Patroni would change; use a ttl of at least 50s, or lower the other two
+          '{synchronous_mode: on, synchronous_node_count: 3}' | patroni.yml:1:48: 3 synchronous standbys are too many for 3 nodes; use at most 2
           services: {}                            | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
           just words                              | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
           'ttl: {{ ttl }}'                        | patroni.yml:1:7: a key must be a scalar, not a list or mapping

@@ -142,8 +142,8 @@ class ComposeReaderTest {
           compose: {file: docker-compose.yml, services: {nod1: a}, LOGIN}      | 1:54: there is no member `nod1`
           compose: {file: docker-compose.yml, services: {node1: node2}, LOGIN} | 1:10: the service `node2` is both node1 and node2
           compose: {file: docker-compose.yml, ports: {reads: no}, LOGIN}       | 1:52: expected a whole number, not `no`
-          compose: {file: docker-compose.yml, LOGIN}, disk: 1GB, agent: {except: {node1: patroni}} | 1:114: `except` cannot be set for the copy
-          compose: {file: docker-compose.yml, LOGIN}, proxy: {fall: 3}         | 1:103: `fall` cannot be set for the copy
+          compose: {file: docker-compose.yml, LOGIN}, disk: 1GB, agent: {except: {node1: patroni}} | 1:114: `except` cannot be set for a Compose environment
+          compose: {file: docker-compose.yml, LOGIN}, proxy: {fall: 3}         | 1:103: `fall` cannot be set for a Compose environment
           compose: {file: docker-compose.yml, LOGIN}, postgresql: {parameters: {work_mem: 8MB}} | 1:95: `postgresql` cannot be set
           agent: {kind: other}                                                 | 1:15: agent kind `other` is only valid in a Compose environment
           store: {members: 0}                                                  | 1:18: the store needs at least one member

@@ -48,7 +48,7 @@ class EnvironmentReaderTest {
           """
           store: {members: 4}                                 | e.yaml:1:18: 4 store members
           replication: {mode: synchronous, standbys: 3}       | e.yaml:1:44: 3 synchronous standbys
-          replication: {standbys: 1}                          | e.yaml:1:25: in asynchronous mode
+          replication: {standbys: 1}                          | e.yaml:1:25: `standbys` cannot be set in asynchronous mode
           agent: {kind: patroni, ttl: 5s}                     | e.yaml:1:29: Patroni does not accept a ttl
           agent: {kind: patroni, loop-wait: 500ms}            | e.yaml:1:35: Patroni does not accept a loop-wait
           agent: {kind: patroni, retry-timeout: 2s}           | e.yaml:1:39: Patroni does not accept a retry-timeout
@@ -57,11 +57,11 @@ class EnvironmentReaderTest {
           agent: {except: {node4: patroni}}                   | e.yaml:1:17: there is no node `node4`
           agent: {except: {node3: patroni}, ttl: 5s}          | e.yaml:1:40: Patroni does not accept a ttl
           agent: {except: {node3: stolon}}                    | e.yaml:1:25: `stolon` is not a kind of agent
-          agent: {ttl: 1s}                                    | e.yaml:1:14: the reference agent takes at least
+          agent: {ttl: 1s}                                    | e.yaml:1:14: the reference agent requires at least
           agent: {kind: stolon}                               | e.yaml:1:15: `stolon` is not a kind of agent
-          agent: {configuration: {ttl: 30}}                   | e.yaml:1:25: `ttl` cannot be set here; meant `agent.ttl`?
-          store: {heartbeat: 200ms}                           | e.yaml:1:20: etcd refuses
-          store: {election-timeout: 60s}                      | e.yaml:1:27: etcd accepts only
+          agent: {configuration: {ttl: 30}}                   | e.yaml:1:25: `ttl` cannot be set here; use `agent.ttl` instead
+          store: {heartbeat: 200ms}                           | e.yaml:1:20: the election timeout of the store is shorter than five heartbeats
+          store: {election-timeout: 60s}                      | e.yaml:1:27: the store accepts only
           nodes: [node1, node1]                               | e.yaml:1:16: the name `node1` is a duplicate
           nodes: [node1, clients]                             | e.yaml:1:16: the name `clients` is reserved
           nodes: [Node_1]                                     | e.yaml:1:9: expected a name, not `Node_1`
@@ -72,7 +72,7 @@ class EnvironmentReaderTest {
           proxy: {fall: 0}                                    | e.yaml:1:15: expected a whole number
           proxy: {check: udp}                                 | e.yaml:1:16: `udp` is not a health check
           proxy: {name: etcd1}                                | e.yaml:1:15: the name `etcd1` is a duplicate
-          disk: 10MB                                          | e.yaml:1:7: a data volume cannot have
+          disk: 10MB                                          | e.yaml:1:7: invalid size for a data volume
           disk: large                                         | e.yaml:1:7: expected a size, not `large`
           postgresql: {parameters: {port: 5433}}              | e.yaml:1:27: `port` cannot be set here
           'nodes: 3, nodes: 4'                                | e.yaml:1:16: invalid YAML

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.configuration;
+package dev.ordeal.environment;
 
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -9,16 +9,16 @@ import java.util.Map;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/**
- * Patroni's dynamic configuration: the key {@code config} in the store. Ordeal writes it before the
- * agents start, because nodes that start from a template data directory never run the bootstrap
- * that would write it.
- */
+/** Patroni's dynamic configuration for a plan: the key {@code config} in the store. */
 public final class DynamicConfiguration {
   private DynamicConfiguration() {}
 
-  /** As nested maps of scalars, ready for JSON or YAML. */
-  public static Map<String, Object> of(EnvironmentPlan plan) {
+  /**
+   * As nested maps of scalars, ready for JSON or YAML.
+   *
+   * @param defaults the PostgreSQL parameters that apply unless the plan sets them
+   */
+  public static Map<String, Object> of(EnvironmentPlan plan, Map<String, Object> defaults) {
     Map<String, Object> configuration = new LinkedHashMap<>();
     AgentPlan agent = plan.agent();
     configuration.put("ttl", seconds(agent.timeToLive()));
@@ -32,12 +32,14 @@ public final class DynamicConfiguration {
     if (configuration.get("postgresql") instanceof Map<?, ?> own) {
       own.forEach((key, value) -> postgresql.put(String.valueOf(key), value));
     }
-    postgresql.put("parameters", parameters(plan));
+    Map<String, Object> parameters = new LinkedHashMap<>(defaults);
+    parameters.putAll(plan.parameters());
+    postgresql.put("parameters", parameters);
     configuration.put("postgresql", postgresql);
     return configuration;
   }
 
-  /** Whole seconds where possible: Patroni takes no others. */
+  /** Whole seconds where possible: Patroni accepts no fractions. */
   private static Number seconds(Duration time) {
     if (time.toMillis() % 1000 == 0) {
       return time.toSeconds();
@@ -61,25 +63,8 @@ public final class DynamicConfiguration {
     }
   }
 
-  private static Map<String, Object> parameters(EnvironmentPlan plan) {
-    Map<String, Object> parameters = new LinkedHashMap<>();
-    parameters.put("wal_level", "replica");
-    parameters.put("hot_standby", "on");
-    parameters.put("wal_log_hints", "on");
-    parameters.put("max_connections", 200);
-    parameters.put("max_wal_size", "256MB");
-    parameters.put("fsync", "on");
-    parameters.put("shared_buffers", "32MB");
-    parameters.put("wal_keep_size", "32MB");
-    // Each timeline has its own file for the WAL segment in which it begins. None can be removed
-    // before the WAL is two segments further, which takes half an hour when there are few writes.
-    parameters.put("archive_timeout", "5min");
-    parameters.putAll(plan.parameters());
-    return parameters;
-  }
-
   /** The scalar as YAML reads it: {@code 300} is a number, {@code true} a boolean. */
-  static Object scalar(String value) {
+  public static Object scalar(String value) {
     Object loaded = new Load(LoadSettings.builder().build()).loadFromString(value);
     return loaded == null ? value : loaded;
   }
