@@ -28,8 +28,12 @@ class CompositionTest {
   private static final List<String> MODULES =
       List.of("topology/world", "reference-agent", "reports", "topology", "scenarios");
 
-  /** The classes that choose an adapter for the kind of store. */
-  private static final String CHOOSERS = "ContainerStore|SimulatedStore|DcsSections";
+  /**
+   * The classes that choose an adapter for the kind of store: one for each world; in the agent,
+   * those that read its configuration and build it.
+   */
+  private static final String CHOOSERS =
+      "ContainerStore|SimulatedStore|DcsSections|LocalConfiguration|Program|Wiring";
 
   /** The word, except in the released member names etcd1 and etcd2; etcd3 is a section too. */
   private static final Pattern ETCD = Pattern.compile("(?i)etcd(?![12]\\b)");
@@ -43,8 +47,12 @@ class CompositionTest {
           "ComposeForm",
           // The names of sections in the user's patroni.yml.
           "PatroniKeys",
-          // Recognizes the kind of store in the user's Compose file.
+          // `adopt` recognizes the kind of store in the user's Compose file.
           "ServiceKind",
+          "Members",
+          "EnvironmentDraft",
+          // The name of jetcd's logger.
+          "AgentLogging",
           // The member name etcd3 in sample evidence.
           "EvidenceBuilder");
 

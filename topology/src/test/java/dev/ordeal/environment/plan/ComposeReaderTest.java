@@ -177,7 +177,7 @@ class ComposeReaderTest {
     assertThat(problems.inOrder())
         .extracting(Problem::toString)
         .containsExactly(
-            "s.yaml:1:25: `agent` cannot be set for a Compose environment; its own"
-                + " configuration decides");
+            "s.yaml:1:25: `agent` cannot be set for a Compose environment; change it in the Compose"
+                + " project instead");
   }
 }
