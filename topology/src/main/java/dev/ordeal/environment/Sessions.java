@@ -2,6 +2,7 @@ package dev.ordeal.environment;
 
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 
@@ -41,7 +42,7 @@ public interface Sessions {
     record Primary() implements Entry {
       @Override
       public String path() {
-        return "primary";
+        return Event.PRIMARY;
       }
     }
 
@@ -49,7 +50,7 @@ public interface Sessions {
     record Replicas() implements Entry {
       @Override
       public String path() {
-        return "replicas";
+        return Event.REPLICAS;
       }
     }
 

@@ -4,6 +4,7 @@ import dev.ordeal.agent.rest.RestRequest;
 import dev.ordeal.environment.Probes.ProxyLine;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Connection;
@@ -73,8 +74,9 @@ public final class SimulatedProxy {
     boolean tcp = plan.check() == ProxyPlan.Check.TCP;
     long lag = plan.maximumLagBytes();
     primary =
-        port("primary", ProxyPlan.Balance.ROUND_ROBIN, tcp || anyServerTakesWrites, "/primary");
-    replicas = port("replicas", plan.balance(), tcp, lag > 0 ? "/replica?lag=" + lag : "/replica");
+        port(Event.PRIMARY, ProxyPlan.Balance.ROUND_ROBIN, tcp || anyServerTakesWrites, "/primary");
+    replicas =
+        port(Event.REPLICAS, plan.balance(), tcp, lag > 0 ? "/replica?lag=" + lag : "/replica");
     after(
         delays.proxyStart().median(),
         () -> {
