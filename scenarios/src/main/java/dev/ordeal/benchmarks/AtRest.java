@@ -15,38 +15,38 @@ import java.util.function.Function;
  * @param agents the agent process of each node, which is included in its container
  * @param starts the times from start to readiness of the agents; never empty
  */
-public record AtRest(List<Part> parts, List<Part> agents, List<Duration> starts) {
+record AtRest(List<Part> parts, List<Part> agents, List<Duration> starts) {
   /** Maximum memory of an environment in bytes. */
-  public static final long MEMORY_LIMIT = 1536L << 20;
+  static final long MEMORY_LIMIT = 1536L << 20;
 
   /** Maximum use of the sensors as a share of one core. */
-  public static final double SENSORS_LIMIT = 0.15;
+  static final double SENSORS_LIMIT = 0.15;
 
   /** Maximum resident memory of an agent in bytes. */
-  public static final long AGENT_MEMORY_LIMIT = 100L << 20;
+  static final long AGENT_MEMORY_LIMIT = 100L << 20;
 
   /** Maximum use of an agent with the sensors off, as a share of one core. */
-  public static final double AGENT_LIMIT = 0.02;
+  static final double AGENT_LIMIT = 0.02;
 
   /** Maximum time from the start of an agent until it is ready. */
-  public static final Duration START_LIMIT = Duration.ofMillis(1_200);
+  static final Duration START_LIMIT = Duration.ofMillis(1_200);
 
   /** The name of Ordeal's own process among the parts. */
-  public static final String ITSELF = "Ordeal itself";
+  static final String ITSELF = "Ordeal itself";
 
   /**
    * @param memoryBytes 0 for Ordeal itself, whose memory does not count for the environment
    * @param closed the share of one core with the sensors off
    * @param open the same with the sensors on
    */
-  public record Part(String name, long memoryBytes, double closed, double open) {
+  record Part(String name, long memoryBytes, double closed, double open) {
     /** The additional use due to the sensors, as a share of one core. */
-    public double sensors() {
+    double sensors() {
       return open - closed;
     }
   }
 
-  public AtRest {
+  AtRest {
     parts = List.copyOf(parts);
     agents = List.copyOf(agents);
     starts = List.copyOf(starts);
@@ -92,7 +92,7 @@ public record AtRest(List<Part> parts, List<Part> agents, List<Duration> starts)
   }
 
   /** The sum of all parts. */
-  public Part total() {
+  Part total() {
     return new Part(
         "total",
         parts.stream().mapToLong(Part::memoryBytes).sum(),
@@ -101,21 +101,21 @@ public record AtRest(List<Part> parts, List<Part> agents, List<Duration> starts)
   }
 
   /** The largest resident memory of any agent. */
-  public long agentMemoryBytes() {
+  long agentMemoryBytes() {
     return agents.stream().mapToLong(Part::memoryBytes).max().orElse(0);
   }
 
   /** The largest use of any agent with the sensors off, as a share of one core. */
-  public double agentCores() {
+  double agentCores() {
     return agents.stream().mapToDouble(Part::closed).max().orElse(0);
   }
 
   /** The longest start time. */
-  public Duration slowestStart() {
+  Duration slowestStart() {
     return Collections.max(starts);
   }
 
-  public boolean isGood() {
+  boolean isGood() {
     return total().memoryBytes() <= MEMORY_LIMIT
         && total().sensors() <= SENSORS_LIMIT
         && agentMemoryBytes() <= AGENT_MEMORY_LIMIT

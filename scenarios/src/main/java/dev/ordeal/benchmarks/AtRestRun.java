@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures an idle environment with the sensors off and on, and then restarts its agents. */
-public final class AtRestRun {
+final class AtRestRun {
   /** The length of each measurement. */
-  public static final Duration SPAN = Duration.ofSeconds(20);
+  static final Duration SPAN = Duration.ofSeconds(20);
 
   /**
    * The JVM of an agent compiles the code of its loop for about this long after the start, which
@@ -23,7 +23,7 @@ public final class AtRestRun {
   private static final Duration SENSOR_WARM_UP = Duration.ofSeconds(20);
 
   /** How often every agent is restarted. */
-  public static final int STARTS = 3;
+  static final int STARTS = 3;
 
   private static final Duration STEADY_LIMIT = Duration.ofSeconds(60);
 
@@ -32,7 +32,7 @@ public final class AtRestRun {
   /**
    * @param environment a running and steady environment
    */
-  public static AtRest of(ContainerEnvironment environment, World world) {
+  static AtRest of(ContainerEnvironment environment, World world) {
     Moment origin = world.monotonic();
     AtRest.Span closed = span(environment, world, origin, AGENT_WARM_UP);
     AtRest.Span open;

@@ -1,22 +1,30 @@
 package dev.ordeal.benchmarks;
 
+import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.delays.DelaysFile;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.FolderName;
 import dev.ordeal.trials.JavaErrors;
+import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Measures the accuracy and cost of Ordeal itself on one environment, and prints the results. */
+/**
+ * Measures the accuracy and cost of Ordeal itself and prints the results. An instance holds the
+ * environment that several benchmarks share.
+ */
 public final class Benchmarks implements AutoCloseable {
   private static final String ENVIRONMENT = "three-nodes";
   private static final long SEED = 1;
@@ -53,6 +61,56 @@ public final class Benchmarks implements AutoCloseable {
         .orElseThrow(() -> new IllegalStateException(String.valueOf(problems.inOrder())));
   }
 
+  /** Parses a scenario that a benchmark defines. */
+  static Scenario scenario(String file, String text) {
+    var problems = new Problems();
+    return ScenarioReader.read(file, text, EnvironmentLibrary.shipped(), problems)
+        .orElseThrow(() -> new IllegalStateException(String.valueOf(problems.inOrder())));
+  }
+
+  /** Whether environments are started, reset and removed within the time limits. */
+  public static boolean turnover(PrintWriter out) {
+    out.printf(
+        "%d environments, each reset %d times, and as many spares, each paused for %d s …%n",
+        TurnoverRun.ROUNDS, TurnoverRun.RECYCLES, TurnoverRun.FROZEN.toSeconds());
+    out.flush();
+    var run = new TurnoverRun(plan(), JavaErrors.ofThisProcess().world(SEED));
+    try (var _ = SignalHandler.removing(run::close)) {
+      Turnover found = run.measure();
+      BenchmarkPrinter.print(found, out);
+      return found.isGood();
+    }
+  }
+
+  /** Whether the speed and memory use of the simulation are within their limits. */
+  public static boolean simulation(PrintWriter out) {
+    out.printf(
+        "%d blocks of %d runs, each with three nodes, 100 writes/s, all sensors, four server"
+            + " crashes and four power losses …%n",
+        SimulationRun.BLOCKS, SimulationRun.RUNS);
+    out.flush();
+    SimulationUse found =
+        SimulationRun.of(RealWorld.of(SEED), block -> BenchmarkPrinter.print(block, out));
+    BenchmarkPrinter.print(found, out);
+    return found.isGood();
+  }
+
+  /**
+   * Measures, in a separate environment, the timing error that a certificate states.
+   *
+   * @param runs the folder in which the run folder is created
+   */
+  public static InstrumentError instrumentError(Path runs) {
+    try (Benchmarks benchmarks = open(new PrintWriter(Writer.nullWriter()))) {
+      Calibration found = benchmarks.calibration(runs);
+      return new InstrumentError(
+          benchmarks.world.wallClock(),
+          found.rows().size(),
+          found.worst().toNanos() / 1e9,
+          Calibration.TOLERANCE.toNanos() / 1e9);
+    }
+  }
+
   private void printMachine() {
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     print(
@@ -70,7 +128,7 @@ public final class Benchmarks implements AutoCloseable {
                 + " agent …")
             .formatted(AtRestRun.SPAN.toSeconds(), AtRestRun.SPAN.toSeconds(), AtRestRun.STARTS));
     AtRest found = AtRestRun.of(environment, world);
-    MeasurePrinter.print(found, out);
+    BenchmarkPrinter.print(found, out);
     return found.isGood();
   }
 
@@ -79,17 +137,23 @@ public final class Benchmarks implements AutoCloseable {
     print(
         "throughput: %d clients, %d rounds of %d s with and without Toxiproxy …"
             .formatted(Throughput.CLIENTS, Throughput.ROUNDS, Throughput.TIME.toSeconds()));
-    MeasurePrinter.print(Throughput.of(environment, world), out);
+    BenchmarkPrinter.print(Throughput.of(environment, world), out);
     print(
         "schedule: %d writes/s for %d s, sensors on …"
             .formatted(ScheduleSlip.RATE, ScheduleSlip.TIME.toSeconds()));
     ScheduleSlip slip = ScheduleSlip.of(environment, world);
-    MeasurePrinter.print(slip, out);
+    BenchmarkPrinter.print(slip, out);
     return slip.isGood();
   }
 
   /** Whether every outage of known length was measured within the tolerance. */
   public boolean calibrate(Path runs) {
+    Calibration found = calibration(runs);
+    BenchmarkPrinter.print(found, out);
+    return found.isGood();
+  }
+
+  private Calibration calibration(Path runs) {
     Path folder = runs.resolve(FolderName.of(world.wallClock(), "calibration"));
     print(
         "calibration: %d outages of %d s at %d writes/s, folder: %s …"
@@ -98,9 +162,7 @@ public final class Benchmarks implements AutoCloseable {
                 CalibrationRun.LENGTH.toSeconds(),
                 CalibrationRun.RATE,
                 folder));
-    Calibration found = CalibrationRun.on(environment, SEED, world, folder);
-    MeasurePrinter.print(found, out);
-    return found.isGood();
+    return CalibrationRun.on(environment, SEED, world, folder);
   }
 
   /**

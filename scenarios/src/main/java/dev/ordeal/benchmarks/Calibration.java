@@ -16,9 +16,9 @@ import java.util.List;
  * Compares outages of known length with the results of the check {@code writes-out}. The run is
  * split into one piece for each outage, since the check reports only the longest one.
  */
-public record Calibration(List<Row> rows) {
+record Calibration(List<Row> rows) {
   /** The allowed difference between a measured and a planted outage. */
-  public static final Duration TOLERANCE = Duration.ofMillis(15);
+  static final Duration TOLERANCE = Duration.ofMillis(15);
 
   private static final long BEFORE_NS = 1_000_000_000;
   private static final Duration ANY = Duration.ofMinutes(1);
@@ -29,8 +29,8 @@ public record Calibration(List<Row> rows) {
    *
    * @param outcome PASS unless the check was inconclusive or could not measure
    */
-  public record Row(Duration planted, Duration measured, Outcome outcome) {
-    public Duration error() {
+  record Row(Duration planted, Duration measured, Outcome outcome) {
+    Duration error() {
       return measured.minus(planted);
     }
 
@@ -39,7 +39,7 @@ public record Calibration(List<Row> rows) {
     }
   }
 
-  public Calibration {
+  Calibration {
     rows = List.copyOf(rows);
   }
 
@@ -47,7 +47,7 @@ public record Calibration(List<Row> rows) {
    * @param planted the actual lengths in the order of the outages
    * @throws IllegalArgumentException if the evidence has another number of outages
    */
-  public static Calibration of(Evidence evidence, List<Duration> planted) {
+  static Calibration of(Evidence evidence, List<Duration> planted) {
     List<Event.FaultMarked> requested =
         evidence
             .of(Event.FaultMarked.class)
@@ -92,7 +92,7 @@ public record Calibration(List<Row> rows) {
   }
 
   /** The error with the largest absolute value. */
-  public Duration worst() {
+  Duration worst() {
     return rows.stream()
         .map(Row::error)
         .max(Comparator.comparing(Duration::abs))
@@ -100,7 +100,7 @@ public record Calibration(List<Row> rows) {
   }
 
   /** Whether every outage was measured within the tolerance; false if there was none. */
-  public boolean isGood() {
+  boolean isGood() {
     return !rows.isEmpty() && rows.stream().allMatch(Row::isGood);
   }
 }

@@ -1,26 +1,23 @@
 package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.ContainerEnvironment;
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.trials.Trial;
 import dev.ordeal.world.World;
-import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /** Runs and judges a normal run in which the proxy is repeatedly stopped for a known time. */
-public final class CalibrationRun {
+final class CalibrationRun {
   /** The number of planted outages. */
-  public static final int OUTAGES = 20;
+  static final int OUTAGES = 20;
 
   /** The intended length of each outage. */
-  public static final Duration LENGTH = Duration.ofSeconds(1);
+  static final Duration LENGTH = Duration.ofSeconds(1);
 
   /** Writes per second; few writers, so that waiting ones do not delay the end of an outage. */
-  public static final int RATE = 250;
+  static final int RATE = 250;
 
   private static final String FILE = "calibration.yaml";
 
@@ -30,8 +27,7 @@ public final class CalibrationRun {
    * @param environment a running and steady environment
    * @param folder the folder for the evidence; must not contain a run yet
    */
-  public static Calibration on(
-      ContainerEnvironment environment, long seed, World world, Path folder) {
+  static Calibration on(ContainerEnvironment environment, long seed, World world, Path folder) {
     var planted = new PlantedOutages(environment, world, LENGTH);
     var trial = new Trial(scenario(), Path.of(FILE), seed, world, planted, folder, List.of());
     Trial.Result result = trial.run(_ -> {});
@@ -39,21 +35,17 @@ public final class CalibrationRun {
   }
 
   static Scenario scenario() {
-    var problems = new Problems();
-    return ScenarioReader.read(FILE, text(), EnvironmentLibrary.shipped(), problems)
-        .orElseThrow(() -> new IllegalStateException(String.valueOf(problems.inOrder())));
-  }
-
-  private static String text() {
-    return """
-    scenario: outages of known length
-    environment: three-nodes
-    workload: { writes: %d/s, writers: 4 }
-    offset: none
-    steps:
-    %spromises:
-      writes-out: { at-most: 2s }
-    """
-        .formatted(RATE, "  - after: 2s\n    pause: proxy\n".repeat(OUTAGES));
+    String text =
+        """
+        scenario: outages of known length
+        environment: three-nodes
+        workload: { writes: %d/s, writers: 4 }
+        offset: none
+        steps:
+        %spromises:
+          writes-out: { at-most: 2s }
+        """
+            .formatted(RATE, "  - after: 2s\n    pause: proxy\n".repeat(OUTAGES));
+    return Benchmarks.scenario(FILE, text);
   }
 }

@@ -44,7 +44,7 @@ import java.util.function.LongUnaryOperator;
  * come from the logs of switchovers and crashes in newly created environments. The reload and the
  * start of HAProxy are not measured.
  */
-public final class DelayMeasurement {
+final class DelayMeasurement {
   /** Takes about a minute, but much longer on a busy machine. */
   private static final Duration SERVER_LIMIT = Duration.ofMinutes(15);
 
@@ -87,7 +87,7 @@ public final class DelayMeasurement {
    * @param logs the folder for the logs of the components
    * @throws EnvironmentFailed if it does not become steady again after a fault; the logs show why
    */
-  public static DelaysFile of(
+  static DelaysFile of(
       ContainerEnvironment environment, World world, Delays before, String machine, Path logs) {
     var times = new DelayMeasurement(environment, world, before, logs);
     try {
@@ -116,7 +116,7 @@ public final class DelayMeasurement {
 
   private void underLoad(Measurement measurement) throws SessionFailure, FaultUnavailable {
     try (var sensors = new OpenSensors(environment, world)) {
-      var workload = new Workload(world, sensors.recorder(), environment.sessions(), WORKLOAD);
+      var workload = new Workload(world, sensors, environment.sessions(), WORKLOAD);
       workload.start(List.of());
       try {
         measurement.take();

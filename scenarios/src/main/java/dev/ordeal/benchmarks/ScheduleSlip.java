@@ -20,16 +20,15 @@ import org.HdrHistogram.Histogram;
  * @param notSent the number of operations that were not sent because every client was busy
  * @param failed the number of operations that were sent but not acknowledged
  */
-public record ScheduleSlip(
-    int perSecond, Duration time, Histogram late, long notSent, long failed) {
+record ScheduleSlip(int perSecond, Duration time, Histogram late, long notSent, long failed) {
   /** The rate of the measurement, in operations per second. */
-  public static final int RATE = 1_000;
+  static final int RATE = 1_000;
 
   /** The duration of the measurement. */
-  public static final Duration TIME = Duration.ofSeconds(20);
+  static final Duration TIME = Duration.ofSeconds(20);
 
   /** The maximum delay of 99.9 % of the operations. */
-  public static final Duration LIMIT = Duration.ofMillis(50);
+  static final Duration LIMIT = Duration.ofMillis(50);
 
   private static final double PERCENTILE = 99.9;
   private static final int DIGITS = 3;
@@ -37,7 +36,7 @@ public record ScheduleSlip(
   private static final Duration WARM_UP = Duration.ofSeconds(3);
 
   /** Runs a workload with {@link #RATE} writes per second and all sensors. */
-  public static ScheduleSlip of(ContainerEnvironment environment, World world) {
+  static ScheduleSlip of(ContainerEnvironment environment, World world) {
     var counter = new Counter(world);
     var plan = new WorkloadPlan(RATE, WRITERS, 0, 0, 0, 0, 0, Duration.ofSeconds(2), false);
     var workload = new Workload(world, counter, environment.sessions(), plan);
@@ -53,11 +52,11 @@ public record ScheduleSlip(
   }
 
   /** The delay at the given percentile. */
-  public Duration atMost(double percent) {
+  Duration atMost(double percent) {
     return Duration.ofNanos(late.getValueAtPercentile(percent));
   }
 
-  public boolean isGood() {
+  boolean isGood() {
     return notSent == 0 && failed == 0 && atMost(PERCENTILE).compareTo(LIMIT) <= 0;
   }
 

@@ -1,11 +1,8 @@
 package dev.ordeal.benchmarks;
 
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.world.World;
-import dev.ordeal.yaml.Problems;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.time.Duration;
@@ -18,9 +15,9 @@ import java.util.function.Consumer;
  * Repeatedly runs one scenario in virtual time: three nodes under the reference agent, 100 writes
  * per second, all sensors at their usual intervals, and server crashes and power losses in turn.
  */
-public final class SimulationRun {
-  public static final int BLOCKS = 10;
-  public static final int RUNS = 20;
+final class SimulationRun {
+  static final int BLOCKS = 10;
+  static final int RUNS = 20;
 
   private static final String HEADER =
       """
@@ -53,8 +50,8 @@ public final class SimulationRun {
    * @param world the real world, whose clock measures the duration
    * @param progress called after each block
    */
-  public static SimulationUse of(World world, Consumer<SimulationUse.Block> progress) {
-    Scenario scenario = scenario();
+  static SimulationUse of(World world, Consumer<SimulationUse.Block> progress) {
+    Scenario scenario = Benchmarks.scenario("how-fast.yaml", HEADER + FAULTS.repeat(4) + PROMISES);
     List<SimulationUse.Block> blocks = new ArrayList<>();
     long before = 0;
     long seed = 1;
@@ -87,16 +84,6 @@ public final class SimulationRun {
     long bytes = usedHeap();
     Reference.reachabilityFence(seen);
     return bytes;
-  }
-
-  private static Scenario scenario() {
-    var problems = new Problems();
-    return ScenarioReader.read(
-            "how-fast.yaml",
-            HEADER + FAULTS.repeat(4) + PROMISES,
-            EnvironmentLibrary.shipped(),
-            problems)
-        .orElseThrow(() -> new IllegalStateException(String.valueOf(problems.inOrder())));
   }
 
   /** The reachable bytes on the heap, after garbage collection. */

@@ -12,36 +12,36 @@ import java.util.function.Function;
  * @param before bytes in use after the first block
  * @param after bytes in use after the last block
  */
-public record SimulationUse(List<Block> blocks, long bytesPerRun, long before, long after) {
+record SimulationUse(List<Block> blocks, long bytesPerRun, long before, long after) {
   /** Minimum number of simulated seconds per second of one core. */
-  public static final double SPEED_LIMIT = 1000;
+  static final double SPEED_LIMIT = 1000;
 
   /** The number of last blocks that count for the speed, when the JVM has compiled everything. */
   private static final int SETTLED = 4;
 
   /** Maximum memory of a run in bytes. */
-  public static final long RUN_MEMORY_LIMIT = 64L << 20;
+  static final long RUN_MEMORY_LIMIT = 64L << 20;
 
   /** Maximum growth in bytes that is still attributed to the JVM itself. */
-  public static final long GROWTH_LIMIT = 1L << 20;
+  static final long GROWTH_LIMIT = 1L << 20;
 
   /**
    * @param wall the duration of the block
    * @param cpu the CPU time of the whole process, including compilation and garbage collection
    */
-  public record Block(int runs, Duration simulated, Duration wall, Duration cpu) {
+  record Block(int runs, Duration simulated, Duration wall, Duration cpu) {
     /** Simulated seconds per second; a run uses one core. */
-    public double speed() {
+    double speed() {
       return (double) simulated.toNanos() / wall.toNanos();
     }
   }
 
-  public SimulationUse {
+  SimulationUse {
     blocks = List.copyOf(blocks);
   }
 
   /** The speed of the last blocks, when the JVM has compiled everything. */
-  public double speed() {
+  double speed() {
     List<Block> settled = blocks.subList(Math.max(0, blocks.size() - SETTLED), blocks.size());
     return (double) nanos(settled, Block::simulated) / nanos(settled, Block::wall);
   }
@@ -51,16 +51,16 @@ public record SimulationUse(List<Block> blocks, long bytesPerRun, long before, l
   }
 
   /** The bytes that the runs between the two memory readings did not free. */
-  public long growth() {
+  long growth() {
     return after - before;
   }
 
   /** The number of runs between the two memory readings. */
-  public int runsBetween() {
+  int runsBetween() {
     return blocks.stream().skip(1).mapToInt(Block::runs).sum();
   }
 
-  public boolean isGood() {
+  boolean isGood() {
     return speed() >= SPEED_LIMIT && bytesPerRun <= RUN_MEMORY_LIMIT && growth() <= GROWTH_LIMIT;
   }
 }

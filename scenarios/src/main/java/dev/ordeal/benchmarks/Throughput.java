@@ -11,33 +11,33 @@ import java.util.List;
  * Compares the writes per second through the proxy with and without the fault-injecting links, by
  * the same number of clients to the same server in turn.
  */
-public record Throughput(List<Round> rounds) {
+record Throughput(List<Round> rounds) {
   /** The number of clients, each writing as fast as it is answered. */
-  public static final int CLIENTS = 8;
+  static final int CLIENTS = 8;
 
   /** The duration of each measurement in a round. */
-  public static final Duration TIME = Duration.ofSeconds(3);
+  static final Duration TIME = Duration.ofSeconds(3);
 
   /** The number of rounds. */
-  public static final int ROUNDS = 5;
+  static final int ROUNDS = 5;
 
   private static final Duration WARM_UP = Duration.ofSeconds(2);
 
   /** Writes per second with and without links, measured one after the other. */
-  public record Round(double throughLinks, double withoutLinks) {
-    public double ratio() {
+  record Round(double throughLinks, double withoutLinks) {
+    double ratio() {
       return throughLinks / withoutLinks;
     }
   }
 
-  public Throughput {
+  Throughput {
     rounds = List.copyOf(rounds);
   }
 
   /**
    * @param environment a running and steady environment
    */
-  public static Throughput of(ContainerEnvironment environment, World world) {
+  static Throughput of(ContainerEnvironment environment, World world) {
     try (var links = new ClosedLoopClients(world, environment.sessions(), "links", CLIENTS);
         var direct =
             new ClosedLoopClients(world, environment.sessionsWithoutLinks(), "direct", CLIENTS)) {
@@ -52,7 +52,7 @@ public record Throughput(List<Round> rounds) {
   }
 
   /** The round with the median ratio. */
-  public Round median() {
+  Round median() {
     return rounds.stream()
         .sorted(Comparator.comparing(Round::ratio))
         .toList()

@@ -5,8 +5,8 @@ import java.util.List;
 import org.apache.commons.statistics.descriptive.Median;
 
 /** The times to start, recycle and remove an environment. */
-public record Turnover(List<Row> rows) {
-  public Turnover {
+record Turnover(List<Row> rows) {
+  Turnover {
     rows = List.copyOf(rows);
   }
 
@@ -16,30 +16,30 @@ public record Turnover(List<Row> rows) {
    * @param times one or more measured times
    * @param limit the limit for the longest time
    */
-  public record Row(String what, List<Duration> times, Duration limit) {
-    public Row {
+  record Row(String what, List<Duration> times, Duration limit) {
+    Row {
       times = times.stream().sorted().toList();
     }
 
-    public Duration least() {
+    Duration least() {
       return times.getFirst();
     }
 
-    public Duration median() {
+    Duration median() {
       double[] millis = times.stream().mapToDouble(Duration::toMillis).toArray();
       return Duration.ofMillis(Math.round(Median.withDefaults().evaluate(millis)));
     }
 
-    public Duration most() {
+    Duration most() {
       return times.getLast();
     }
 
-    public boolean isGood() {
+    boolean isGood() {
       return most().compareTo(limit) <= 0;
     }
   }
 
-  public boolean isGood() {
+  boolean isGood() {
     return rows.stream().allMatch(Row::isGood);
   }
 }

@@ -17,15 +17,15 @@ import java.util.List;
  * Measures how long it takes to start, recycle and remove environments and to take over frozen
  * spares. A first start, which is not counted, builds missing images.
  */
-public final class TurnoverRun implements AutoCloseable {
+final class TurnoverRun implements AutoCloseable {
   /** The number of environments, and of spares. */
-  public static final int ROUNDS = 3;
+  static final int ROUNDS = 3;
 
   /** How often each environment is recycled. */
-  public static final int RECYCLES = 3;
+  static final int RECYCLES = 3;
 
   /** How long each spare stays frozen. */
-  public static final Duration FROZEN = Duration.ofSeconds(10);
+  static final Duration FROZEN = Duration.ofSeconds(10);
 
   private static final Duration START_LIMIT = Duration.ofSeconds(8);
   private static final Duration RECYCLE_LIMIT = Duration.ofSeconds(4);
@@ -43,13 +43,13 @@ public final class TurnoverRun implements AutoCloseable {
   private volatile Runnable removal = () -> {};
   private volatile boolean closed;
 
-  public TurnoverRun(EnvironmentPlan plan, World world) {
+  TurnoverRun(EnvironmentPlan plan, World world) {
     this.plan = plan;
     this.world = world;
   }
 
   /** Takes about two minutes. */
-  public Turnover measure() {
+  Turnover measure() {
     try (var first = new ContainerEnvironment(plan, world)) {
       setRemoval(first::close);
       first.start();

@@ -22,7 +22,6 @@ import dev.ordeal.cli.commands.UpCommand;
 import dev.ordeal.cli.commands.ValidateCommand;
 import dev.ordeal.cli.commands.VerifyCommand;
 import dev.ordeal.cli.options.InputErrors;
-import dev.ordeal.cli.output.FailureText;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.ExitCode;

@@ -12,6 +12,7 @@ import dev.ordeal.host.control.ControlServer;
 import dev.ordeal.language.Step;
 import dev.ordeal.terminal.EventText;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
@@ -323,7 +324,7 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
   }
 
   private static String oneLine(Throwable failure) {
-    return String.valueOf(failure.getMessage()).strip().replaceAll("\\s+", " ");
+    return TerminalText.line(String.valueOf(failure.getMessage()));
   }
 
   /** Sends the replies to one client. */

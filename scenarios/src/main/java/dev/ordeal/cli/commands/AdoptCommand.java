@@ -1,6 +1,7 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.adopt.Adoption;
+import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.compose.CopyRequirements;
@@ -74,7 +75,7 @@ public final class AdoptCommand extends Subcommand {
   ExitCode run() throws IOException {
     Path target = into == null ? file.resolveSibling("environment.yaml") : into;
     if (variables != null && !Files.isRegularFile(variables)) {
-      throw invalidInput("--env-file: no such file: " + variables);
+      throw invalidInput("--env-file: " + variables + ": there is no such file; check the path");
     }
     if (Files.exists(target) && !(force && Files.isRegularFile(target))) {
       throw invalidInput(
@@ -103,7 +104,7 @@ public final class AdoptCommand extends Subcommand {
       CopyRequirements.check(plan.stream().toList(), problems);
     }
     if (adoption.isEmpty() || plan.isEmpty() || !problems.isEmpty()) {
-      problems.inOrder().forEach(problem -> errors.add(problem.toString()));
+      InputErrors.addAll(problems, errors);
       throw invalidInput();
     }
     Files.writeString(target, adoption.get().text());

@@ -67,7 +67,7 @@ public final class CalibrateCommand extends Subcommand {
 
   private DelaysFile readLogs(Path runs) {
     if (!Files.isDirectory(runs)) {
-      throw invalidInput("--from: " + runs + ": there is no such folder");
+      throw invalidInput("--from: " + runs + ": there is no such folder; check the path");
     }
     SortedMap<String, List<Long>> times = LoggedTimes.below(runs);
     if (times.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.ordeal.cli.commands;
 
-import dev.ordeal.benchmarks.InstrumentCheck;
+import dev.ordeal.benchmarks.Benchmarks;
 import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certify.CertificationPlan;
@@ -136,7 +136,7 @@ final class CertificationSession {
     }
     out.println("Calibrating with outages of known length; this takes about a minute ...");
     out.flush();
-    InstrumentError error = InstrumentCheck.measure(state.folder().resolve("instrument"));
+    InstrumentError error = Benchmarks.instrumentError(state.folder().resolve("instrument"));
     CertificationState.write(state.folder(), error);
     out.printf(
         Locale.ROOT,

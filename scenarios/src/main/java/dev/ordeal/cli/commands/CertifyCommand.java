@@ -107,7 +107,7 @@ public final class CertifyCommand extends Subcommand {
   ExitCode run() {
     var problems = new Problems();
     Optional<ChosenEnvironment> chosen = environmentOptions.chosenEnvironment(problems);
-    problems.inOrder().stream().map(TrialOptions::line).forEach(errors::add);
+    InputErrors.addAll(problems, errors);
     Optional<Objective> objective =
         errors.isEmpty() ? objectiveArguments.read(chosen, errors) : Optional.empty();
     List<TrialSet> sets = objective.map(found -> sets(found)).orElse(List.of());
@@ -220,7 +220,7 @@ public final class CertifyCommand extends Subcommand {
     PublishedPasswords.check(sets, problems);
     TrialOptions.checkCopies(sets, errors, problems);
     notes.addAll(TerminalText.notes(problems));
-    problems.inOrder().stream().map(TrialOptions::line).distinct().forEach(errors::add);
+    InputErrors.addAll(problems, errors);
     return sets;
   }
 }

@@ -1,11 +1,6 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.benchmarks.Benchmarks;
-import dev.ordeal.benchmarks.MeasurePrinter;
-import dev.ordeal.benchmarks.SimulationRun;
-import dev.ordeal.benchmarks.SimulationUse;
-import dev.ordeal.benchmarks.Turnover;
-import dev.ordeal.benchmarks.TurnoverRun;
 import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.output.EngineCheck;
 import dev.ordeal.cli.output.ImageCheck;
@@ -15,9 +10,6 @@ import dev.ordeal.containers.ReferenceImage;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.terminal.ExitCode;
-import dev.ordeal.terminal.SignalHandler;
-import dev.ordeal.trials.JavaErrors;
-import dev.ordeal.world.RealWorld;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.util.stream.Stream;
@@ -82,18 +74,19 @@ public final class DoctorCommand extends Subcommand {
           "--simulation and --turnover cannot be combined with other benchmarks; run them"
               + " separately");
     }
-    if (turnover) {
-      return measureTurnover(out);
+    if (!needsEnvironment && !turnover && !simulation) {
+      return check(out);
     }
-    if (!needsEnvironment) {
-      return simulation ? measureSimulation(out) : check(out);
-    }
-    runs.check(errors);
-    requireValidInput();
-    return measure(out);
+    boolean withinLimits =
+        turnover
+            ? Benchmarks.turnover(out)
+            : simulation ? Benchmarks.simulation(out) : measure(out);
+    return withinLimits ? ExitCode.HELD : ExitCode.BROKEN;
   }
 
-  private ExitCode measure(PrintWriter out) {
+  private boolean measure(PrintWriter out) {
+    runs.check(errors);
+    requireValidInput();
     boolean good = true;
     try (Benchmarks benchmarks = Benchmarks.open(out)) {
       // First, since the other measurements write data.
@@ -101,32 +94,7 @@ public final class DoctorCommand extends Subcommand {
       good &= !throughput || benchmarks.throughput();
       good &= !calibrate || benchmarks.calibrate(runs.path());
     }
-    return good ? ExitCode.HELD : ExitCode.BROKEN;
-  }
-
-  private static ExitCode measureTurnover(PrintWriter out) {
-    out.printf(
-        "%d environments, each reset %d times, and as many spares, each paused for %d s …%n",
-        TurnoverRun.ROUNDS, TurnoverRun.RECYCLES, TurnoverRun.FROZEN.toSeconds());
-    out.flush();
-    var run = new TurnoverRun(Benchmarks.plan(), JavaErrors.ofThisProcess().world(1));
-    try (var _ = SignalHandler.removing(run::close)) {
-      Turnover found = run.measure();
-      MeasurePrinter.print(found, out);
-      return found.isGood() ? ExitCode.HELD : ExitCode.BROKEN;
-    }
-  }
-
-  private static ExitCode measureSimulation(PrintWriter out) {
-    out.printf(
-        "%d blocks of %d runs; in each run three nodes, 100 writes/s, all sensors, four server"
-            + " crashes and four power losses …%n",
-        SimulationRun.BLOCKS, SimulationRun.RUNS);
-    out.flush();
-    SimulationUse found =
-        SimulationRun.of(RealWorld.of(1), block -> MeasurePrinter.print(block, out));
-    MeasurePrinter.print(found, out);
-    return found.isGood() ? ExitCode.HELD : ExitCode.BROKEN;
+    return good;
   }
 
   private static ExitCode check(PrintWriter out) {

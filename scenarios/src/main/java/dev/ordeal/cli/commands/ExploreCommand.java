@@ -5,7 +5,6 @@ import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.options.ShippedEnvironments;
 import dev.ordeal.cli.output.ExplorationPrinter;
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.explore.Exploration;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
@@ -13,11 +12,11 @@ import dev.ordeal.yaml.Quantity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs random fault schedules in simulation until one breaks a promise. */
@@ -31,13 +30,7 @@ import picocli.CommandLine.Option;
 public final class ExploreCommand extends Subcommand {
   private static final int SHRINKING_RUNS = 400;
 
-  @Option(
-      names = "--environment",
-      split = ",",
-      paramLabel = "ENVIRONMENT,...",
-      hideParamSyntax = true,
-      description = "Environments to explore (default: all built-in ones).")
-  private List<String> environments = EnvironmentLibrary.shippedNames();
+  @Mixin private ShippedEnvironments environments = new ShippedEnvironments();
 
   @Option(
       names = "--runs",
@@ -89,7 +82,7 @@ public final class ExploreCommand extends Subcommand {
   }
 
   private Exploration.Settings settings() {
-    errors.addAll(ShippedEnvironments.problems(environments));
+    environments.check(errors);
     Optional<Duration> limit = Optional.ofNullable(time).flatMap(Quantity::duration);
     if (time != null && limit.isEmpty()) {
       errors.add(InputErrors.invalidTime(time));
@@ -100,7 +93,7 @@ public final class ExploreCommand extends Subcommand {
     Shard part = Shard.read(shard).orElseThrow(() -> invalidInput(InputErrors.invalidShard(shard)));
     requireValidInput();
     return new Exploration.Settings(
-        environments,
+        environments.names(),
         seed,
         limit.isPresent() && !spec.commandLine().getParseResult().hasMatchedOption("--runs")
             ? Long.MAX_VALUE

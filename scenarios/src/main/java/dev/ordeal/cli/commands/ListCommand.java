@@ -28,7 +28,7 @@ public final class ListCommand extends Subcommand {
   @Override
   ExitCode run() {
     if (!Files.isDirectory(folder)) {
-      throw invalidInput(folder + ":1:1: there is no such folder");
+      throw invalidInput(folder + ":1:1: there is no such folder; check the path");
     }
     PrintWriter out = out();
     for (Path file : ScenarioFiles.in(folder)) {

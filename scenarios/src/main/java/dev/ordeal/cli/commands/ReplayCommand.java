@@ -2,15 +2,12 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.ShippedEnvironments;
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.explore.Exploration;
 import dev.ordeal.terminal.ExitCode;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes the schedule of a seed to a scenario file and runs it. */
@@ -25,23 +22,16 @@ public final class ReplayCommand extends Subcommand {
   @Parameters(paramLabel = "SEED", description = "Seed of the schedule.")
   private long seed;
 
-  @Option(
-      names = "--environment",
-      split = ",",
-      paramLabel = "ENVIRONMENT,...",
-      hideParamSyntax = true,
-      description =
-          "The same environments as given to `ordeal explore` (default: all built-in ones).")
-  private List<String> environments = EnvironmentLibrary.shippedNames();
+  @Mixin private ShippedEnvironments environments = new ShippedEnvironments();
 
   @Mixin private RunsOption runs = new RunsOption();
 
   @Override
   ExitCode run() {
-    errors.addAll(ShippedEnvironments.problems(environments));
+    environments.check(errors);
     runs.check(errors);
     requireValidInput();
-    Path file = Exploration.writeScenario(environments, seed, runs.path());
+    Path file = Exploration.writeScenario(environments.names(), seed, runs.path());
     CommandLine ordeal = spec.commandLine().getParent();
     return ExitCode.of(
         ordeal.execute(

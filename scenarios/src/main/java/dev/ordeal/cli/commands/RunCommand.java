@@ -2,6 +2,7 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.ChosenEnvironment;
 import dev.ordeal.cli.options.EnvironmentOptions;
+import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.LibraryNames;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.RunsOption;
@@ -136,7 +137,7 @@ public final class RunCommand extends Subcommand {
     if (scenario.isPresent() && !simulated && errors.isEmpty() && problems.isEmpty()) {
       CopyRequirements.check(List.of(scenario.get().plan()), problems);
     }
-    problems.inOrder().stream().map(TrialOptions::line).forEach(errors::add);
+    InputErrors.addAll(problems, errors);
     if (scenario.isEmpty() || !errors.isEmpty()) {
       throw invalidInput();
     }

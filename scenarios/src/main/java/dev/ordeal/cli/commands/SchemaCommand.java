@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     description = {"Prints the JSON Schema of an input file or of the JSON results."})
 public final class SchemaCommand extends Subcommand {
   /** The kinds of file. */
-  public enum Kind {
+  enum Kind {
     SCENARIO,
     ENVIRONMENT,
     OBJECTIVE,
@@ -42,7 +42,7 @@ public final class SchemaCommand extends Subcommand {
     return ExitCode.HELD;
   }
 
-  public static String text(Kind kind) {
+  static String text(Kind kind) {
     return switch (kind) {
       case SCENARIO -> text(kind, ScenarioReader.schema());
       case ENVIRONMENT -> text(kind, EnvironmentReader.schema());

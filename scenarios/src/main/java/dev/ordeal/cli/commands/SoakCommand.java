@@ -4,7 +4,6 @@ import dev.ordeal.cli.options.ChosenEnvironment;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.Seeds;
-import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.cli.output.SoakPrinter;
 import dev.ordeal.explore.Exploration;
 import dev.ordeal.terminal.ExitCode;
@@ -66,7 +65,7 @@ public final class SoakCommand extends Subcommand {
   ExitCode run() {
     var problems = new Problems();
     Optional<ChosenEnvironment> chosen = ChosenEnvironment.read(environment, problems);
-    problems.inOrder().stream().map(TrialOptions::line).forEach(errors::add);
+    InputErrors.addAll(problems, errors);
     if (chosen.filter(found -> found.plan().compose().isPresent()).isPresent()) {
       errors.add(
           ChosenEnvironment.OPTION

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.ChosenEnvironment;
+import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.SpareEnvironment;
@@ -66,7 +67,7 @@ public final class UpCommand extends Subcommand {
       CopyRequirements.check(List.of(plan.get()), problems);
     }
     if (plan.isEmpty() || !problems.isEmpty()) {
-      problems.inOrder().forEach(problem -> errors.add(problem.toString()));
+      InputErrors.addAll(problems, errors);
       throw invalidInput();
     }
     if (spare && plan.get().compose().isPresent()) {

@@ -79,7 +79,7 @@ public final class VerifyCommand extends Subcommand {
   /**
    * @param clock decides whether a certificate is too old
    */
-  public VerifyCommand(InstantSource clock) {
+  VerifyCommand(InstantSource clock) {
     this.clock = clock;
   }
 

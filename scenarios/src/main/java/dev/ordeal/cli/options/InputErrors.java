@@ -3,6 +3,7 @@ package dev.ordeal.cli.options;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.ShellCommand;
+import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -87,5 +88,13 @@ public final class InputErrors {
     List<String> names = new ArrayList<>();
     command.getCommandSpec().options().forEach(option -> names.add(option.longestName()));
     return names;
+  }
+
+  /** Adds a line for each problem; without line and column if it is in an option's value. */
+  public static void addAll(Problems problems, List<String> errors) {
+    problems.inOrder().stream()
+        .map(problem -> problem.toString().replaceFirst("^(--[a-z]+):\\d+:\\d+:", "$1:"))
+        .distinct()
+        .forEach(errors::add);
   }
 }

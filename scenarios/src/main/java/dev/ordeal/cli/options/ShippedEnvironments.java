@@ -2,19 +2,33 @@ package dev.ordeal.cli.options;
 
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import java.util.List;
+import picocli.CommandLine.Option;
 
-/** Validates {@code --environment} for commands that generate schedules. */
+/** The option {@code --environment} of the commands that generate schedules. */
 public final class ShippedEnvironments {
-  private ShippedEnvironments() {}
+  @Option(
+      names = ChosenEnvironment.OPTION,
+      split = ",",
+      paramLabel = "ENVIRONMENT,...",
+      hideParamSyntax = true,
+      description =
+          "Built-in environments to generate schedules for (default: all). `replay` needs the same"
+              + " list as `explore`.")
+  private List<String> names = EnvironmentLibrary.shippedNames();
 
-  /** A line for each of {@code names} that Ordeal does not ship. */
-  public static List<String> problems(List<String> names) {
+  public List<String> names() {
+    return names;
+  }
+
+  /** Adds an error for each name that is not a built-in environment. */
+  public void check(List<String> errors) {
     List<String> known = EnvironmentLibrary.shippedNames();
-    return names.stream()
-        .filter(name -> !known.contains(name))
-        .map(name ->
+    for (String name : names) {
+      if (!known.contains(name)) {
+        errors.add(
             "--environment: there is no built-in environment `%s`; use one of %s"
-                .formatted(name, String.join(", ", known)))
-        .toList();
+                .formatted(name, String.join(", ", known)));
+      }
+    }
   }
 }

@@ -13,7 +13,6 @@ import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
 import dev.ordeal.trials.TrialSet;
-import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -169,7 +168,7 @@ public final class TrialOptions {
     }
     checkCopies(sets, errors, problems);
     cluster.check(sets, errors);
-    problems.inOrder().stream().map(TrialOptions::line).distinct().forEach(errors::add);
+    InputErrors.addAll(problems, errors);
     problems.notes().stream().map(TerminalText::note).forEach(notes::add);
     runs.check(errors);
     InputErrors.checkPositive("--count", count, errors);
@@ -299,11 +298,6 @@ public final class TrialOptions {
   private static Optional<Scenario> withAgent(
       Optional<AgentChoice> choice, Scenario scenario, Problems problems) {
     return choice.isEmpty() ? Optional.of(scenario) : choice.get().of(scenario, problems);
-  }
-
-  /** The problem without line and column if it concerns an option. */
-  public static String line(Problem problem) {
-    return problem.toString().replaceFirst("^(--[a-z]+):\\d+:\\d+:", "$1:");
   }
 
   /** How many scenarios are not run because the environment cannot do what they need. */

@@ -15,12 +15,15 @@ import java.util.Optional;
  * failed | step 1 of 3: power-off: leader | next: start: the-powered-off}.
  */
 final class LiveLine {
+  private static final long INTERVAL_NS = 250_000_000;
+
   private final List<String> steps;
   private Phase phase = Phase.START;
   private Optional<Integer> current = Optional.empty();
   private int started;
   private long acknowledged;
   private long failed;
+  private long shownNs;
 
   LiveLine(List<Step> steps) {
     this.steps = steps.stream().map(step -> TerminalText.line(step.text())).toList();
@@ -43,6 +46,15 @@ final class LiveLine {
       }
       default -> {}
     }
+  }
+
+  /** Whether the line should be printed again at {@code ns}; true at most four times a second. */
+  boolean isDue(long ns) {
+    if (ns - shownNs < INTERVAL_NS) {
+      return false;
+    }
+    shownNs = ns;
+    return true;
   }
 
   /** The line at {@code ns} after the start of the run, at most {@code width} characters long. */

@@ -14,12 +14,9 @@ import java.util.function.Consumer;
  * terminal a {@link LiveLine} that is updated in place.
  */
 public final class ProgressLines implements Consumer<Event> {
-  private static final long STATUS_INTERVAL_NS = 250_000_000;
-
   private final PrintWriter out;
   private final boolean terminal;
   private final LiveLine live;
-  private long statusShownNs;
 
   /**
    * @param terminal whether a line can be cleared and written again
@@ -45,8 +42,7 @@ public final class ProgressLines implements Consumer<Event> {
   }
 
   private void status(Event event) {
-    if (terminal && event.atNs() - statusShownNs >= STATUS_INTERVAL_NS) {
-      statusShownNs = event.atNs();
+    if (terminal && live.isDue(event.atNs())) {
       clearLine();
       // A line in the last column would wrap, and could not be cleared.
       out.print(live.text(event.atNs(), Terminal.width() - 1));

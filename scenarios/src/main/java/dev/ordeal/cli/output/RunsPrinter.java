@@ -50,16 +50,15 @@ public final class RunsPrinter {
     TrialText.repeatCommands(all).forEach(out::println);
     List<String> counts = new ArrayList<>();
     for (Outcome outcome : Outcome.values()) {
-      count(counts, countWith(all, outcome), outcome.text());
+      TrialText.count(counts, countWith(all, outcome), outcome.text());
     }
-    count(counts, all.stream().filter(each -> each.judgement().isEmpty()).count(), "failed to run");
-    count(counts, skipped, "skipped (see the notes above)");
-    out.println("%s. All verdicts: %s".formatted(String.join(", ", counts), page(folder)));
+    TrialText.count(
+        counts, all.stream().filter(each -> each.judgement().isEmpty()).count(), "failed to run");
+    TrialText.count(counts, skipped, "skipped (see the notes above)");
+    out.println(
+        "%s. All verdicts: %s"
+            .formatted(String.join(", ", counts), folder.resolve(RunFolder.PAGE)));
     out.flush();
-  }
-
-  private static Path page(Path folder) {
-    return folder.resolve(RunFolder.PAGE);
   }
 
   private static long countWith(List<FinishedTrial> all, Outcome outcome) {
@@ -67,12 +66,6 @@ public final class RunsPrinter {
         .flatMap(trial -> trial.judgement().stream())
         .filter(judgement -> judgement.outcome() == outcome)
         .count();
-  }
-
-  private static void count(List<String> counts, long number, String label) {
-    if (number > 0) {
-      counts.add(number + " " + label);
-    }
   }
 
   /**

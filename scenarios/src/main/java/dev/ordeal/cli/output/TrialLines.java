@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
  */
 public final class TrialLines {
   private static final String MAIN_PROMISE = "writes-out";
-  private static final long LIVE_INTERVAL_NS = 250_000_000;
 
   private final PrintWriter out;
   private final int total;
@@ -58,9 +57,21 @@ public final class TrialLines {
 
   /** The listeners for the events of the trial that began last. */
   public List<Consumer<Event>> live(TrialSet set) {
-    return isLive(set)
-        ? List.of(new Live(new LiveLine(set.scenario().steps()))::accept)
-        : List.of();
+    var line = new LiveLine(set.scenario().steps());
+    return isLive(set) ? List.of(event -> show(line, event)) : List.of();
+  }
+
+  /** Several tasks call it at the same time. */
+  private synchronized void show(LiveLine line, Event event) {
+    line.accept(event);
+    if (line.isDue(event.atNs())) {
+      clearLine();
+      // A line in the last column would wrap, and could not be cleared.
+      int width = Terminal.width() - 1;
+      String text = start + line.text(event.atNs(), width).strip();
+      out.print(text.substring(0, Math.min(width, text.length())));
+      out.flush();
+    }
   }
 
   /** A simulated trial is over too quickly for a status line. */
@@ -87,29 +98,6 @@ public final class TrialLines {
   private void clearLine() {
     if (out instanceof EscapingPrinter printer) {
       printer.clearLine();
-    }
-  }
-
-  /** Several tasks call it at the same time. */
-  private final class Live {
-    private final LiveLine line;
-    private long shownNs;
-
-    Live(LiveLine line) {
-      this.line = line;
-    }
-
-    synchronized void accept(Event event) {
-      line.accept(event);
-      if (event.atNs() - shownNs >= LIVE_INTERVAL_NS) {
-        shownNs = event.atNs();
-        clearLine();
-        // A line in the last column would wrap, and could not be cleared.
-        int width = Terminal.width() - 1;
-        String text = start + line.text(event.atNs(), width).strip();
-        out.print(text.substring(0, Math.min(width, text.length())));
-        out.flush();
-      }
     }
   }
 

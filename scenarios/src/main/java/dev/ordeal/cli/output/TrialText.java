@@ -51,7 +51,8 @@ final class TrialText {
     return next.set().equals(last.set()) && next.seed() == last.seed() + 1;
   }
 
-  private static void count(List<String> counts, int trials, String label) {
+  /** Adds {@code 3 held} to {@code counts}, unless there are no such trials. */
+  static void count(List<String> counts, long trials, String label) {
     if (trials > 0) {
       counts.add(trials + " " + label);
     }

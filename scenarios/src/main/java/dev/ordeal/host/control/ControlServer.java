@@ -1,5 +1,6 @@
 package dev.ordeal.host.control;
 
+import dev.ordeal.terminal.ExitCode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,8 +27,6 @@ import tools.jackson.core.JacksonException;
  */
 public final class ControlServer implements AutoCloseable {
   private static final long LAST_REPLY_SECONDS = 10;
-  private static final int BAD_REQUEST = 2;
-  private static final int FAILED = 4;
 
   private final String name;
   private final Path socket;
@@ -133,14 +132,14 @@ public final class ControlServer implements AutoCloseable {
               ControlReply.Kind.PROBLEM,
               "ordeal: unknown request; use the version of Ordeal that started the environment",
               0));
-      return BAD_REQUEST;
+      return ExitCode.BAD_INPUT.number();
     }
     try {
       return handler.answer(request, replies);
     } catch (RuntimeException e) {
       replies.accept(
           new ControlReply(ControlReply.Kind.PROBLEM, "ordeal: the request failed: " + e, 0));
-      return FAILED;
+      return ExitCode.COULD_NOT_RUN.number();
     }
   }
 

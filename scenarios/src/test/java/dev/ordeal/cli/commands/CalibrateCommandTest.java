@@ -52,7 +52,9 @@ class CalibrateCommandTest {
     Path file = temporary.resolve("delays.json");
     Path missing = temporary.resolve("missing");
     assertThat(from(missing, file))
-        .isEqualTo(new Called(2, "", "--from: " + missing + ": there is no such folder\n"));
+        .isEqualTo(
+            new Called(
+                2, "", "--from: " + missing + ": there is no such folder; check the path\n"));
     assertThat(from(temporary, file).error())
         .startsWith("--from: " + temporary + ": no PostgreSQL logs found");
     assertThat(file).doesNotExist();

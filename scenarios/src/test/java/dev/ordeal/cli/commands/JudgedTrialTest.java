@@ -3,7 +3,6 @@ package dev.ordeal.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Called;
-import dev.ordeal.cli.CertifiedSample;
 import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

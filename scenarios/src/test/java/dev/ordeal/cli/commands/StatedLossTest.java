@@ -1,10 +1,9 @@
 package dev.ordeal.cli.commands;
 
-import static dev.ordeal.cli.CertifiedSample.change;
+import static dev.ordeal.cli.commands.CertifiedSample.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Called;
-import dev.ordeal.cli.CertifiedSample;
 import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.ordeal.cli.options;
+package dev.ordeal.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.ordeal.cli.Called;
-import dev.ordeal.cli.commands.SchemaCommand;
 import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.ExitCode;

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints the results of measurements. */
-public final class MeasurePrinter {
+final class BenchmarkPrinter {
   private static final List<Double> QUANTILES = List.of(50.0, 90.0, 99.0, 99.9, 100.0);
 
-  private MeasurePrinter() {}
+  private BenchmarkPrinter() {}
 
   static void print(Calibration found, PrintWriter out) {
     out.println(
@@ -24,7 +24,7 @@ public final class MeasurePrinter {
             List.of(
                 number("actual", row -> DurationText.milliseconds(row.planted())),
                 number("measured", row -> DurationText.milliseconds(row.measured())),
-                number("error", MeasurePrinter::error))));
+                number("error", BenchmarkPrinter::error))));
     limit(
         "largest error " + DurationText.difference(found.worst()),
         found.isGood(),
@@ -86,7 +86,7 @@ public final class MeasurePrinter {
         out);
   }
 
-  public static void print(Turnover found, PrintWriter out) {
+  static void print(Turnover found, PrintWriter out) {
     out.println(
         TextTable.bordered(
             found.rows(),
@@ -100,7 +100,7 @@ public final class MeasurePrinter {
                 text("", row -> row.isGood() ? "within" : "OUTSIDE"))));
   }
 
-  public static void print(SimulationUse.Block block, PrintWriter out) {
+  static void print(SimulationUse.Block block, PrintWriter out) {
     out.printf(
         Locale.ROOT,
         "%d runs: %d s simulated in %s (CPU time %s), %.0f simulated seconds per CPU second%n",
@@ -112,7 +112,7 @@ public final class MeasurePrinter {
     out.flush();
   }
 
-  public static void print(SimulationUse found, PrintWriter out) {
+  static void print(SimulationUse found, PrintWriter out) {
     limit(
         String.format(Locale.ROOT, "speed %.0f simulated seconds per CPU second", found.speed()),
         found.speed() >= SimulationUse.SPEED_LIMIT,

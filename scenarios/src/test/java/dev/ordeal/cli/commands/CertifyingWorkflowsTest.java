@@ -1,10 +1,11 @@
-package dev.ordeal.cli.options;
+package dev.ordeal.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.certify.Shard;
 import dev.ordeal.cli.Ordeal;
+import dev.ordeal.cli.options.LibraryNames;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;

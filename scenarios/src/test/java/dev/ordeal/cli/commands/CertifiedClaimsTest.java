@@ -1,12 +1,13 @@
-package dev.ordeal.cli;
+package dev.ordeal.cli.commands;
 
-import static dev.ordeal.cli.CertifiedSample.change;
+import static dev.ordeal.cli.commands.CertifiedSample.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.SignedCertificate;
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certificate.StoredCertificate;
+import dev.ordeal.cli.Called;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Calls {@code up}, {@code fault} and {@code down} with a fake environment. */
 @Timeout(60)
-class VerbsTest {
+class HostCommandsTest {
   private static final String PROPERTY = "ordeal.sockets";
 
   @TempDir Path temporary;

@@ -1,8 +1,9 @@
-package dev.ordeal.cli;
+package dev.ordeal.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.commands.VerifyCommand;
+import dev.ordeal.cli.Called;
+import dev.ordeal.cli.Ordeal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,4 +1,4 @@
-package dev.ordeal.cli.output;
+package dev.ordeal.cli;
 
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -6,10 +6,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /** Describes for users why Ordeal itself failed. */
-public final class FailureText {
+final class FailureText {
   private FailureText() {}
 
-  public static String of(Throwable failure) {
+  static String of(Throwable failure) {
     Throwable outer = failure;
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof FileSystemException) {
