@@ -23,7 +23,8 @@ final class FailureText {
   private static String message(Throwable failure) {
     return switch (failure) {
       case OutOfMemoryError full -> "Java ran out of memory (" + full.getMessage() + ")";
-      case StackOverflowError _ -> "Java stack overflow (" + location(failure) + ")";
+      case StackOverflowError _ ->
+          "Java stack overflow (" + location(failure) + "); please report this as a bug";
       case AccessDeniedException denied -> "permission denied: " + denied.getFile();
       case NoSuchFileException missing -> "no such file: " + missing.getFile();
       case FileAlreadyExistsException there -> there.getFile() + " already exists";

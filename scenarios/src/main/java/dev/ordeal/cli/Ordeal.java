@@ -130,7 +130,13 @@ public final class Ordeal {
   }
 
   public static CommandLine commandLine() {
-    return new CommandLine(new Ordeal())
+    var ordeal = new CommandLine(new Ordeal());
+    // Every command offers --version, but picocli does not pass the provider on.
+    ordeal
+        .getSubcommands()
+        .values()
+        .forEach(command -> command.getCommandSpec().versionProvider(new Version()));
+    return ordeal
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(InputErrors::report)
         .setExecutionExceptionHandler((failure, commandLine, parsed) -> {

@@ -39,6 +39,7 @@ class OrdealTest {
       value = {
         "run --sede 3 x.yaml | ordeal run: there is no option `--sede`; did you mean `--seed`?",
         "up x.yaml y.yaml | ordeal up: unexpected argument `y.yaml`",
+        "replay x | ordeal replay: Invalid value for SEED: 'x' is not a whole number",
         "run | ordeal run: Missing required parameter: 'FILE'",
         "run --seed x y.yaml | ordeal run: Invalid value for option '--seed': 'x' is not a"
             + " whole number",
@@ -99,5 +100,12 @@ class OrdealTest {
     for (ExitCode code : ExitCode.values()) {
       assertThat(called.output()).containsPattern("(?m)^\\s+" + code.number() + "\\s");
     }
+  }
+
+  @Test
+  void a_command_prints_the_version_too() {
+    assertThat(Called.with("run", "--version").output())
+        .startsWith("ordeal ")
+        .isEqualTo(Called.with("--version").output());
   }
 }

@@ -81,6 +81,7 @@ public final class InputErrors {
     String message = TerminalText.line(String.valueOf(errors.getMessage()));
     return message
         .replaceFirst("^Error: ", "")
+        .replaceFirst("positional parameter at index \\S+ \\((\\w+)\\)", "$1")
         .replaceFirst("is not an? (int|long)$", "is not a whole number");
   }
 

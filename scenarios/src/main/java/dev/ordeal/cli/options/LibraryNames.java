@@ -63,7 +63,9 @@ public final class LibraryNames {
     return problems.none(
         new Position(file.toString(), 1, 1),
         "there is no such file",
-        nearest.map(each -> "did you mean `" + each + "`?").orElse(""));
+        nearest
+            .map(each -> "did you mean `" + each + "`?")
+            .orElse("check the path, or see `ordeal list`"));
   }
 
   /** Only the container engine knows what storage a Compose environment uses. */

@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
 public final class TrialOptions {
   /** The help on the timing of an agent. */
   static final String AGENT_TIMING =
-      "To set its timing, append ttl/loop_wait/retry_timeout in seconds (patroni:30/10/10),"
-          + " :minimum or :default. An agent other than the environment's defaults to 20/1/3"
-          + " (patroni) or 5/1/2 (reference).";
+      "To set its timing, append a colon and `minimum`, `default`, or ttl/loop_wait/retry_timeout"
+          + " in seconds, as in patroni:30/10/10. Otherwise an agent that replaces the"
+          + " environment's uses 20/1/3 (patroni) or 5/1/2 (reference).";
 
   static final String CONTAINERS = "containers";
 

@@ -39,7 +39,7 @@ public final class ExplorationPrinter {
     out.printf(
         Locale.ROOT,
         "%d schedules (%s) in %d runs and %.0f s: %d broken, %d inconclusive.%n%d distinct cluster"
-            + " states; %d schedules were run twice and gave identical evidence.%n",
+            + " states; %d schedules were repeated to check determinism.%n",
         state.runs(),
         seeds(state),
         state.plays(),

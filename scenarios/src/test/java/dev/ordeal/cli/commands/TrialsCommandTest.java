@@ -39,7 +39,7 @@ class TrialsCommandTest {
             "--agent: invalid agent timing `fast`; use default, minimum, or"
                 + " ttl/loop_wait/retry_timeout in seconds, such as 20/1/3",
             "--agent: Patroni does not accept a ttl of less than 20s; use at least 20s",
-            "no.yaml:1:1: there is no such file",
+            "no.yaml:1:1: there is no such file; check the path, or see `ordeal list`",
             "--count: expected a positive number, not `0`");
   }
 
