@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -168,7 +167,7 @@ final class TestedFiles {
   private static Map<?, ?> withoutDescriptions(TestedFile file) {
     Object root = new Load(LoadSettings.builder().build()).loadFromString(file.text());
     Map<?, ?> keys = root instanceof Map<?, ?> mapping ? mapping : new HashMap<>();
-    keys.keySet().removeAll(Set.of("scenario", "about", "expected"));
+    keys.keySet().removeAll(List.of("scenario", "about", "expected"));
     return keys;
   }
 
