@@ -40,7 +40,7 @@ public final class AgentReplacing {
     }
     processes.signal("TERM", pid);
     Stopping.awaitEnd(context, processes, pid);
-    processes.control(KIND_FILE, Scalars.word(by));
+    new ControlFile(processes.node(), KIND_FILE).write(Scalars.word(by));
     processes.startAgent();
   }
 }

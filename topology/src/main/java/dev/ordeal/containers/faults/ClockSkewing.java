@@ -26,21 +26,14 @@ final class ClockSkewing {
           "cannot skew a clock: the nodes were started without libfaketime; use a scenario with"
               + " `skew`");
     }
-    NodeProcesses processes = new NodeProcesses(context.container(fault.node()));
-    processes.control(CONTROL, offset(fault.offset()));
+    var control = new ControlFile(context.container(fault.node()), CONTROL);
+    control.write(offset(fault.offset()));
     return InjectedFault.lasting(
         context.world(),
         fault,
         "libfaketime",
         () -> check(context, fault),
-        () -> {
-          if (!processes.node().status().equals("running")) {
-            processes.node().write(CONTROL, "+0\n");
-            return "the node is down; its clock is correct after the next start";
-          }
-          processes.control(CONTROL, "+0");
-          return "the clock is correct again";
-        });
+        () -> control.reset("+0", "the clock is correct again"));
   }
 
   /** The offset in the format of libfaketime: a sign and seconds. */

@@ -2,6 +2,8 @@ package dev.ordeal.containers.faults;
 
 import static dev.ordeal.environment.InjectedFault.effectIf;
 
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.FaultUnavailable;
@@ -9,13 +11,17 @@ import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Slows fsync by a preloaded library, which waits before each call for the time in a control file.
+ * Delays each fsync by the time in a control file: on nodes by a preloaded library; on store
+ * members, which such a library may not reach (Go programs), by running them under fsync-gate.
  */
 final class DiskSlowing {
-  private static final String CONTROL = "/run/ordeal/fsync-delay-ms";
+  private static final String NODE_CONTROL = "/run/ordeal/fsync-delay-ms";
+  private static final String STORE_CONTROL = "/var/lib/ordeal/fsync-delay-ms";
+  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   /** Times one synced write through the library that the server has loaded too. */
   private static final String CHECK =
@@ -35,30 +41,38 @@ final class DiskSlowing {
   static AppliedFault apply(FaultContext context, SlowDisk fault)
       throws IOException, FaultUnavailable {
     context.requireOwnImages("slow fsync");
-    return switch (fault.component()) {
-      case Component.Node(NodeName host) -> ofNode(context, fault, host);
-      case Component.StoreMember(NodeName host) -> StoreDiskSlowing.apply(context, fault, host);
-      default -> throw new FaultUnavailable(fault.component() + " has no disk that can be slowed");
-    };
-  }
+    NodeName host = fault.component().host();
+    MemberContainer member = context.container(host);
+    long millis = fault.fsync().toMillis();
+    ControlFile control;
+    InjectedFault.Check check;
+    switch (fault.component()) {
+      case Component.Node _ -> {
+        control = new ControlFile(member, NODE_CONTROL);
+        check = () -> check(new NodeProcesses(member), millis);
+      }
+      case Component.StoreMember _ -> {
+        ContainerStore store = ContainerStore.of(context.plan().store().kind());
+        if (!member.exec(store.user(), LIMIT, "test", "-e", STORE_CONTROL + ".ready").ok()) {
+          throw new FaultUnavailable(
+              host
+                  + " runs without fsync-gate, so its disk cannot be slowed; use Ordeal's image,"
+                  + " and see the container's log for the reason");
+        }
 
-  private static AppliedFault ofNode(FaultContext context, SlowDisk fault, NodeName host)
-      throws IOException {
-    NodeProcesses processes = new NodeProcesses(context.container(host));
-    processes.control(CONTROL, Long.toString(fault.fsync().toMillis()));
+        control = new ControlFile(member, store.user(), STORE_CONTROL);
+        String address = context.addresses().of(host);
+        check = new SlowFsyncs(() -> store.fsyncs(address, context.plan().security()), millis);
+      }
+      default -> throw new FaultUnavailable(fault.component() + " has no disk that can be slowed");
+    }
+    control.write(Long.toString(millis));
     return InjectedFault.lasting(
         context.world(),
         fault,
         "slowed fsync",
-        () -> check(processes, fault.fsync().toMillis()),
-        () -> {
-          if (!processes.node().status().equals("running")) {
-            processes.node().write(CONTROL, "0\n");
-            return "the node is down; fsync is not slowed after the next start";
-          }
-          processes.remove(CONTROL);
-          return "fsync not slowed any more";
-        });
+        check,
+        () -> control.reset("0", "fsync is no longer slowed"));
   }
 
   private static Optional<String> check(NodeProcesses processes, long minimum) {

@@ -87,16 +87,6 @@ public record NodeProcesses(MemberContainer node) implements Processes {
     return "agent started";
   }
 
-  /** Writes a control file atomically, by rename: a process must never read half of it. */
-  void control(String path, String content) throws IOException {
-    String script = "printf '%s\\n' \"$2\" >\"$1.new\" && mv \"$1.new\" \"$1\"";
-    checked(node.exec(USER, LIMIT, "bash", "-c", script, "control", path, content));
-  }
-
-  void remove(String path) throws IOException {
-    checked(node.exec(USER, LIMIT, "rm", "-f", path));
-  }
-
   ExecAnswer run(String... command) {
     return node.exec(USER, LIMIT, command);
   }

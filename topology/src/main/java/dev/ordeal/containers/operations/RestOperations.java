@@ -3,9 +3,9 @@ package dev.ordeal.containers.operations;
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.faults.AgentReplacing;
 import dev.ordeal.containers.probes.HttpService;
+import dev.ordeal.environment.AgentOperations;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Operation;
-import dev.ordeal.environment.Operations;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -19,22 +19,15 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Operations through Patroni's REST API with Basic authentication, at the containers' addresses.
  */
-public final class RestOperations implements Operations, AutoCloseable {
+public final class RestOperations extends AgentOperations implements AutoCloseable {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -50,8 +43,6 @@ public final class RestOperations implements Operations, AutoCloseable {
           .version(HttpClient.Version.HTTP_1_1)
           .connectTimeout(Duration.ofSeconds(2))
           .build();
-
-  private record Request(String method, NodeName node, String path, String body) {}
 
   /**
    * @param leader the holder of the leader key, which gets the requests that any agent can answer
@@ -81,35 +72,9 @@ public final class RestOperations implements Operations, AutoCloseable {
     return "Basic " + Base64.getEncoder().encodeToString(credentials);
   }
 
-  @Override
-  public Answer perform(Operation operation, Duration limit) {
-    return switch (operation) {
-      case Operation.Switchover(NodeName from, Optional<NodeName> to) ->
-          send(new Request("POST", from, "/switchover", switchover(from, to)), limit);
-      case Operation.Failover(NodeName candidate) ->
-          send(
-              new Request(
-                  "POST",
-                  candidate,
-                  "/failover",
-                  json(Map.of("candidate", agentName.apply(candidate)))),
-              limit);
-      case Operation.Reconfigure(var configuration) -> reconfigure(configuration, limit);
-      case Operation.RestartServer(NodeName node) ->
-          send(new Request("POST", node, "/restart", "{}"), limit);
-      case Operation.Reinitialize(NodeName node) ->
-          send(new Request("POST", node, "/reinitialize", json(Map.of("force", true))), limit);
-      case Operation.ReplaceAgent replacement -> replace(replacement, limit);
-      case Operation.Maintenance(boolean on) ->
-          send(
-              new Request(
-                  "PATCH", anyAgent(), "/config", on ? "{\"pause\":true}" : "{\"pause\":null}"),
-              limit);
-    };
-  }
-
   /** Replaces the agent and waits until the new one answers. */
-  private Answer replace(Operation.ReplaceAgent replacement, Duration limit) {
+  @Override
+  protected Answer replace(Operation.ReplaceAgent replacement, Duration limit) {
     Moment deadline = world.monotonic().plus(limit);
     try {
       agentReplacing.replace(replacement.node(), replacement.by());
@@ -133,47 +98,18 @@ public final class RestOperations implements Operations, AutoCloseable {
         : Optional.of(JsonMapper.shared().readTree(answer.text()).path("pause").asBoolean(false));
   }
 
-  private Answer reconfigure(Map<String, String> configuration, Duration limit) {
-    try {
-      return send(new Request("PATCH", anyAgent(), "/config", nested(configuration)), limit);
-    } catch (JacksonException e) {
-      return new Answer(
-          0, "a value of the configuration is not valid JSON: " + e.getOriginalMessage());
-    }
+  @Override
+  protected String agentName(NodeName node) {
+    return agentName.apply(node);
   }
 
-  /** Dotted names become nested objects: {@code postgresql.parameters.work_mem}. */
-  static String nested(Map<String, String> configuration) {
-    ObjectNode root = JsonNodeFactory.instance.objectNode();
-    configuration.forEach((name, value) -> {
-      List<String> path = List.of(name.split("\\.", -1));
-      ObjectNode parent = root;
-      for (String step : path.subList(0, path.size() - 1)) {
-        parent = parent.withObjectProperty(step);
-      }
-      JsonNode json = JsonMapper.shared().readTree(value);
-      parent.set(path.getLast(), json);
-    });
-    return root.toString();
-  }
-
-  private String switchover(NodeName from, Optional<NodeName> to) {
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("leader", agentName.apply(from));
-    to.ifPresent(candidate -> body.put("candidate", agentName.apply(candidate)));
-    return json(body);
-  }
-
-  private static String json(Map<String, Object> body) {
-    return JsonMapper.shared().writeValueAsString(body);
-  }
-
-  /** The leader, which certainly has an agent; the first node when there is no leader. */
-  private NodeName anyAgent() {
+  @Override
+  protected NodeName anyAgent(Duration limit) {
     return leader.get().orElse(plan.nodes().getFirst());
   }
 
-  private Answer send(Request request, Duration limit) {
+  @Override
+  protected Answer send(Request request, Duration limit) {
     Optional<HttpService> api =
         Optional.of(request.node())
             .filter(plan.nodes()::contains)

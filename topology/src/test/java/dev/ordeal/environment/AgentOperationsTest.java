@@ -1,4 +1,4 @@
-package dev.ordeal.containers.operations;
+package dev.ordeal.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class RestOperationsTest {
+class AgentOperationsTest {
   @Test
   void dotted_names_become_nested_objects() {
     var configuration =
         new TreeMap<>(
             Map.of("ttl", "30", "postgresql.parameters.work_mem", "\"5MB\"", "pause", "null"));
-    assertThat(RestOperations.nested(configuration))
+    assertThat(AgentOperations.nested(configuration))
         .isEqualTo(
             "{\"pause\":null,\"postgresql\":{\"parameters\":{\"work_mem\":\"5MB\"}},\"ttl\":30}");
   }
