@@ -27,7 +27,7 @@ final class BrokenFigure {
     return length == 0
         ? ""
         : Html.element("b", DurationText.of(length))
-            + " with two nodes accepting writes at once; the promise allows none";
+            + " with two nodes accepting writes at once, which the promise forbids";
   }
 
   private static String figure(Verdict cause) {

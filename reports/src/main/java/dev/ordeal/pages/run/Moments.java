@@ -94,7 +94,7 @@ final class Moments {
                 .formatted(
                     operation.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                     operation.path(),
-                    operation.error().orElse("unknown error"));
+                    operation.error().map(Moments::explained).orElse("unknown error"));
         Failures last = current.get(what);
         if (last == null || operation.atNs() - last.sinceNs >= INTERVAL_NS) {
           last = new Failures(operation.atNs(), what);
@@ -105,6 +105,18 @@ final class Moments {
       }
     }
     return all.stream().limit(MOST_FAILURES).map(Failures::moment).toList();
+  }
+
+  /** Adds the meaning to the most frequent error codes. */
+  private static String explained(String error) {
+    return switch (error) {
+      case Event.ClientOperation.NOT_SENT -> error + " (all clients were busy)";
+      case "08001" -> error + " (could not connect)";
+      case "08006" -> error + " (connection failure)";
+      case "25006" -> error + " (the server is read-only)";
+      case "57P01" -> error + " (the server ended the session)";
+      default -> error;
+    };
   }
 
   /** The same failure of several operations, from the first of them on. */

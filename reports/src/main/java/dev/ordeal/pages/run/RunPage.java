@@ -144,7 +144,7 @@ public final class RunPage {
       String measured =
           Stream.of(PromiseMeaning.of(row.promise()), row.measured())
               .filter(text -> !text.isEmpty())
-              .collect(Collectors.joining(": "));
+              .collect(Collectors.joining(". Result: "));
       if (!measured.isEmpty()) {
         html.append(Html.element("small", "Measured: " + measured + "."));
       }
