@@ -153,7 +153,7 @@ final class AllureText {
               row.measured()));
       text.append("              ").append(row.words()).append(System.lineSeparator());
     }
-    text.append(System.lineSeparator()).append(WriteLatency.of(evidence).words());
+    text.append(System.lineSeparator()).append(WriteLatency.of(evidence).summary());
     return text.append(System.lineSeparator()).toString();
   }
 }

@@ -42,7 +42,7 @@ public record WriteLatency(Histogram nanos, long unacknowledged) {
   }
 
   /** A summary in one line; a dash replaces figures if there were no writes. */
-  public String words() {
+  public String summary() {
     String latency =
         "Write latency, from scheduled to acknowledged: median %s, p99 %s"
             .formatted(percentile(50), percentile(99));

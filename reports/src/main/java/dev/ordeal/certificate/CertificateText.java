@@ -6,7 +6,6 @@ import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Figure;
-import dev.ordeal.checks.Outcome;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -169,14 +168,6 @@ public final class CertificateText {
   /** {@code 2026-12-22 08:41 UTC}. */
   public static String time(Instant time) {
     return MINUTE.format(time);
-  }
-
-  public static String outcome(Outcome outcome) {
-    return switch (outcome) {
-      case PASS -> "held";
-      case INCONCLUSIVE -> "inconclusive";
-      case FAIL -> "broken";
-    };
   }
 
   /** {@code 99 %}, with as many decimals as it takes. */

@@ -99,7 +99,7 @@ final class Checksums {
         continue;
       }
       byte[] found = Files.readAllBytes(file);
-      if (!Sha256.fits(recorded, found)) {
+      if (!Sha256.matches(recorded, found)) {
         changed.add(
             "%s:1:1: the file was changed after the run: its SHA-256 is %s, but %s records %s"
                 .formatted(file, Sha256.brief(Sha256.of(found)), FILE, Sha256.brief(recorded)));

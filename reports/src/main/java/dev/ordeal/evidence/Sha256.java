@@ -43,7 +43,7 @@ public final class Sha256 {
    * Whether {@code hash} is that of {@code bytes}, or of the same text with LF or CRLF line ends:
    * version control may convert them, and they have no meaning in YAML and JSON.
    */
-  public static boolean fits(String hash, byte[] bytes) {
+  public static boolean matches(String hash, byte[] bytes) {
     if (hash.equals(of(bytes))) {
       return true;
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class WriteLatencyTest {
   private static String words(EvidenceBuilder evidence) {
-    return WriteLatency.of(evidence.build()).words();
+    return WriteLatency.of(evidence.build()).summary();
   }
 
   @Test

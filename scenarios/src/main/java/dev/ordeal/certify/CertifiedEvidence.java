@@ -1,6 +1,5 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.TrialRecord;
@@ -111,7 +110,7 @@ public record CertifiedEvidence(
   }
 
   private static String describe(Found found) {
-    String outcome = CertificateText.outcome(found.outcome());
+    String outcome = found.outcome().text();
     return found.value().isPresent() ? outcome + " with " + found.value().getAsDouble() : outcome;
   }
 

@@ -81,9 +81,9 @@ public final class CertifiedState {
   private static boolean isSame(String sha256, Path now) {
     try {
       // The certified text is that of the file without its byte order mark, in UTF-8.
-      return Sha256.fits(sha256, Files.readAllBytes(now))
+      return Sha256.matches(sha256, Files.readAllBytes(now))
           || TextFile.read(now, new Problems())
-              .filter(text -> Sha256.fits(sha256, text.getBytes(StandardCharsets.UTF_8)))
+              .filter(text -> Sha256.matches(sha256, text.getBytes(StandardCharsets.UTF_8)))
               .isPresent();
     } catch (IOException error) {
       throw new UncheckedIOException("could not read " + now, error);

@@ -83,7 +83,8 @@ public final class ProjectHashes {
     return lines(hashes)
         .filter(line -> {
           Path file = file(hashes, folder, line);
-          return Files.isRegularFile(file) && !Sha256.fits(line.substring(0, DIGITS), bytes(file));
+          return Files.isRegularFile(file)
+              && !Sha256.matches(line.substring(0, DIGITS), bytes(file));
         })
         .map(line -> file(hashes, folder, line))
         .toList();

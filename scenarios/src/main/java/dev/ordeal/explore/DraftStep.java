@@ -42,14 +42,14 @@ record DraftStep(Duration after, String verb, Object meaning, Optional<Duration>
   SequencedMap<String, Object> asMapping() {
     SequencedMap<String, Object> step = new LinkedHashMap<>();
     if (!after.isZero()) {
-      step.put("after", Quantity.words(after));
+      step.put("after", Quantity.text(after));
     }
     step.put(verb, meaning);
     if (OPERATIONS.contains(verb)) {
       step.put("background", true);
     }
     String key = verb.equals(AWAIT) ? "within" : "for";
-    lasts.ifPresent(time -> step.put(key, Quantity.words(time)));
+    lasts.ifPresent(time -> step.put(key, Quantity.text(time)));
     return step;
   }
 

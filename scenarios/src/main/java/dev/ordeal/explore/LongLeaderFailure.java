@@ -52,7 +52,7 @@ record LongLeaderFailure(EnvironmentPlan plan) implements ScheduleKind {
   public SequencedMap<String, Object> promises(List<DraftStep> steps) {
     SequencedMap<String, Object> bound = group("at-most", LONGEST_OUTAGE);
     if (plan.replication().mode() != Replication.Mode.ASYNCHRONOUS) {
-      bound.put("after-leading", Quantity.words(untilSynchronous()));
+      bound.put("after-leading", Quantity.text(untilSynchronous()));
     }
     return group("writes-out", bound);
   }

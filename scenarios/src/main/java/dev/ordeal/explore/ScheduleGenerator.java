@@ -154,6 +154,6 @@ final class ScheduleGenerator {
    */
   private static String longerThanALease(EnvironmentPlan plan) {
     Duration cycles = plan.agent().loopWait().multipliedBy(2);
-    return Quantity.words(plan.agent().timeToLive().plus(cycles));
+    return Quantity.text(plan.agent().timeToLive().plus(cycles));
   }
 }

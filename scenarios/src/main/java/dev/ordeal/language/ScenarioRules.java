@@ -164,7 +164,7 @@ final class ScenarioRules {
     Arrays.stream(AgentPlan.Kind.values()).map(Scalars::word).forEach(agents::add);
     if (!agents.contains(agent)) {
       problems.add(
-          expectation.position(), "unknown agent `" + agent + "`", Suggestion.words(agent, agents));
+          expectation.position(), "unknown agent `" + agent + "`", Suggestion.hint(agent, agents));
     }
     Map<String, Field<?>> keys = new HashMap<>();
     for (Field<List<Located<String>>> key : List.of(BREAKS, MAY_BREAK, INCONCLUSIVE)) {
@@ -185,7 +185,7 @@ final class ScenarioRules {
               "`" + name.value() + "` is not promised in this scenario",
               PromiseSyntax.names().contains(name.value())
                   ? "add it to `promises`"
-                  : Suggestion.words(name.value(), PromiseSyntax.names()));
+                  : Suggestion.hint(name.value(), PromiseSyntax.names()));
         }
       }
     }

@@ -31,7 +31,7 @@ final class SensorOffRule {
       problems.add(
           position,
           "this sensor does not observe `" + off.target() + "`",
-          Suggestion.words(off.target(), targets));
+          Suggestion.hint(off.target(), targets));
     }
   }
 }

@@ -77,7 +77,7 @@ public final class TargetSyntax {
       return problems.none(
           node.position(),
           "`" + word + "` does not refer to a known fault",
-          Suggestion.words(word, List.copyOf(AFFECTED_BY.sequencedKeySet())));
+          Suggestion.hint(word, List.copyOf(AFFECTED_BY.sequencedKeySet())));
     }
     if (!NodeName.isValid(word)) {
       return problems.none(

@@ -31,7 +31,7 @@ public final class JavaErrors {
 
   /** A real world that reports the errors of its tasks here. */
   public RealWorld world(long seed) {
-    return RealWorld.of(seed).telling((_, failure) -> note(failure));
+    return RealWorld.of(seed).withErrorListener((_, failure) -> note(failure));
   }
 
   /** The first error; empty if there was none. */

@@ -135,7 +135,7 @@ class ManualTest {
     } else {
       ScenarioReader.read("example", completed(example), EnvironmentLibrary.shipped(), problems);
     }
-    return problems.inOrder().stream().map(Problem::wrong).toList();
+    return problems.inOrder().stream().map(Problem::message).toList();
   }
 
   /** There a compose file that an example names need not exist; other files do. */

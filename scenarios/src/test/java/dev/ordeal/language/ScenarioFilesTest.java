@@ -104,7 +104,7 @@ class ScenarioFilesTest {
   void an_environment_is_not_a_scenario() throws IOException {
     assertThat(ScenarioReader.read(folder.resolve("mine.yaml"), problems)).isEmpty();
     assertThat(problems.inOrder())
-        .extracting(Problem::wrong)
+        .extracting(Problem::message)
         .containsExactly("this is an environment, not a scenario");
   }
 

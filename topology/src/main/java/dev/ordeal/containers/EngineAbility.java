@@ -159,7 +159,7 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
   /** Empty if the command succeeds, else its answer. */
   private static Optional<String> answer(MemberContainer member, String command) {
     ExecAnswer answer = member.exec("root", LIMIT, "bash", "-c", command);
-    return answer.ok() ? Optional.empty() : Optional.of(answer.words());
+    return answer.ok() ? Optional.empty() : Optional.of(answer.describe());
   }
 
   private static Optional<String> attempt(Supplier<Optional<String>> obstacle) {

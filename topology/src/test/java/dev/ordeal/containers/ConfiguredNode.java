@@ -122,7 +122,7 @@ final class ConfiguredNode implements AutoCloseable {
             FOLDER + "/" + configuration,
             prefix);
     if (!answer.ok()) {
-      throw new AssertionError(agent + " with " + configuration + ": " + answer.words());
+      throw new AssertionError(agent + " with " + configuration + ": " + answer.describe());
     }
     return answer.output().replace(prefix, PREFIX_IN_FILES);
   }

@@ -95,7 +95,7 @@ class LogicalSlotsIT {
 
   private static String sql(Started started, NodeName node, String statement) {
     ExecAnswer answer = query(started, node, statement);
-    assertThat(answer.ok()).as(statement + ": " + answer.words()).isTrue();
+    assertThat(answer.ok()).as(statement + ": " + answer.describe()).isTrue();
     return answer.output().strip();
   }
 
@@ -116,7 +116,7 @@ class LogicalSlotsIT {
   private static String bash(Started started, NodeName node, String script) {
     ExecAnswer answer =
         started.member(node).exec("postgres", LIMIT, "bash", "-c", "COLUMNS=300 " + script);
-    assertThat(answer.ok()).as(script + ": " + answer.words()).isTrue();
+    assertThat(answer.ok()).as(script + ": " + answer.describe()).isTrue();
     return answer.output();
   }
 }

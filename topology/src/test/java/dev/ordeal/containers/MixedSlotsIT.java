@@ -95,7 +95,7 @@ class MixedSlotsIT {
 
   private static String sql(Started started, NodeName node, String statement) {
     ExecAnswer answer = query(started, node, statement);
-    assertThat(answer.ok()).as(statement + ": " + answer.words()).isTrue();
+    assertThat(answer.ok()).as(statement + ": " + answer.describe()).isTrue();
     return answer.output().strip();
   }
 

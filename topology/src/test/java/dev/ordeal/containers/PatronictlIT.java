@@ -154,7 +154,7 @@ class PatronictlIT {
           started
               .member(asked)
               .exec("postgres", LIMIT, "bash", "-c", KEEP, "bash", KEPT_PATRONICTL);
-      assertThat(kept.ok()).as(kept.words()).isTrue();
+      assertThat(kept.ok()).as(kept.describe()).isTrue();
     }
 
     /** By their roles, and then by their names. */
@@ -252,7 +252,7 @@ class PatronictlIT {
 
     void onMember(String member, String script) {
       ExecAnswer answer = bash(new NodeName(named(member)), named(script));
-      assertThat(answer.ok()).as(answer.words()).isTrue();
+      assertThat(answer.ok()).as(answer.describe()).isTrue();
     }
 
     /**

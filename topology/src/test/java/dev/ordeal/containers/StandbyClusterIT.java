@@ -124,7 +124,7 @@ class StandbyClusterIT {
   private static void reserveSlot(MemberContainer node) {
     ExecAnswer edited =
         bash(node, "patronictl edit-config --force --set slots.second.type=physical");
-    assertThat(edited.ok()).as(edited.words()).isTrue();
+    assertThat(edited.ok()).as(edited.describe()).isTrue();
     Started.eventually(() -> {
       bash(node, "sleep 1.5");
       query(node, REMOTE, "SELECT pg_create_physical_replication_slot('second')");
@@ -182,13 +182,13 @@ class StandbyClusterIT {
   private static String patronictl(MemberContainer node, String words) {
     ExecAnswer answer =
         bash(node, "COLUMNS=200 PATRONICTL_CONFIG_FILE=/tmp/one/agent.yml patronictl " + words);
-    assertThat(answer.ok()).as(words + ": " + answer.words()).isTrue();
+    assertThat(answer.ok()).as(words + ": " + answer.describe()).isTrue();
     return answer.output();
   }
 
   private static String sql(MemberContainer node, int port, String statement) {
     ExecAnswer answer = query(node, port, statement);
-    assertThat(answer.ok()).as(statement + ": " + answer.words()).isTrue();
+    assertThat(answer.ok()).as(statement + ": " + answer.describe()).isTrue();
     return answer.output().strip();
   }
 

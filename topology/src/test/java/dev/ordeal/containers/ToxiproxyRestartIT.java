@@ -56,6 +56,6 @@ class ToxiproxyRestartIT {
             .containers()
             .toxiproxy()
             .exec("root", Started.LIMIT, "bash", "-c", "kill -STOP $(</run/ordeal/toxiproxy-pid)");
-    assertThat(stopped.ok()).as(stopped.words()).isTrue();
+    assertThat(stopped.ok()).as(stopped.describe()).isTrue();
   }
 }

@@ -43,7 +43,7 @@ class WithoutPacketDropIT {
                 "bash",
                 "-c",
                 "nft destroy table ip ordeal && echo taken away >/run/ordeal/no-packet-drop");
-    assertThat(gone.ok()).as(gone.words()).isTrue();
+    assertThat(gone.ok()).as(gone.describe()).isTrue();
   }
 
   @AfterAll

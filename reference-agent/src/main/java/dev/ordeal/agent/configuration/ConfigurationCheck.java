@@ -104,7 +104,7 @@ public final class ConfigurationCheck {
         problems.add(
             document.keyAt(inner),
             "unknown key `" + inner + "`",
-            Suggestion.words(key, known.names()));
+            Suggestion.hint(key, known.names()));
       }
       known
           .section(key)
@@ -159,7 +159,7 @@ public final class ConfigurationCheck {
         problems.add(
             document.valueAt(at),
             "unknown log record attribute `" + attribute + "`",
-            Suggestion.words(attribute, LogSection.ATTRIBUTES));
+            Suggestion.hint(attribute, LogSection.ATTRIBUTES));
       }
     });
   }

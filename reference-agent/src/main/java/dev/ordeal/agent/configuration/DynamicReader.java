@@ -118,7 +118,7 @@ public final class DynamicReader {
       } else {
         result = "using the default";
       }
-      warnings.add(problem.wrong() + "; " + problem.meant() + "; " + result);
+      warnings.add(problem.message() + "; " + problem.hint() + "; " + result);
     }
     Reading reading = read(corrected, local, foreignMembers, known, protectedSlots, new Problems());
     warnings.addAll(reading.warnings());

@@ -106,7 +106,7 @@ public final class Program {
     var log = new ConsoleLog();
     RealWorld world =
         RealWorld.of(ProcessHandle.current().pid())
-            .telling((task, error) -> logFailure(log, task, error));
+            .withErrorListener((task, error) -> logFailure(log, task, error));
     TaskGroup group = world.group("agent");
     var identity =
         new MemberIdentity(

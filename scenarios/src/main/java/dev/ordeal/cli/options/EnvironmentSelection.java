@@ -47,6 +47,6 @@ public final class EnvironmentSelection {
     if (requested == null) {
       return up.size() + " environments are up; choose one with --of " + String.join(", --of ", up);
     }
-    return "no environment `" + requested + "` is up; " + Suggestion.words(requested, up);
+    return "no environment `" + requested + "` is up; " + Suggestion.hint(requested, up);
   }
 }

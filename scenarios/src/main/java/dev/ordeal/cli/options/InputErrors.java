@@ -35,7 +35,7 @@ public final class InputErrors {
             "ordeal: there is no command `%s`; %s"
                 .formatted(
                     TerminalText.line(argument),
-                    Suggestion.words(argument, ordeal.getSubcommands().keySet())));
+                    Suggestion.hint(argument, ordeal.getSubcommands().keySet())));
   }
 
   /** Adds an error unless the value of {@code option} is at least 1. */
@@ -75,7 +75,7 @@ public final class InputErrors {
           ? "there is no option `%s`; %s"
               .formatted(
                   TerminalText.line(argument),
-                  Suggestion.words(argument.replaceFirst("=.*", ""), names(command)))
+                  Suggestion.hint(argument.replaceFirst("=.*", ""), names(command)))
           : "unexpected argument `" + TerminalText.line(argument) + "`";
     }
     String message = TerminalText.line(String.valueOf(errors.getMessage()));

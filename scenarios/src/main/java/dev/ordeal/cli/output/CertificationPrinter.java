@@ -78,7 +78,7 @@ public final class CertificationPrinter {
           "  done by %s at the latest, in %s"
               .formatted(
                   TIME.format(now.plus(left)),
-                  Quantity.words(Duration.ofMinutes(Math.ceilDiv(left.toSeconds(), 60)))));
+                  Quantity.text(Duration.ofMinutes(Math.ceilDiv(left.toSeconds(), 60)))));
     }
     out.flush();
   }

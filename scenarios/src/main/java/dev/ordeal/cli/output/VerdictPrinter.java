@@ -46,7 +46,7 @@ public final class VerdictPrinter {
                 text("verdict", row -> row.outcome().text()),
                 text("expected", row -> alternatives(judgement.expected().of(row.promise()))),
                 text("measured", VerdictTable.Row::measured))));
-    out.println(WriteLatency.of(evidence).words());
+    out.println(WriteLatency.of(evidence).summary());
     for (Verdict verdict : judgement.verdicts()) {
       if (verdict.outcome() != Outcome.PASS) {
         out.println(

@@ -24,7 +24,7 @@ public record ReplacementScenario(Path file, String sha256, String original) {
       throws IOException {
     String original = run.scenarioSha256();
     byte[] text = scenario.text().getBytes(StandardCharsets.UTF_8);
-    return Sha256.fits(original, text) || Sha256.fits(original, Files.readAllBytes(file))
+    return Sha256.matches(original, text) || Sha256.matches(original, Files.readAllBytes(file))
         ? Optional.empty()
         : Optional.of(new ReplacementScenario(file, Sha256.of(text), original));
   }

@@ -235,7 +235,7 @@ final class CopyContainers implements ContainerSet {
     if (!answer.ok()) {
       throw new EnvironmentFailed(
           "could not load nftables rules in container %s: %s; check that the kernel supports nftables"
-              .formatted(owner, answer.words().lines().findFirst().orElse("")));
+              .formatted(owner, answer.describe().lines().findFirst().orElse("")));
     }
   }
 
@@ -258,7 +258,8 @@ final class CopyContainers implements ContainerSet {
       ExecAnswer emptied =
           toxiproxy().exec("root", CALL_LIMIT, "find", "/volumes", "-mindepth", "2", "-delete");
       if (!emptied.ok()) {
-        throw new EnvironmentFailed("could not empty the volumes of the copy: " + emptied.words());
+        throw new EnvironmentFailed(
+            "could not empty the volumes of the copy: " + emptied.describe());
       }
     }
   }

@@ -162,7 +162,7 @@ final class CopyInputs {
       } else if (!answer.ok()) {
         throw new EnvironmentFailed(
             "could not copy the mount source `%s`: %s"
-                .formatted(path, answer.words().lines().findFirst().orElse("")));
+                .formatted(path, answer.describe().lines().findFirst().orElse("")));
       }
     });
   }

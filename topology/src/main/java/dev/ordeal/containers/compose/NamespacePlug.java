@@ -43,7 +43,7 @@ record NamespacePlug(MemberContainer owner) implements NetworkPlug {
   private void run(String... command) throws IOException {
     ExecAnswer answer = owner.exec("root", LIMIT, command);
     if (!answer.ok()) {
-      throw new IOException(answer.words());
+      throw new IOException(answer.describe());
     }
   }
 }

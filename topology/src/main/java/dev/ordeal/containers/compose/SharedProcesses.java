@@ -116,7 +116,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
     command.addAll(pids);
     ExecAnswer answer = exec(command.toArray(String[]::new));
     if (!answer.ok()) {
-      throw new IOException(answer.words());
+      throw new IOException(answer.describe());
     }
   }
 

@@ -7,7 +7,7 @@ public record ExecAnswer(long exitCode, String output, String errors) {
   }
 
   /** Exit code and output, for a message. */
-  public String words() {
+  public String describe() {
     return "exit code " + exitCode + ": " + (errors.isBlank() ? output : errors).strip();
   }
 }

@@ -19,7 +19,7 @@ record ControlFile(MemberContainer container, String user, String path) {
   void write(String content) throws IOException {
     ExecAnswer answer = container.exec(user, LIMIT, "bash", "-c", WRITE, "control", path, content);
     if (!answer.ok()) {
-      throw new IOException(answer.words());
+      throw new IOException(answer.describe());
     }
   }
 

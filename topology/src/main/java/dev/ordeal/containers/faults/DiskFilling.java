@@ -54,7 +54,7 @@ final class DiskFilling {
         () -> {
           ExecAnswer answer = toxiproxy.exec("root", LIMIT, "rm", "-f", ballast);
           if (!answer.ok()) {
-            throw new IOException(answer.words());
+            throw new IOException(answer.describe());
           }
           return "ballast removed";
         });

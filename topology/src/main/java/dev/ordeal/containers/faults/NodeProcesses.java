@@ -104,7 +104,7 @@ public record NodeProcesses(MemberContainer node) implements Processes {
 
   private static ExecAnswer checked(ExecAnswer answer) throws IOException {
     if (!answer.ok()) {
-      throw new IOException(answer.words());
+      throw new IOException(answer.describe());
     }
     return answer;
   }

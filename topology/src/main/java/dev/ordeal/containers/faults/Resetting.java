@@ -65,7 +65,7 @@ final class Resetting {
     ExecAnswer answer =
         context.links().toxiproxy().exec("root", LIMIT, command.toArray(String[]::new));
     if (!answer.ok()) {
-      throw new IOException(answer.words());
+      throw new IOException(answer.describe());
     }
   }
 

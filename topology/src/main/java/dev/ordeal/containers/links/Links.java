@@ -188,7 +188,7 @@ public final class Links implements AutoCloseable {
       throw new IOException("Toxiproxy cannot be restarted: " + e.getMessage(), e);
     }
     if (!answer.ok()) {
-      throw new IOException("Toxiproxy cannot be restarted: " + answer.words());
+      throw new IOException("Toxiproxy cannot be restarted: " + answer.describe());
     }
   }
 

@@ -127,7 +127,7 @@ public final class PacketFilter {
       throw new IOException("nft: " + e.getMessage(), e);
     }
     if (!answer.ok()) {
-      throw new IOException("nft: " + answer.words());
+      throw new IOException("nft: " + answer.describe());
     }
   }
 

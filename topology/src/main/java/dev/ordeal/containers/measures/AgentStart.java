@@ -63,7 +63,7 @@ public final class AgentStart {
             String.valueOf(LIMIT.toNanos() / 1_000));
     if (!answer.ok()) {
       throw new EnvironmentFailed(
-          "could not restart the agent of " + node.name() + ": " + answer.words());
+          "could not restart the agent of " + node.name() + ": " + answer.describe());
     }
     return Duration.of(Long.parseLong(answer.output().strip()), ChronoUnit.MICROS);
   }

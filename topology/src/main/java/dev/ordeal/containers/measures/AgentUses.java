@@ -44,7 +44,10 @@ public final class AgentUses {
     ExecAnswer answer = node.exec("postgres", LIMIT, "bash", "-c", SCRIPT);
     if (!answer.ok()) {
       throw new EnvironmentFailed(
-          "could not read the resource use of the agent of " + node.name() + ": " + answer.words());
+          "could not read the resource use of the agent of "
+              + node.name()
+              + ": "
+              + answer.describe());
     }
     String[] fields = answer.output().strip().split(" ", -1);
     var use =

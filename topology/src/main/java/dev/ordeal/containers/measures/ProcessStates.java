@@ -62,7 +62,7 @@ public final class ProcessStates {
   private static String states(MemberContainer container) {
     try {
       var answer = container.exec("root", LIMIT, "bash", "-c", SCRIPT);
-      return answer.ok() ? answer.output() : "unknown: " + answer.words() + "\n";
+      return answer.ok() ? answer.output() : "unknown: " + answer.describe() + "\n";
     } catch (RuntimeException e) {
       return "unknown: " + e.getMessage() + "\n";
     }

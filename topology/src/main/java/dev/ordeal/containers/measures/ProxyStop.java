@@ -70,7 +70,7 @@ public final class ProxyStop {
             seconds(time),
             seconds(MARGIN));
     if (!answer.ok()) {
-      throw new FaultUnavailable("could not pause the proxy: " + answer.words());
+      throw new FaultUnavailable("could not pause the proxy: " + answer.describe());
     }
     String[] instants = answer.output().strip().split(" ", -1);
     Instant end = instant(instants[1]);

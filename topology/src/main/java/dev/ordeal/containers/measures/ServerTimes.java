@@ -30,7 +30,7 @@ public final class ServerTimes {
         node.exec("postgres", limit, "bash", "-c", script(), "server-times", FOLDER);
     if (!answer.ok()) {
       throw new EnvironmentFailed(
-          "could not measure the server times on " + node.name() + ": " + answer.words());
+          "could not measure the server times on " + node.name() + ": " + answer.describe());
     }
     SortedMap<String, List<Long>> times = new TreeMap<>();
     answer

@@ -370,7 +370,7 @@ final class HaproxyReader {
                     "proxy." + key,
                     written.position(),
                     time.toMillis() + "ms",
-                    option + " " + Quantity.words(time)),
+                    option + " " + Quantity.text(time)),
             () ->
                 problems.add(
                     written.position(),

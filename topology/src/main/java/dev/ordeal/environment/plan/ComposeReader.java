@@ -127,7 +127,7 @@ final class ComposeReader {
         problems.add(
             service.position(),
             "there is no member `" + name + "`",
-            Suggestion.words(name, members.keySet()));
+            Suggestion.hint(name, members.keySet()));
       }
     });
     SortedMap<String, String> taken = new TreeMap<>();

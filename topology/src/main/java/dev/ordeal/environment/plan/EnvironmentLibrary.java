@@ -94,7 +94,7 @@ public final class EnvironmentLibrary {
             "there is no file `" + name + "`",
             "use a path relative to the scenario, or the name of an environment")
         : problems.none(
-            position, "there is no environment `" + name + "`", Suggestion.words(name, names()));
+            position, "there is no environment `" + name + "`", Suggestion.hint(name, names()));
   }
 
   /** The text of the environment with this name or file path; empty if there is none. */

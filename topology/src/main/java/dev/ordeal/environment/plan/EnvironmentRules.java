@@ -220,7 +220,7 @@ final class EnvironmentRules {
                   : HEARTBEAT),
           "the election timeout of the store is shorter than five heartbeats",
           "use at least "
-              + Quantity.words(store.heartbeatInterval().multipliedBy(LEAST_HEARTBEATS)));
+              + Quantity.text(store.heartbeatInterval().multipliedBy(LEAST_HEARTBEATS)));
     }
   }
 
@@ -268,7 +268,7 @@ final class EnvironmentRules {
       Set<String> names, List<String> nodes, Position position, Problems problems) {
     for (String name : names) {
       if (!nodes.contains(name)) {
-        problems.add(position, "there is no node `" + name + "`", Suggestion.words(name, nodes));
+        problems.add(position, "there is no node `" + name + "`", Suggestion.hint(name, nodes));
       }
     }
   }
@@ -295,7 +295,7 @@ final class EnvironmentRules {
     if (time.compareTo(least) < 0) {
       problems.add(
           position,
-          "the reference agent requires at least " + Quantity.words(least) + " here",
+          "the reference agent requires at least " + Quantity.text(least) + " here",
           "raise this value");
     }
   }
@@ -316,7 +316,7 @@ final class EnvironmentRules {
       problems.add(
           place(file, AGENT, TTL),
           "the ttl is shorter than loop-wait + 2 * retry-timeout, which Patroni would change",
-          "use a ttl of at least " + Quantity.words(needed) + ", or lower the other two");
+          "use a ttl of at least " + Quantity.text(needed) + ", or lower the other two");
     }
   }
 
@@ -325,8 +325,8 @@ final class EnvironmentRules {
     if (time.compareTo(least) < 0) {
       problems.add(
           position,
-          "Patroni does not accept a " + key + " of less than " + Quantity.words(least),
-          "use at least " + Quantity.words(least));
+          "Patroni does not accept a " + key + " of less than " + Quantity.text(least),
+          "use at least " + Quantity.text(least));
     } else if (time.toMillis() % 1000 != 0) {
       problems.add(position, "Patroni accepts " + key + " in whole seconds only", "round it");
     }

@@ -194,7 +194,7 @@ class CopyRequirementsTest {
         .checkMembers(List.of("db1", "db2", "db3"), JsonMapper.shared().readTree(host));
 
     assertThat(problems.inOrder())
-        .extracting(problem -> problem.position() + ": " + problem.wrong())
+        .extracting(problem -> problem.position() + ": " + problem.message())
         .containsExactly(
             "compose.yml:1:1: the Compose project lacks services that the environment file names:"
                 + " db3",

@@ -31,7 +31,7 @@ public final class RealWorld implements World {
   }
 
   /** A copy that also passes such errors to {@code listener}. */
-  public RealWorld telling(ErrorListener listener) {
+  public RealWorld withErrorListener(ErrorListener listener) {
     return new RealWorld(seed, listener);
   }
 

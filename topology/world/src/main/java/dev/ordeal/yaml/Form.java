@@ -50,7 +50,7 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
         problems.add(
             entry.key().position(),
             "unknown key `" + entry.key().text() + "` in " + what,
-            Suggestion.words(entry.key().text(), names()));
+            Suggestion.hint(entry.key().text(), names()));
         continue;
       }
       field

@@ -5,10 +5,10 @@ import java.util.regex.Pattern;
 /**
  * An error in a file, with a hint on how to fix it.
  *
- * @param wrong what is wrong, without a full stop
- * @param meant what to do about it; may be empty
+ * @param message what is wrong, without a full stop
+ * @param hint what to do about it; may be empty
  */
-public record Problem(Position position, String wrong, String meant) {
+public record Problem(Position position, String message, String hint) {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
   /**
@@ -17,7 +17,7 @@ public record Problem(Position position, String wrong, String meant) {
    */
   @Override
   public String toString() {
-    String line = position + ": " + wrong + (meant.isEmpty() ? "" : "; " + meant);
+    String line = position + ": " + message + (hint.isEmpty() ? "" : "; " + hint);
     return CONTROL
         .matcher(line)
         .replaceAll(letter -> "\\\\u%04X".formatted((int) letter.group().charAt(0)));

@@ -116,7 +116,7 @@ public final class Quantity {
   }
 
   /** A duration as it is written in files, in the largest unit that gives a whole number. */
-  public static String words(Duration time) {
+  public static String text(Duration time) {
     Map<String, Duration> units = new LinkedHashMap<>();
     units.put("d", Duration.ofDays(1));
     units.put("h", Duration.ofHours(1));

@@ -30,7 +30,7 @@ public final class Scalars {
               "use a value such as 5s or 250ms")
           .that(
               time -> time.compareTo(LONGEST) <= 0,
-              "a duration must not exceed " + Quantity.words(LONGEST),
+              "a duration must not exceed " + Quantity.text(LONGEST),
               "");
 
   /** A duration of either sign, but not zero. */
@@ -42,7 +42,7 @@ public final class Scalars {
               "use a value such as 10m or -2h")
           .that(
               time -> time.abs().compareTo(LONGEST.multipliedBy(10)) <= 0,
-              "an offset must not exceed " + Quantity.words(LONGEST.multipliedBy(10)),
+              "an offset must not exceed " + Quantity.text(LONGEST.multipliedBy(10)),
               "");
 
   public static final Shape<Double> RATE =
@@ -107,9 +107,9 @@ public final class Scalars {
                 && time.toNanos() % 1_000_000 == 0,
         component
             + " accepts only whole milliseconds from "
-            + Quantity.words(least)
+            + Quantity.text(least)
             + " to "
-            + Quantity.words(most),
+            + Quantity.text(most),
         "");
   }
 
@@ -148,7 +148,7 @@ public final class Scalars {
                   problems.none(
                       node.position(),
                       "`" + scalar.text() + "` is not " + what,
-                      Suggestion.words(scalar.text(), known)));
+                      Suggestion.hint(scalar.text(), known)));
         });
   }
 

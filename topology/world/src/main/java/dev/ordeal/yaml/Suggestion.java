@@ -27,7 +27,7 @@ public final class Suggestion {
   }
 
   /** {@code did you mean `x`?}, or all known words if none is similar. */
-  public static String words(String word, Collection<String> known) {
+  public static String hint(String word, Collection<String> known) {
     return nearest(word, known)
         .map(candidate -> "did you mean `" + candidate + "`?")
         .orElseGet(() -> "use one of " + String.join(", ", known));

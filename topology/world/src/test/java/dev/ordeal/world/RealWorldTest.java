@@ -34,7 +34,9 @@ class RealWorldTest extends WorldContract {
     RealWorld world = RealWorld.of(1);
     Mailbox<String> received = world.mailbox();
     TaskGroup group =
-        world.telling((task, error) -> received.put(task + ": " + error.getMessage())).group("g");
+        world
+            .withErrorListener((task, error) -> received.put(task + ": " + error.getMessage()))
+            .group("g");
     group.spawn(
         "broken",
         () -> {

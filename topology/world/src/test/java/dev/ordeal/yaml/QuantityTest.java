@@ -89,8 +89,8 @@ class QuantityTest {
 
   @Test
   void a_duration_is_written_in_its_largest_whole_unit() {
-    assertThat(Quantity.words(Duration.ofDays(2))).isEqualTo("2d");
-    assertThat(Quantity.words(Duration.ofSeconds(90))).isEqualTo("90s");
-    assertThat(Quantity.words(Duration.ofNanos(1_500_000))).isEqualTo("1.5ms");
+    assertThat(Quantity.text(Duration.ofDays(2))).isEqualTo("2d");
+    assertThat(Quantity.text(Duration.ofSeconds(90))).isEqualTo("90s");
+    assertThat(Quantity.text(Duration.ofNanos(1_500_000))).isEqualTo("1.5ms");
   }
 }

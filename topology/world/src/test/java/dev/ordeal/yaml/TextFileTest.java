@@ -67,7 +67,7 @@ class TextFileTest {
     assertThat(TextFile.read(folder, problems)).isEmpty();
     assertThat(TextFile.read(folder.resolve("none"), problems)).isEmpty();
     assertThat(problems.inOrder())
-        .extracting(Problem::wrong)
+        .extracting(Problem::message)
         .containsExactly("could not read the file: it is a folder", "there is no such file");
     Path file = Files.writeString(folder.resolve("a.yaml"), TEXT);
     assertThat(TextFile.read(file, problems)).contains(TEXT);
