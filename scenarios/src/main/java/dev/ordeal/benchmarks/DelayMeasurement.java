@@ -68,14 +68,11 @@ final class DelayMeasurement {
 
   private final ContainerEnvironment environment;
   private final World world;
-  private final Path logs;
   private final SequencedMap<String, Delay> delays;
 
-  private DelayMeasurement(
-      ContainerEnvironment environment, World world, Delays before, Path logs) {
+  private DelayMeasurement(ContainerEnvironment environment, World world, Delays before) {
     this.environment = environment;
     this.world = world;
-    this.logs = logs;
     this.delays = before.byName();
   }
 
@@ -89,7 +86,7 @@ final class DelayMeasurement {
    */
   static DelaysFile of(
       ContainerEnvironment environment, World world, Delays before, String machine, Path logs) {
-    var times = new DelayMeasurement(environment, world, before, logs);
+    var times = new DelayMeasurement(environment, world, before);
     try {
       times.underLoad(times::measure);
       for (int i = 0; i < TRIALS; i++) {

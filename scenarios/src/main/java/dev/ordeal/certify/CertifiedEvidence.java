@@ -37,6 +37,8 @@ public record CertifiedEvidence(
   private static final double ROUNDING = 0.0005;
 
   /**
+   * Checks and judges the kept runs below {@code folder}.
+   *
    * @param scenario has the promises of the certificate
    */
   public static CertifiedEvidence of(Certification certification, Scenario scenario, Path folder) {

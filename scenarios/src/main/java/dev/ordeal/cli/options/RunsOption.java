@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The option that says where run folders are created. */
+/** The option that sets where run folders are created. */
 public final class RunsOption {
   @Option(
       names = "--runs",

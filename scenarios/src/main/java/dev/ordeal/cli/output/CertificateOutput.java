@@ -20,6 +20,8 @@ public final class CertificateOutput {
   private CertificateOutput() {}
 
   /**
+   * Signs and writes the certificate, and returns the exit code for its result.
+   *
    * @param folder that of the certification, where the certificate is written
    */
   public static ExitCode write(

@@ -22,6 +22,8 @@ public final class ResultLines {
   }
 
   /**
+   * Prints the result of each promise, then the caveats.
+   *
    * @param objectives those of {@code certification}, as they follow from its trials
    * @param trials those of {@code certification}, with what their kept runs add
    */

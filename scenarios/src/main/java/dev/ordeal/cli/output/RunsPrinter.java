@@ -30,6 +30,8 @@ public final class RunsPrinter {
   private record Row(String scenario, VerdictTable.Row promise) {}
 
   /**
+   * Prints the table and a summary line.
+   *
    * @param skipped how many scenarios could not be run on the environment
    * @param folder the folder of the run folders
    */

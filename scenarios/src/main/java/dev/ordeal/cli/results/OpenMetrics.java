@@ -62,12 +62,10 @@ final class OpenMetrics {
     for (Outcome each : Outcome.values()) {
       promises.add(with(labels, "verdict", each.text()), verdict.outcome() == each ? 1 : 0);
     }
-    verdict.figures().stream()
-        .filter(Figure::hasValue)
-        .forEach(figure -> add(figure, verdict, labels));
+    verdict.figures().stream().filter(Figure::hasValue).forEach(figure -> add(figure, labels));
   }
 
-  private void add(Figure figure, Verdict verdict, Map<String, String> labels) {
+  private void add(Figure figure, Map<String, String> labels) {
     Matcher ofNode = OF_A_NODE.matcher(figure.name());
     boolean isOfNode = ofNode.matches();
     String name = isOfNode ? ofNode.group(1) : figure.name();
