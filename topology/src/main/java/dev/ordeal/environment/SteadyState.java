@@ -5,6 +5,7 @@ import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.Probes.ServerView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
 import java.util.ArrayList;
@@ -63,8 +64,8 @@ final class SteadyState {
     for (ProxyPlan proxy : plan.route().proxies()) {
       ProxyView view = Objects.requireNonNull(proxies.get(proxy.name()));
       boolean checksPortOnly = proxy.check() == ProxyPlan.Check.TCP;
-      Set<NodeName> writes = view.up("primary");
-      Set<NodeName> reads = view.up("replicas");
+      Set<NodeName> writes = view.up(Event.PRIMARY);
+      Set<NodeName> reads = view.up(Event.REPLICAS);
       if (!writes.equals(checksPortOnly || writesGoAnywhere ? all : Set.of(leader))
           || (plan.takesReads() && !reads.equals(checksPortOnly ? all : readable))) {
         missing.add(proxy.name() + " routes writes to " + writes + " and reads to " + reads);

@@ -7,6 +7,7 @@ import dev.ordeal.environment.Probes.ProxyLine;
 import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
@@ -60,13 +61,13 @@ final class LandingProbe implements ProxyProbe {
     List<ProxyLine> lines = new ArrayList<>();
     try {
       land(ServicePorts.PROXY_PRIMARY, limit)
-          .ifPresent(node -> lines.add(new ProxyLine("primary", node, true, 0, 0)));
+          .ifPresent(node -> lines.add(new ProxyLine(Event.PRIMARY, node, true, 0, 0)));
       if (plan.takesReads()) {
         plan.nodes().stream()
             .map(_ -> landQuietly(limit))
             .flatMap(Optional::stream)
             .distinct()
-            .forEach(node -> lines.add(new ProxyLine("replicas", node, true, 0, 0)));
+            .forEach(node -> lines.add(new ProxyLine(Event.REPLICAS, node, true, 0, 0)));
       }
       return new ProxyView(Reach.ANSWERED, lines);
     } catch (SQLException e) {

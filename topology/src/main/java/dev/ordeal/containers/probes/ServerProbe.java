@@ -120,42 +120,35 @@ final class ServerProbe implements AutoCloseable {
    * answer.
    */
   Optional<List<String>> streaming(Duration limit) {
-    try {
-      return Optional.of(queries.executeWithRetry(limit, ServerProbe::readStreaming));
-    } catch (SQLException | TimeoutException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static List<String> readStreaming(Connection connection) throws SQLException {
-    List<String> names = new ArrayList<>();
-    try (PreparedStatement statement = connection.prepareStatement(STREAMING);
-        ResultSet rows = statement.executeQuery()) {
-      while (rows.next()) {
-        names.add(rows.getString(1));
-      }
-    }
-    return List.copyOf(names);
+    return column(String.class, limit, STREAMING);
   }
 
   Optional<Rows> rows(String writer, Duration limit) {
-    String sql = "select number from append where writer = ? order by id";
+    return column(
+            Long.class, limit, "select number from append where writer = ? order by id", writer)
+        .map(RowSummary::of);
+  }
+
+  /** The first column of all rows; empty when the server does not answer. */
+  private <T> Optional<List<T>> column(
+      Class<T> type, Duration limit, String sql, String... parameters) {
+    KeptConnection.Query<List<T>> query =
+        connection -> {
+          try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+              statement.setString(i + 1, parameters[i]);
+            }
+            List<T> values = new ArrayList<>();
+            try (ResultSet rows = statement.executeQuery()) {
+              while (rows.next()) {
+                values.add(rows.getObject(1, type));
+              }
+            }
+            return values;
+          }
+        };
     try {
-      return Optional.of(
-          queries.executeWithRetry(
-              limit,
-              connection -> {
-                try (PreparedStatement statement = connection.prepareStatement(sql)) {
-                  statement.setString(1, writer);
-                  List<Long> numbers = new ArrayList<>();
-                  try (ResultSet rows = statement.executeQuery()) {
-                    while (rows.next()) {
-                      numbers.add(rows.getLong(1));
-                    }
-                  }
-                  return RowSummary.of(numbers);
-                }
-              }));
+      return Optional.of(queries.executeWithRetry(limit, query));
     } catch (SQLException | TimeoutException e) {
       return Optional.empty();
     }

@@ -3,6 +3,7 @@ package dev.ordeal.containers.probes;
 import dev.ordeal.environment.Probes.ProxyLine;
 import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -51,7 +52,8 @@ final class StatisticsPage implements ProxyProbe {
   @Override
   public void learn(NodeName leader, Duration limit) {
     if (purposes.isEmpty()) {
-      Set<String> wanted = plan.takesReads() ? Set.of("primary", "replicas") : Set.of("primary");
+      Set<String> wanted =
+          plan.takesReads() ? Set.of(Event.PRIMARY, Event.REPLICAS) : Set.of(Event.PRIMARY);
       purposes = purposes(view(limit).lines(), leader, new TreeSet<>(plan.nodes()), wanted);
     }
   }
@@ -76,9 +78,9 @@ final class StatisticsPage implements ProxyProbe {
     Map<String, String> found = new TreeMap<>();
     up.forEach((backend, servers) -> {
       if (servers.equals(new TreeSet<>(List.of(leader)))) {
-        found.put(backend, "primary");
-      } else if (servers.equals(replicas) && wanted.contains("replicas")) {
-        found.put(backend, "replicas");
+        found.put(backend, Event.PRIMARY);
+      } else if (servers.equals(replicas) && wanted.contains(Event.REPLICAS)) {
+        found.put(backend, Event.REPLICAS);
       }
     });
     return new TreeSet<>(found.values()).equals(wanted) && found.size() == wanted.size()

@@ -68,7 +68,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private volatile @Nullable Running<C> running;
   private volatile @Nullable EnvironmentClients clients;
   private volatile Instant preparedAt = Instant.EPOCH;
-  private volatile boolean closed;
+
   private volatile boolean abandoned;
 
   private record Running<C>(C containers, Links links, StoreProbes store) {}
@@ -128,9 +128,10 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   public void start() {
     creating.lock();
     try {
-      if (running != null || closed) {
+      if (running != null) {
         throw new IllegalStateException("an environment can be started only once");
       }
+      checkAbandoned();
       C containers = createContainerSet(ContainerEngine.connect());
       Addresses addresses = containers.addresses();
       running =
@@ -197,7 +198,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     abandoned = true;
   }
 
-  /** Throws if the start was abandoned. */
+  /** Throws if the start was abandoned or the environment closed. */
   protected final void checkAbandoned() {
     if (abandoned) {
       throw new EnvironmentFailed("the start was interrupted");
@@ -334,7 +335,6 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
 
   @Override
   public final void close() {
-    closed = true;
     abandoned = true;
     boolean locked = awaitCreating();
     try {
