@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +61,9 @@ class LeaderOfCopyTest {
                 new Endpoint(
                     LOOPBACK.getHostAddress(),
                     arguments[1].equals(ServicePorts.REST)
-                        ? agents.get((NodeName) arguments[0]).getAddress().getPort()
+                        ? Objects.requireNonNull(agents.get((NodeName) arguments[0]))
+                            .getAddress()
+                            .getPort()
                         : refusing.getLocalPort()));
     StoreProbes store =
         fake(
