@@ -40,23 +40,9 @@ public final class AllureWriter {
    *
    * @param promises the checks that gave the verdicts, for the limits that they promise
    * @param repeat the command that repeats the run
+   * @param safety lost writes and split brain of a certification's trial, otherwise empty; they do
+   *     not change the status
    * @throws UncheckedIOException when the folder cannot be read or the results cannot be written
-   */
-  public static void write(
-      Path runFolder,
-      Evidence evidence,
-      List<Check> promises,
-      List<Verdict> verdicts,
-      Expected expected,
-      String repeat,
-      Path results) {
-    write(runFolder, evidence, promises, verdicts, expected, repeat, results, List.of());
-  }
-
-  /**
-   * The same for a trial of a certification.
-   *
-   * @param safety its lost writes and split brain, which are stated and do not change the status
    */
   public static void write(
       Path runFolder,

@@ -3,71 +3,53 @@ package dev.ordeal.allure;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/**
- * The build in which this process runs.
- *
- * @param type Allure's name of the server, which chooses its icon
- * @param number counts the builds of one job
- */
-record BuildServer(String name, String type, long number, String job, String url) {
+/** Describes the build in which this process runs. */
+final class BuildServer {
+  private BuildServer() {}
 
   /**
-   * Empty outside of GitLab, GitHub and Jenkins.
+   * The content of {@code executor.json}; empty outside of GitLab, GitHub and Jenkins.
    *
    * @param variables the environment variables
    */
-  static Optional<BuildServer> of(Map<String, String> variables) {
+  static Optional<Map<String, Object>> executor(Map<String, String> variables) {
+    UnaryOperator<String> get = name -> variables.getOrDefault(name, "");
     if (variables.containsKey("GITLAB_CI")) {
-      return Optional.of(
-          new BuildServer(
-              "GitLab CI",
-              "gitlab",
-              number(variables, "CI_PIPELINE_IID"),
-              variables.getOrDefault("CI_PROJECT_PATH", ""),
-              variables.getOrDefault("CI_PIPELINE_URL", "")));
+      return build(
+          "GitLab CI",
+          "gitlab",
+          get.apply("CI_PIPELINE_IID"),
+          get.apply("CI_PROJECT_PATH"),
+          get.apply("CI_PIPELINE_URL"));
     }
     if (variables.containsKey("GITHUB_ACTIONS")) {
-      String repository = variables.getOrDefault("GITHUB_REPOSITORY", "");
-      return Optional.of(
-          new BuildServer(
-              "GitHub Actions",
-              "github",
-              number(variables, "GITHUB_RUN_NUMBER"),
-              variables.getOrDefault("GITHUB_WORKFLOW", repository),
-              "%s/%s/actions/runs/%s"
-                  .formatted(
-                      variables.getOrDefault("GITHUB_SERVER_URL", ""),
-                      repository,
-                      variables.getOrDefault("GITHUB_RUN_ID", ""))));
+      String repository = get.apply("GITHUB_REPOSITORY");
+      String job = variables.getOrDefault("GITHUB_WORKFLOW", repository);
+      String runs = get.apply("GITHUB_SERVER_URL") + "/" + repository + "/actions/runs/";
+      String url = runs + get.apply("GITHUB_RUN_ID");
+      return build("GitHub Actions", "github", get.apply("GITHUB_RUN_NUMBER"), job, url);
     }
     if (variables.containsKey("JENKINS_URL")) {
-      return Optional.of(
-          new BuildServer(
-              "Jenkins",
-              "jenkins",
-              number(variables, "BUILD_NUMBER"),
-              variables.getOrDefault("JOB_NAME", ""),
-              variables.getOrDefault("BUILD_URL", "")));
+      String url = get.apply("BUILD_URL");
+      return build("Jenkins", "jenkins", get.apply("BUILD_NUMBER"), get.apply("JOB_NAME"), url);
     }
     return Optional.empty();
   }
 
-  private static long number(Map<String, String> variables, String name) {
-    String value = variables.getOrDefault(name, "");
-    return value.matches("\\d{1,18}") ? Long.parseLong(value) : 0;
-  }
-
-  /** The content of {@code executor.json}. */
-  Map<String, Object> executor() {
+  /** {@code type} is Allure's name of the server, which chooses its icon. */
+  private static Optional<Map<String, Object>> build(
+      String name, String type, String number, String job, String url) {
+    long order = number.matches("\\d{1,18}") ? Long.parseLong(number) : 0;
     Map<String, Object> executor = new LinkedHashMap<>();
     executor.put("name", name);
     executor.put("type", type);
-    executor.put("buildOrder", number);
-    executor.put("buildName", (job + " #" + number).strip());
+    executor.put("buildOrder", order);
+    executor.put("buildName", (job + " #" + order).strip());
     if (url.matches("https?://\\S+")) {
       executor.put("buildUrl", url);
     }
-    return executor;
+    return Optional.of(executor);
   }
 }

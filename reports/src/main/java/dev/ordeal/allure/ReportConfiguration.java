@@ -41,6 +41,6 @@ public final class ReportConfiguration {
 
   /** The text of {@code executor.json}, by which Allure names the build; empty outside of one. */
   static Optional<String> executor(Map<String, String> variables) {
-    return BuildServer.of(variables).map(BuildServer::executor).map(JsonWriter::indented);
+    return BuildServer.executor(variables).map(JsonWriter::indented);
   }
 }

@@ -4,24 +4,19 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Sensor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Finds the times without samples of a sensor. A refused connection and a timeout are samples too;
  * only a gap between samples is a silence.
  */
 public final class Silences {
-  private record SensorTarget(Sensor sensor, String target) implements Comparable<SensorTarget> {
-    @Override
-    public int compareTo(SensorTarget other) {
-      int bySensor = sensor.compareTo(other.sensor);
-      return bySensor != 0 ? bySensor : target.compareTo(other.target);
-    }
-  }
+  private record SensorTarget(Sensor sensor, String target) {}
 
-  private final TreeMap<SensorTarget, List<Long>> samples = new TreeMap<>();
+  private final Map<SensorTarget, List<Long>> samples = new HashMap<>();
   private final List<Event> watchEvents;
 
   Silences(Evidence evidence) {

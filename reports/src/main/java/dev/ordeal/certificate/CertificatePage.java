@@ -11,7 +11,6 @@ import dev.ordeal.evidence.Sha256;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -144,9 +143,7 @@ final class CertificatePage {
   }
 
   private void trials() {
-    List<Promise> promises = new ArrayList<>();
-    certification.objectives().forEach(objective -> promises.add(objective.promise()));
-    certification.inEveryTrial().forEach(promise -> promises.add(promise.promise()));
+    List<Promise> promises = certification.promises();
     List<String> scenarios =
         certification.trials().stream().map(TrialRecord::scenario).distinct().toList();
     for (String scenario : scenarios) {

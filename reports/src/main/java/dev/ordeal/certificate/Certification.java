@@ -105,13 +105,16 @@ public record Certification(
         .toList();
   }
 
-  /** The worst result of all objectives and promises. */
-  public Result result() {
+  List<Result> results() {
     return Stream.concat(
             objectives.stream().map(Objective::result),
             inEveryTrial.stream().map(InEveryTrial::result))
-        .max(Result::compareTo)
-        .orElse(Result.NOT_SHOWN);
+        .toList();
+  }
+
+  /** The worst result of all objectives and promises. */
+  public Result result() {
+    return results().stream().max(Result::compareTo).orElse(Result.NOT_SHOWN);
   }
 
   /** Whether every measured time is farther from its bound than {@code error}. */

@@ -1,6 +1,7 @@
 package dev.ordeal.certificate;
 
 import dev.ordeal.evidence.UnreadableEvidence;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import tools.jackson.core.JacksonException;
@@ -38,10 +39,7 @@ record Envelope(String payloadType, String payload, String keyId, String signatu
         "DSSEv1 %s %s %s "
             .formatted(typeBytes.length, type, payload.length)
             .getBytes(StandardCharsets.UTF_8);
-    byte[] all = new byte[head.length + payload.length];
-    System.arraycopy(head, 0, all, 0, head.length);
-    System.arraycopy(payload, 0, all, head.length, payload.length);
-    return all;
+    return ByteBuffer.allocate(head.length + payload.length).put(head).put(payload).array();
   }
 
   /** One line; Base64 and hexadecimal digits cannot end the element of a page. */

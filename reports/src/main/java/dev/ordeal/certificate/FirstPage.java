@@ -1,6 +1,5 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Result;
@@ -29,11 +28,7 @@ final class FirstPage {
     this.certification = certification;
     this.promises = new PromiseList(certification);
     this.setup = new TestedSetup(certification);
-    this.results =
-        Stream.concat(
-                certification.objectives().stream().map(Objective::result),
-                certification.inEveryTrial().stream().map(InEveryTrial::result))
-            .toList();
+    this.results = certification.results();
   }
 
   static String of(Certification certification, VerificationKey signer) {

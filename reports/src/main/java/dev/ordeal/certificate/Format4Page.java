@@ -9,12 +9,12 @@ import dev.ordeal.pages.PageFrame;
 final class Format4Page {
   private Format4Page() {}
 
-  /** Each paragraph of {@code format-4.txt} has a current text, and below it that of format 4. */
+  /** Each line of {@code format-4.txt} has a current text, a bar, and the text of format 4. */
   static String of(String currentPage) {
     String page = currentPage;
-    var lines = PageFrame.resource(Format4Page.class, "format-4.txt").lines().toList();
-    for (int i = 0; i < lines.size(); i += 3) {
-      page = page.replace(lines.get(i), lines.get(i + 1));
+    for (String line : PageFrame.resource(Format4Page.class, "format-4.txt").lines().toList()) {
+      int bar = line.indexOf('|');
+      page = page.replace(line.substring(0, bar), line.substring(bar + 1));
     }
     return page;
   }

@@ -8,8 +8,6 @@ import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PromiseMeaning;
 import java.util.Locale;
 import java.util.OptionalDouble;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Lists the promises, each with its result. */
 final class PromiseList {
@@ -36,23 +34,20 @@ final class PromiseList {
   }
 
   private String html(boolean counts) {
-    return Stream.concat(
-            certification.objectives().stream()
-                .map(objective -> objective(objective, counts ? counts(objective) : "")),
-            certification.inEveryTrial().stream()
-                .map(promise -> inEveryTrial(promise, counts ? counts(promise) : "")))
-        .collect(Collectors.joining("", "<ul class=\"promises\">\n", "</ul>\n"));
-  }
-
-  private String objective(Objective objective, String counts) {
-    return promise(
-        objective.result(),
-        objective.promise(),
-        "in %s of trials, at %s confidence"
-            .formatted(
-                CertificateText.percent(objective.share()),
-                CertificateText.percent(objective.confidence())),
-        counts);
+    var html = new StringBuilder("<ul class=\"promises\">\n");
+    for (Objective each : certification.objectives()) {
+      String often =
+          "in %s of trials, at %s confidence"
+              .formatted(
+                  CertificateText.percent(each.share()),
+                  CertificateText.percent(each.confidence()));
+      html.append(promise(each.result(), each.promise(), often, counts ? counts(each) : ""));
+    }
+    for (InEveryTrial each : certification.inEveryTrial()) {
+      html.append(
+          promise(each.result(), each.promise(), "in every trial", counts ? counts(each) : ""));
+    }
+    return html.append("</ul>\n").toString();
   }
 
   private static String counts(Objective objective) {
@@ -72,10 +67,6 @@ final class PromiseList {
 
   private static String greatest(Objective objective, double value) {
     return CertificateText.value(OptionalDouble.of(value), objective.promise().unit());
-  }
-
-  private String inEveryTrial(InEveryTrial promise, String counts) {
-    return promise(promise.result(), promise.promise(), "in every trial", counts);
   }
 
   private static String counts(InEveryTrial promise) {

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -185,13 +186,9 @@ public final class StoredCertificate {
   }
 
   private Optional<String> firstDifference(String expected, String found) {
-    if (expected.equals(found)) {
+    int at = Arrays.mismatch(expected.toCharArray(), found.toCharArray());
+    if (at < 0) {
       return Optional.empty();
-    }
-    int at = 0;
-    while (at < Math.min(expected.length(), found.length())
-        && expected.charAt(at) == found.charAt(at)) {
-      at++;
     }
     int line = (int) found.substring(0, at).chars().filter(each -> each == '\n').count() + 1;
     int lineStart = found.lastIndexOf('\n', at - 1) + 1;

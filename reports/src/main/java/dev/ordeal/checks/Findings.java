@@ -83,11 +83,6 @@ final class Findings {
     figure(name, nanos / 1e9, "s");
   }
 
-  /** A time that is unknown because of missing samples. */
-  void unknownSeconds(String name) {
-    figures.add(Figure.unknown(name, "s"));
-  }
-
   /**
    * Notes a gap if the leader key was not watched from {@code fromNs} to {@code toNs}, or never
    * held.

@@ -94,11 +94,8 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     Outage outage = longest.get();
     findings.seconds("writes out", outage.lengthNs());
     for (Outage.Part part : outage.phases()) {
-      if (part.known()) {
-        findings.seconds(part.name(), part.toNs() - part.fromNs());
-      } else {
-        findings.unknownSeconds(part.name());
-      }
+      double seconds = part.known() ? (part.toNs() - part.fromNs()) / 1e9 : Double.NaN;
+      findings.figure(part.name(), seconds, "s");
     }
     long triedNs = checkSchedule(run, outage, findings);
     String sentence = describe(run, outage) + ignoredOutage(run, outage);

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -17,11 +18,12 @@ import java.util.function.UnaryOperator;
 public final class EvidenceBuilder {
   private static final long MS = 1_000_000;
   private final List<Event> events = new ArrayList<>();
-  private RunDescription run;
+  private List<String> nodes = List.of("node1", "node2", "node3");
+  private final List<UnaryOperator<RunDescription>> changes = new ArrayList<>();
   private long nextOperation = 1;
 
-  public EvidenceBuilder() {
-    run =
+  private RunDescription description() {
+    RunDescription run =
         new RunDescription(
             Event.SCHEMA,
             "made by hand",
@@ -33,52 +35,29 @@ public final class EvidenceBuilder {
             "simulated",
             7,
             "2026-01-01T00:00:00Z",
-            List.of("node1", "node2", "node3"),
+            nodes,
             List.of("etcd1", "etcd2", "etcd3"),
             List.of("proxy1"),
             0,
             "roundrobin",
-            times(30, 10, 10),
+            new TreeMap<>(Map.of("ttl", 30.0, "loop_wait", 10.0, "retry_timeout", 10.0)),
             new TreeMap<>(),
             new TreeMap<>());
-  }
-
-  private static TreeMap<String, Double> times(double ttl, double loopWait, double retryTimeout) {
-    var times = new TreeMap<String, Double>();
-    times.put("ttl", ttl);
-    times.put("loop_wait", loopWait);
-    times.put("retry_timeout", retryTimeout);
-    return times;
+    for (UnaryOperator<RunDescription> change : changes) {
+      run = change.apply(run);
+    }
+    return run;
   }
 
   public EvidenceBuilder run(UnaryOperator<RunDescription> change) {
-    run = change.apply(run);
+    changes.add(change);
     return this;
   }
 
   /** Replaces the default three nodes. */
   public EvidenceBuilder nodes(String... nodes) {
-    return run(r ->
-        new RunDescription(
-            r.schema(),
-            r.scenario(),
-            r.scenarioFile(),
-            r.scenarioSha256(),
-            r.incident(),
-            r.environment(),
-            r.agent(),
-            r.world(),
-            r.seed(),
-            r.startedAt(),
-            List.of(nodes),
-            r.storeMembers(),
-            r.proxies(),
-            r.synchronousStandbys(),
-            r.balance(),
-            r.agentTiming(),
-            r.versions(),
-            r.machine(),
-            r.environmentFile()));
+    this.nodes = List.of(nodes);
+    return this;
   }
 
   public EvidenceBuilder add(Event event) {
@@ -305,6 +284,6 @@ public final class EvidenceBuilder {
 
   public Evidence build() {
     return new Evidence(
-        run, events.stream().sorted(Comparator.comparingLong(Event::atNs)).toList());
+        description(), events.stream().sorted(Comparator.comparingLong(Event::atNs)).toList());
   }
 }

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.Properties;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.json.JsonMapper;
@@ -88,30 +87,19 @@ public final class PageFrame {
 
   /** D3, from the package that Maven brings. */
   private static String library() {
-    var release = new Properties();
-    try (InputStream in =
-        open(PageFrame.class, "/META-INF/maven/org.webjars.npm/d3/pom.properties")) {
-      release.load(in);
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not read the version of the D3 library", error);
-    }
+    String pom = resource(PageFrame.class, "/META-INF/maven/org.webjars.npm/d3/pom.properties");
+    String version = pom.replaceFirst("(?sm).*^version=(\\S+).*", "$1");
     return resource(
-        PageFrame.class,
-        "/META-INF/resources/webjars/d3/%s/dist/d3.min.js"
-            .formatted(release.getProperty("version")));
+        PageFrame.class, "/META-INF/resources/webjars/d3/" + version + "/dist/d3.min.js");
   }
 
   /** The text of a resource beside {@code owner}. */
   public static String resource(Class<?> owner, String name) {
-    try (InputStream in = open(owner, name)) {
+    try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException error) {
       throw new UncheckedIOException("cannot read " + name, error);
     }
-  }
-
-  private static InputStream open(Class<?> owner, String name) {
-    return Objects.requireNonNull(owner.getResourceAsStream(name), name);
   }
 
   private static String sha256(String script) {

@@ -70,7 +70,8 @@ class AllureWriterTest {
 
   private JsonNode written(Evidence evidence, Expected expected, Verdict... verdicts)
       throws IOException {
-    AllureWriter.write(run, evidence, PROMISES, List.of(verdicts), expected, REPEAT, results);
+    AllureWriter.write(
+        run, evidence, PROMISES, List.of(verdicts), expected, REPEAT, results, List.of());
     try (var files = Files.list(results)) {
       List<Path> found = files.filter(f -> f.toString().endsWith("-result.json")).toList();
       assertThat(found).hasSize(1);

@@ -4,6 +4,7 @@ import dev.ordeal.allure.AllureWriter;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.Trial;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Allure results from the run folder, after the run. */
@@ -21,6 +22,7 @@ public final class AllureReports {
             result.judgement().expected(),
             RepeatCommand.ofRun(
                 result.evidence().run(), Path.of(result.evidence().run().scenarioFile())),
-            results);
+            results,
+            List.of());
   }
 }

@@ -46,7 +46,8 @@ class EveryPromiseHasACategoryTest {
         List.of(broken),
         Expected.HOLDS,
         "./ordeal run it",
-        results);
+        results,
+        List.of());
     JsonNode result = JSON.readTree(Files.readString(onlyResult(results)));
     String message = result.get("statusDetails").get("message").asString();
     List<String> names = new ArrayList<>();

@@ -96,7 +96,7 @@ record Timeline(
       Optional<Duration> limit) {
     Optional<OutageTimes> outage =
         longest.filter(found -> found.lengthNs() > 0).map(found -> OutageTimes.of(found, limit));
-    List<Violation> violations = violations(verdicts);
+    List<Violation> violations = witnesses(verdicts, Outcome.FAIL);
     List<View> causes = cause(run, outage, violations, why);
     View view = view(run, causes);
     double end = Math.max(Stretch.seconds(run.endNs()), view.to());
@@ -115,7 +115,7 @@ record Timeline(
         ClientRates.of(run.operations(), Run::isPrimaryWrite, edges),
         ClientRates.of(run.operations(), operation -> !WriteSpan.isWrite(operation.kind()), edges),
         violations,
-        gaps(verdicts),
+        witnesses(verdicts, Outcome.INCONCLUSIVE),
         lanes,
         Stream.concat(Moments.of(run, lanes).stream(), logs.lines().stream())
             .sorted(Comparator.comparingDouble(Moment::at))
@@ -129,22 +129,16 @@ record Timeline(
     return count / Math.max(1e-3, run.endNs() / 1e9);
   }
 
-  private static List<Violation> violations(List<Verdict> verdicts) {
+  /**
+   * The witnesses of all verdicts with {@code outcome}. Those of an inconclusive verdict count only
+   * if its explanation names them; the others are not gaps.
+   */
+  private static List<Violation> witnesses(List<Verdict> verdicts, Outcome outcome) {
     return verdicts.stream()
-        .filter(verdict -> verdict.outcome() == Outcome.FAIL)
-        .flatMap(verdict ->
-            verdict.witnesses().stream().map(witness -> violation(verdict.promise(), witness)))
-        .limit(MOST_VIOLATIONS)
-        .toList();
-  }
-
-  /** Inconclusive verdicts explain only what is missing; their other witnesses are no gaps. */
-  private static List<Violation> gaps(List<Verdict> verdicts) {
-    return verdicts.stream()
-        .filter(verdict -> verdict.outcome() == Outcome.INCONCLUSIVE)
+        .filter(verdict -> verdict.outcome() == outcome)
         .flatMap(verdict ->
             verdict.witnesses().stream()
-                .filter(witness -> verdict.words().contains(witness.words()))
+                .filter(each -> outcome == Outcome.FAIL || verdict.words().contains(each.words()))
                 .map(witness -> violation(verdict.promise(), witness)))
         .limit(MOST_VIOLATIONS)
         .toList();

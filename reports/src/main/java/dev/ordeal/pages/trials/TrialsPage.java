@@ -5,7 +5,6 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +34,7 @@ public final class TrialsPage {
     var page = new TrialsPage(groups);
     String title = "%d trials: %s".formatted(page.count(), counts(groups));
     return page.write(
-        new TrialsResult(page.worst(), title, List.of()),
+        new TrialsResult(page.worst(), title, List.of(), ""),
         "Each column is one trial: how long clients could not write, divided into phases."
             + " The shortest come first. Click a column to open the page of its trial.");
   }
@@ -106,18 +105,13 @@ public final class TrialsPage {
 
   /** {@code 38 held, 2 broken}. */
   private static String counts(List<TrialGroup> groups) {
-    List<String> counts =
-        Arrays.stream(Outcome.values())
-            .filter(outcome -> groups.stream().anyMatch(group -> group.count(outcome) > 0))
-            .map(outcome ->
-                groups.stream().mapToLong(group -> group.count(outcome)).sum()
-                    + " "
-                    + outcome.text())
-            .collect(Collectors.toCollection(ArrayList::new));
-    int notRun = groups.stream().mapToInt(TrialGroup::notRun).sum();
-    if (notRun > 0) {
-      counts.add(notRun + " could not be run");
+    List<String> counts = new ArrayList<>();
+    for (Outcome outcome : Outcome.values()) {
+      counts.add(
+          groups.stream().mapToLong(group -> group.count(outcome)).sum() + " " + outcome.text());
     }
+    counts.add(groups.stream().mapToInt(TrialGroup::notRun).sum() + " could not be run");
+    counts.removeIf(count -> count.startsWith("0 "));
     return String.join(", ", counts);
   }
 

@@ -24,9 +24,4 @@ public record TrialsResult(Outcome outcome, String title, List<Finding> findings
   public TrialsResult {
     findings = List.copyOf(findings);
   }
-
-  /** A result without a note. */
-  public TrialsResult(Outcome outcome, String title, List<Finding> findings) {
-    this(outcome, title, findings, "");
-  }
 }

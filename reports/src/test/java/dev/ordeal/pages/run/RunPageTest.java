@@ -45,8 +45,8 @@ class RunPageTest {
             PowerLoss.run().commits("node3", 15_000, 15_400, CommitResult.COMMITTED, 3), folder);
     assertThat(page)
         .containsPattern(
-            "(?s)<b>\\d+ ms</b> with two nodes accepting writes at once; the promise allows"
-                + " none.*<b>3.402 s</b> without");
+            "(?s)<b>\\d+ ms</b> with two nodes accepting writes at once, which the promise"
+                + " forbids.*<b>3.402 s</b> without");
     assertThat(data(page).get("gaps")).isEmpty();
   }
 

@@ -74,7 +74,7 @@ class TrialsPageTest {
         new TrialsResult.Finding(Outcome.PASS, "shown", "a <promise>", "0 of 1 missed it");
     String page =
         TrialsPage.of(
-            new TrialsResult(Outcome.PASS, "Shown: <it>", List.of(finding)), List.of(group));
+            new TrialsResult(Outcome.PASS, "Shown: <it>", List.of(finding), ""), List.of(group));
     assertThat(page)
         .contains("<header class=\"held\">", "<h1>Shown: &lt;it&gt;</h1>")
         .contains("<strong class=\"held\">shown</strong> a &lt;promise&gt;<small>0 of 1 missed it")
@@ -132,7 +132,7 @@ class TrialsPageTest {
             "certification",
             TrialsPage.of(
                 new TrialsResult(
-                    Outcome.PASS, "Shown: orders are taken again within 5 s", List.of(finding)),
+                    Outcome.PASS, "Shown: orders are taken again within 5 s", List.of(finding), ""),
                 List.of(certified("power-loss", trials), certified("crash", trials))));
     try (var browser = new Browser()) {
       for (var each : pages.entrySet()) {

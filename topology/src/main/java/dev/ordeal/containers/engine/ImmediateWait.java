@@ -8,31 +8,26 @@ import org.testcontainers.containers.wait.strategy.WaitStrategy;
 import org.testcontainers.containers.wait.strategy.WaitStrategyTarget;
 
 /**
- * Wait strategies that return at once, because an environment is awaited as a whole afterwards.
- * Testcontainers' default check makes at most one call a second for all containers of the process.
+ * A startup check and wait strategy that returns at once, because an environment is awaited as a
+ * whole afterwards. Testcontainers' default check makes at most one call a second for all
+ * containers of the process.
  */
-final class ImmediateWait {
-  private ImmediateWait() {}
-
-  static final class Check extends StartupCheckStrategy {
-    @Override
-    public boolean waitUntilStartupSuccessful(GenericContainer<?> container) {
-      return true;
-    }
-
-    @Override
-    public StartupStatus checkStartupState(DockerClient client, String containerId) {
-      return StartupStatus.SUCCESSFUL;
-    }
+final class ImmediateWait extends StartupCheckStrategy implements WaitStrategy {
+  @Override
+  public boolean waitUntilStartupSuccessful(GenericContainer<?> container) {
+    return true;
   }
 
-  static final class Wait implements WaitStrategy {
-    @Override
-    public void waitUntilReady(WaitStrategyTarget target) {}
+  @Override
+  public StartupStatus checkStartupState(DockerClient client, String containerId) {
+    return StartupStatus.SUCCESSFUL;
+  }
 
-    @Override
-    public WaitStrategy withStartupTimeout(Duration limit) {
-      return this;
-    }
+  @Override
+  public void waitUntilReady(WaitStrategyTarget target) {}
+
+  @Override
+  public WaitStrategy withStartupTimeout(Duration limit) {
+    return this;
   }
 }

@@ -57,8 +57,8 @@ public record MemberContainerPlan(
             .withNetwork(network)
             .withLabel(ContainerEngine.LABEL, id)
             .withEnv(environment)
-            .withStartupCheckStrategy(new ImmediateWait.Check())
-            .waitingFor(new ImmediateWait.Wait())
+            .withStartupCheckStrategy(new ImmediateWait())
+            .waitingFor(new ImmediateWait())
             .withCreateContainerCmdModifier(create -> configure(create, network));
     if (!command.isEmpty()) {
       container.withCommand(command.toArray(String[]::new));

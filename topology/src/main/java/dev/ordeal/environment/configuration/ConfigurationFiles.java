@@ -14,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -28,19 +26,10 @@ public final class ConfigurationFiles {
   /** The key beside the settings of the agent and the proxy. */
   public static final String KEY = "configuration-file";
 
-  private static final Map<String, Reader> READERS = new LinkedHashMap<>();
-
-  static {
-    READERS.put("agent", PatroniReader::read);
-    READERS.put("proxy", (file, text, _, problems) -> HaproxyReader.read(file, text, problems));
-  }
+  private static final String AGENT = "agent";
+  private static final List<String> GROUPS = List.of(AGENT, "proxy");
 
   private ConfigurationFiles() {}
-
-  private interface Reader {
-    Optional<ImportedSettings> read(
-        String file, String text, List<String> nodes, Problems problems);
-  }
 
   /**
    * The environment with the settings of the files that it names; they keep their positions in
@@ -54,12 +43,11 @@ public final class ConfigurationFiles {
       return environment;
     }
     LocatedNode.Mapping merged = written;
-    for (Map.Entry<String, Reader> reader : READERS.entrySet()) {
-      Optional<LocatedNode> path = path(written, reader.getKey());
+    for (String group : GROUPS) {
+      Optional<LocatedNode> path = path(written, group);
       if (path.isPresent()) {
-        merged = without(merged, reader.getKey(), KEY);
-        Optional<ImportedSettings> imported =
-            imported(written, reader.getValue(), path.get(), problems);
+        merged = without(merged, group, KEY);
+        Optional<ImportedSettings> imported = imported(written, group, path.get(), problems);
         if (imported.isPresent()) {
           imported.get().notes(written).forEach(problems::note);
           merged = merged(merged, settings(imported.get(), written));
@@ -80,7 +68,7 @@ public final class ConfigurationFiles {
     Optional<LocatedNode> root = LocatedYaml.read(file.toString(), text, problems);
     if (root.isEmpty()
         || !(root.get() instanceof LocatedNode.Mapping written)
-        || READERS.keySet().stream().allMatch(group -> path(written, group).isEmpty())) {
+        || GROUPS.stream().allMatch(group -> path(written, group).isEmpty())) {
       return text;
     }
     LocatedNode merged = merged(written, problems);
@@ -94,7 +82,7 @@ public final class ConfigurationFiles {
 
   /** A comment for each file, that identifies it. */
   private static String origins(Path environment, LocatedNode.Mapping written) {
-    return READERS.keySet().stream()
+    return GROUPS.stream()
         .flatMap(group -> path(written, group).stream())
         .filter(LocatedNode.Scalar.class::isInstance)
         .map(path -> ((LocatedNode.Scalar) path).text().strip())
@@ -118,7 +106,7 @@ public final class ConfigurationFiles {
   }
 
   private static Optional<ImportedSettings> imported(
-      LocatedNode.Mapping environment, Reader reader, LocatedNode path, Problems problems) {
+      LocatedNode.Mapping environment, String group, LocatedNode path, Problems problems) {
     if (environment.entry("compose").isPresent()) {
       return problems.none(
           path.position(),
@@ -130,7 +118,10 @@ public final class ConfigurationFiles {
         .flatMap(name -> existing(name, path.position(), problems))
         .flatMap(file ->
             TextFile.read(file, problems)
-                .flatMap(text -> reader.read(file.toString(), text, nodes(environment), problems)));
+                .flatMap(text ->
+                    group.equals(AGENT)
+                        ? PatroniReader.read(file.toString(), text, nodes(environment), problems)
+                        : HaproxyReader.read(file.toString(), text, problems)));
   }
 
   /** The names of nodes in the environment file; none if it only has their number. */

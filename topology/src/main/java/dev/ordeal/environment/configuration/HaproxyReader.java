@@ -12,12 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -332,29 +330,17 @@ final class HaproxyReader {
                     .anyMatch(line -> line.has(name, firstOption(line))))
             .toList());
     result.ignore(IGNORED_LINES.stream().filter(name -> section.last(name).isPresent()).toList());
-    OptionalInt differing = differing(section.servers());
-    if (differing.isPresent()) {
-      Line server = section.servers().get(differing.getAsInt());
-      result.ignore(
-          List.of(
-              "the different check timing of `"
-                  + server.text(1)
-                  + "` in `"
-                  + section.name()
-                  + "`"));
-    }
+    List<Line> servers = section.servers();
+    servers.stream()
+        .filter(server -> !checkTiming(server).equals(checkTiming(servers.getFirst())))
+        .limit(1)
+        .map(server ->
+            "the different check timing of `%s` in `%s`".formatted(server.text(1), section.name()))
+        .forEach(note -> result.ignore(List.of(note)));
   }
 
-  /** The first server whose checks have other times than those of the first. */
-  private static OptionalInt differing(List<Line> servers) {
-    List<List<String>> times =
-        servers.stream()
-            .map(line ->
-                TIMES.stream().map(name -> line.after(name, 3).map(Word::text).orElse("")).toList())
-            .toList();
-    return IntStream.range(0, times.size())
-        .filter(i -> !times.get(i).equals(times.getFirst()))
-        .findFirst();
+  private static List<String> checkTiming(Line server) {
+    return TIMES.stream().map(name -> server.after(name, 3).map(Word::text).orElse("")).toList();
   }
 
   private void number(String key, Optional<Word> found, String usual, Section section) {

@@ -76,11 +76,9 @@ final class PatroniReader {
 
   /** The mapping under {@code key}; an empty one if there is none. */
   private static LocatedNode.Mapping mapping(LocatedNode.Mapping parent, String key) {
-    return parent
-        .at(key)
-        .filter(LocatedNode.Mapping.class::isInstance)
-        .map(LocatedNode.Mapping.class::cast)
-        .orElseGet(() -> new LocatedNode.Mapping(parent.position(), List.of()));
+    return parent.at(key).orElse(null) instanceof LocatedNode.Mapping mapping
+        ? mapping
+        : new LocatedNode.Mapping(parent.position(), List.of());
   }
 
   private ImportedSettings read() {

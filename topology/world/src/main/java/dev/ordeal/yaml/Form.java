@@ -45,19 +45,17 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
     }
     Map<String, Object> read = new LinkedHashMap<>();
     for (LocatedNode.Entry entry : mapping.entries()) {
-      Optional<Field<?>> field = field(entry.key().text());
-      if (field.isEmpty()) {
+      String key = entry.key().text();
+      int index = names().indexOf(key);
+      if (index < 0) {
         problems.add(
             entry.key().position(),
-            "unknown key `" + entry.key().text() + "` in " + what,
-            Suggestion.hint(entry.key().text(), names()));
-        continue;
+            "unknown key `" + key + "` in " + what,
+            Suggestion.hint(key, names()));
+      } else {
+        Shape<?> shape = fields.get(index).shape();
+        shape.read(entry.value(), problems).ifPresent(value -> read.put(key, value));
       }
-      field
-          .get()
-          .shape()
-          .read(entry.value(), problems)
-          .ifPresent(value -> read.put(entry.key().text(), value));
     }
     for (Field<?> field : fields) {
       if (field.required() && mapping.entry(field.name()).isEmpty()) {
@@ -142,13 +140,6 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
       schema.put("required", required);
     }
     return schema;
-  }
-
-  private Optional<Field<?>> field(String name) {
-    return fields.stream()
-        .<Field<?>>map(field -> field)
-        .filter(field -> field.name().equals(name))
-        .findFirst();
   }
 
   private List<String> names() {

@@ -45,15 +45,16 @@ public final class LocatedYaml {
       events.next();
       if (!events.checkEvent(Event.ID.StreamEnd)) {
         return problems.none(
-            events.peekEvent().getStartMark().map(mark -> position(file, mark)).orElse(start),
+            position(file, events.peekEvent().getStartMark()),
             "a second YAML document begins here",
             "put each document in its own file");
       }
       return root;
     } catch (BoundedParser.TooDeep deep) {
-      return problems.none(place(file, deep), deep.getProblem(), deep.getContext());
+      return problems.none(
+          position(file, deep.getProblemMark()), deep.getProblem(), deep.getContext());
     } catch (MarkedYamlEngineException broken) {
-      Position place = place(file, broken);
+      Position place = position(file, broken.getProblemMark());
       Optional<Position> space = noBreakSpace(file, text, place.line());
       if (space.isPresent()) {
         return problems.none(
@@ -88,14 +89,9 @@ public final class LocatedYaml {
         .findFirst();
   }
 
-  static Position position(String file, Mark mark) {
-    return new Position(file, mark.getLine() + 1, mark.getColumn() + 1);
-  }
-
-  private static Position place(String file, MarkedYamlEngineException broken) {
-    return broken
-        .getProblemMark()
-        .map(mark -> position(file, mark))
+  /** The start of the file if there is no mark. */
+  static Position position(String file, Optional<Mark> mark) {
+    return mark.map(at -> new Position(file, at.getLine() + 1, at.getColumn() + 1))
         .orElse(new Position(file, 1, 1));
   }
 

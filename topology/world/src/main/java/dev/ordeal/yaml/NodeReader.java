@@ -47,11 +47,7 @@ final class NodeReader {
 
   private LocatedNode read(int depth) {
     Event event = events.next();
-    Position position =
-        event
-            .getStartMark()
-            .map(mark -> LocatedYaml.position(file, mark))
-            .orElse(new Position(file, 1, 1));
+    Position position = LocatedYaml.position(file, event.getStartMark());
     if (event instanceof AliasEvent alias) {
       return resolveAlias(alias.getAlias(), position, depth);
     }
