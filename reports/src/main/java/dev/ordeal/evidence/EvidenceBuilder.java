@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -23,6 +22,10 @@ public final class EvidenceBuilder {
   private long nextOperation = 1;
 
   private RunDescription description() {
+    var timing = new TreeMap<String, Double>();
+    timing.put("ttl", 30.0);
+    timing.put("loop_wait", 10.0);
+    timing.put("retry_timeout", 10.0);
     RunDescription run =
         new RunDescription(
             Event.SCHEMA,
@@ -40,7 +43,7 @@ public final class EvidenceBuilder {
             List.of("proxy1"),
             0,
             "roundrobin",
-            new TreeMap<>(Map.of("ttl", 30.0, "loop_wait", 10.0, "retry_timeout", 10.0)),
+            timing,
             new TreeMap<>(),
             new TreeMap<>());
     for (UnaryOperator<RunDescription> change : changes) {
