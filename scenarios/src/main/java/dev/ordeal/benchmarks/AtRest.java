@@ -1,6 +1,6 @@
 package dev.ordeal.benchmarks;
 
-import dev.ordeal.containers.measures.PartUse;
+import dev.ordeal.containers.engine.PartUse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

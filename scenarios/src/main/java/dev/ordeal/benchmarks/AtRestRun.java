@@ -1,7 +1,7 @@
 package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.ContainerEnvironment;
-import dev.ordeal.containers.measures.AgentUse;
+import dev.ordeal.containers.engine.AgentUse;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;
@@ -45,7 +45,7 @@ final class AtRestRun {
   private static List<Duration> starts(ContainerEnvironment environment) {
     List<Duration> starts = new ArrayList<>();
     for (int i = 0; i < STARTS; i++) {
-      starts.addAll(environment.agentStarts());
+      environment.nodes().forEach(node -> starts.add(AgentStart.on(node)));
       environment.awaitSteady(STEADY_LIMIT);
     }
     return starts;

@@ -24,6 +24,7 @@ import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,9 +94,8 @@ final class DelayMeasurement {
         environment.recycle();
         times.underLoad(i % 2 == 0 ? times::switchOver : times::crash);
       }
-      environment
-          .loggedServerTimes(logs)
-          .forEach((name, found) -> times.delays.put(name, Delay.of(found)));
+      environment.collectLogs(logs, Instant.EPOCH);
+      LoggedTimes.below(logs).forEach((name, found) -> times.delays.put(name, Delay.of(found)));
     } catch (EnvironmentFailed e) {
       environment.collectLogs(logs);
       throw new EnvironmentFailed(e.getMessage() + "; logs: " + logs, e);
@@ -124,7 +124,8 @@ final class DelayMeasurement {
   }
 
   private void measure() throws SessionFailure, FaultUnavailable {
-    SortedMap<String, List<Long>> server = environment.serverTimes(SERVER_LIMIT);
+    SortedMap<String, List<Long>> server =
+        ServerTimes.on(environment.nodes().getLast(), SERVER_LIMIT);
     List<Long> trips = take(server, "round-trip");
     List<Long> commits = take(server, "commit");
     server.forEach((name, times) -> delays.put(name, Delay.of(times)));

@@ -1,7 +1,6 @@
 package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.ContainerEnvironment;
-import dev.ordeal.containers.measures.ProxyStop;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
@@ -54,7 +53,9 @@ final class PlantedOutages implements Environment {
   }
 
   private AppliedFault plant(Fault fault) throws FaultUnavailable {
-    ProxyStop.Stop stop = environment.stopProxy(length);
+    ProxyStop.Stop stop =
+        ProxyStop.of(
+            environment.containers().member(environment.plan().proxyNames().getFirst()), length);
     Duration ago = Duration.between(stop.end(), world.wallClock());
     synchronized (this) {
       planted.add(stop.length());

@@ -40,7 +40,7 @@ record Throughput(List<Round> rounds) {
   static Throughput of(ContainerEnvironment environment, World world) {
     try (var links = new ClosedLoopClients(world, environment.sessions(), "links", CLIENTS);
         var direct =
-            new ClosedLoopClients(world, environment.sessionsWithoutLinks(), "direct", CLIENTS)) {
+            new ClosedLoopClients(world, DirectProxy.start(environment), "direct", CLIENTS)) {
       links.writesPerSecond(WARM_UP);
       direct.writesPerSecond(WARM_UP);
       List<Round> rounds = new ArrayList<>();

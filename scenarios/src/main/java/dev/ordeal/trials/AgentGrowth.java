@@ -1,6 +1,6 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.containers.measures.AgentUse;
+import dev.ordeal.containers.engine.AgentUse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;

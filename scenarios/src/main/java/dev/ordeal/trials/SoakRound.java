@@ -1,6 +1,6 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.containers.measures.AgentUse;
+import dev.ordeal.containers.engine.AgentUse;
 import dev.ordeal.engine.Judgement;
 import java.nio.file.Path;
 import java.time.Duration;

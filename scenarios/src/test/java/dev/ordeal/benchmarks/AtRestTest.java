@@ -3,7 +3,7 @@ package dev.ordeal.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.ordeal.containers.measures.PartUse;
+import dev.ordeal.containers.engine.PartUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

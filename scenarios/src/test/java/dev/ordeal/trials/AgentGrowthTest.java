@@ -2,8 +2,8 @@ package dev.ordeal.trials;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.measures.AgentUse;
-import dev.ordeal.containers.measures.PartUse;
+import dev.ordeal.containers.engine.AgentUse;
+import dev.ordeal.containers.engine.PartUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,35 +1,25 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.containers.addresses.AddressPlan;
-import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
+import dev.ordeal.containers.engine.AgentUse;
+import dev.ordeal.containers.engine.AgentUses;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.containers.engine.PartUse;
+import dev.ordeal.containers.engine.PartUses;
+import dev.ordeal.containers.engine.ProcessStates;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.faults.NodeProcesses;
 import dev.ordeal.containers.faults.Processes;
-import dev.ordeal.containers.measures.AgentStart;
-import dev.ordeal.containers.measures.AgentUse;
-import dev.ordeal.containers.measures.AgentUses;
-import dev.ordeal.containers.measures.DirectProxy;
-import dev.ordeal.containers.measures.LoggedTimes;
-import dev.ordeal.containers.measures.PartUse;
-import dev.ordeal.containers.measures.PartUses;
-import dev.ordeal.containers.measures.ProcessStates;
-import dev.ordeal.containers.measures.ProxyStop;
-import dev.ordeal.containers.measures.ServerTimes;
 import dev.ordeal.containers.probes.RuntimeSocket;
 import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
 import dev.ordeal.containers.runtime.Logins;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
-import dev.ordeal.containers.sessions.JdbcSessions;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.FaultUnavailable;
-import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
@@ -147,7 +137,8 @@ public final class ContainerEnvironment
     }
   }
 
-  private List<MemberContainer> nodes() {
+  /** The containers of the PostgreSQL nodes, in the order of the plan. */
+  public List<MemberContainer> nodes() {
     return plan.nodes().stream().map(containers()::member).toList();
   }
 
@@ -241,70 +232,13 @@ public final class ContainerEnvironment
     return containers().all().stream().filter(MemberContainer::wasCreated).toList();
   }
 
-  /**
-   * Suspends the first proxy's process for {@code time} and returns after it was resumed.
-   *
-   * @throws FaultUnavailable when it could not be stopped
-   */
-  public ProxyStop.Stop stopProxy(Duration time) throws FaultUnavailable {
-    return ProxyStop.of(containers().member(plan.proxyNames().getFirst()), time);
-  }
-
-  /**
-   * How long PostgreSQL's tools and its shortest steps take on one node, in microseconds by name;
-   * takes about a minute.
-   *
-   * @throws EnvironmentFailed when it cannot be measured within {@code limit}
-   */
-  public SortedMap<String, List<Long>> serverTimes(Duration limit) {
-    return ServerTimes.on(nodes().getLast(), limit);
-  }
-
-  /**
-   * How long the servers took for the steps in their logs since the start, in microseconds by name.
-   *
-   * @param logs the folder for the log of every container
-   */
-  public SortedMap<String, List<Long>> loggedServerTimes(Path logs) {
-    collectLogs(logs, Instant.EPOCH);
-    return LoggedTimes.below(logs);
-  }
-
   /** What every container uses now. */
   public List<PartUse> uses() {
     return PartUses.now(ContainerEngine.connect(), containers().all());
   }
 
-  /**
-   * Kills and restarts the agents one after the other; how long each took to become ready, in the
-   * order of the nodes.
-   */
-  public List<Duration> agentStarts() {
-    return nodes().stream().map(AgentStart::on).toList();
-  }
-
   /** What the agents' own processes use now, in the order of the nodes. */
   public List<AgentUse> agentUses() {
     return AgentUses.now(nodes());
-  }
-
-  /**
-   * Sessions to the leader through a second proxy that bypasses every link. This call starts the
-   * proxy, which needs a moment to find the leader.
-   */
-  public Sessions sessionsWithoutLinks() {
-    AddressPlan addresses = containers().addresses();
-    NodeName proxy = plan.proxyNames().getFirst();
-    DirectProxy.start(containers().member(proxy), plan, addresses);
-    var endpoint = new Endpoint(addresses.of(proxy), DirectProxy.primaryPort());
-    return new JdbcSessions(
-        addresses,
-        entry -> {
-          if (entry instanceof Sessions.Entry.Primary) {
-            return endpoint;
-          }
-          throw new IllegalArgumentException("without links only to the leader: " + entry.path());
-        },
-        clients().logins().workload());
   }
 }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The containers of one environment with their network and volumes. */
-final class EnvironmentContainers implements ContainerSet {
+public final class EnvironmentContainers implements ContainerSet {
   private static final NodeName TOXIPROXY = new NodeName("toxiproxy");
   private static final String DATA = "/var/lib/postgresql/data";
 

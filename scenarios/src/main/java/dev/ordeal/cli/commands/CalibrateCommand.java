@@ -1,10 +1,10 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.benchmarks.Benchmarks;
+import dev.ordeal.benchmarks.LoggedTimes;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.cli.options.TrialOptions;
-import dev.ordeal.containers.measures.LoggedTimes;
 import dev.ordeal.simulation.delays.Delay;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.delays.DelaysFile;

@@ -324,7 +324,8 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     collectLogs(folder, preparedAt);
   }
 
-  protected final void collectLogs(Path folder, Instant since) {
+  /** Writes the lines that every part has logged since an instant. */
+  public final void collectLogs(Path folder, Instant since) {
     try {
       Files.createDirectories(folder);
     } catch (IOException e) {

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
@@ -12,7 +12,7 @@ import java.time.temporal.ChronoUnit;
  * beside its running server. One command inside the container measures the time, so that no latency
  * of the engine is included.
  */
-public final class AgentStart {
+final class AgentStart {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Duration ENGINE_LIMIT = Duration.ofSeconds(20);
 
@@ -50,7 +50,7 @@ public final class AgentStart {
    *
    * @throws EnvironmentFailed where no agent ran, or it was not ready within half a minute
    */
-  public static Duration on(MemberContainer node) {
+  static Duration on(MemberContainer node) {
     ExecAnswer answer =
         node.exec(
             "postgres",

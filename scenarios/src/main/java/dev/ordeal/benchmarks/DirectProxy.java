@@ -1,10 +1,13 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.benchmarks;
 
+import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.containers.addresses.AddressPlan;
+import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.configuration.HaproxyConfiguration;
 import dev.ordeal.containers.configuration.Home;
-import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.sessions.JdbcSessions;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.util.regex.Pattern;
@@ -13,7 +16,7 @@ import java.util.regex.Pattern;
  * A second proxy in the proxy's container with the same configuration except for its ports and the
  * servers' addresses: these are the containers' own, so that it uses no link.
  */
-public final class DirectProxy {
+final class DirectProxy {
   /** The difference between its ports and those of the usual proxy. */
   private static final int PORT_OFFSET = 10_000;
 
@@ -22,16 +25,35 @@ public final class DirectProxy {
 
   private DirectProxy() {}
 
-  /** Starts it; it needs a moment to find the leader, and ends with its container. */
-  public static void start(MemberContainer proxy, EnvironmentPlan plan, AddressPlan addresses) {
+  /**
+   * Starts it, and returns sessions to the leader through it. It needs a moment to find the leader,
+   * and ends with its container.
+   */
+  static Sessions start(ContainerEnvironment environment) {
+    EnvironmentPlan plan = environment.plan();
+    AddressPlan addresses = environment.containers().addresses();
+    NodeName proxy = plan.proxyNames().getFirst();
     String configuration =
         HaproxyConfiguration.of(Home.haproxyTemplate(), plan, plan.route().proxies().getFirst());
-    proxy.execDetached(
-        "haproxy", "bash", "-c", SCRIPT, "direct", of(configuration, plan, addresses));
+    environment
+        .containers()
+        .member(proxy)
+        .execDetached(
+            "haproxy", "bash", "-c", SCRIPT, "direct", of(configuration, plan, addresses));
+    var endpoint = new Endpoint(addresses.of(proxy), primaryPort());
+    return new JdbcSessions(
+        addresses,
+        entry -> {
+          if (entry instanceof Sessions.Entry.Primary) {
+            return endpoint;
+          }
+          throw new IllegalArgumentException("without links only to the leader: " + entry.path());
+        },
+        environment.clients().logins().workload());
   }
 
   /** The port on which it takes writes. */
-  public static int primaryPort() {
+  static int primaryPort() {
     return ServicePorts.PROXY_PRIMARY + PORT_OFFSET;
   }
 

@@ -1,24 +1,24 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.Plans;
 import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.addresses.Subnet;
 import dev.ordeal.containers.configuration.HaproxyConfiguration;
 import dev.ordeal.containers.configuration.Home;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.yaml.Problems;
 import org.junit.jupiter.api.Test;
 
 class DirectProxyTest {
-  private final AddressPlan addresses =
-      new AddressPlan(Subnet.all().getFirst(), Plans.threeNodes());
+  private final EnvironmentPlan plan =
+      EnvironmentReader.read("test", "test.yaml", "nodes: 3", new Problems()).orElseThrow();
+  private final AddressPlan addresses = new AddressPlan(Subnet.all().getFirst(), plan);
   private final String usual =
-      HaproxyConfiguration.of(
-          Home.haproxyTemplate(),
-          Plans.threeNodes(),
-          Plans.threeNodes().route().proxies().getFirst());
-  private final String direct = DirectProxy.of(usual, Plans.threeNodes(), addresses);
+      HaproxyConfiguration.of(Home.haproxyTemplate(), plan, plan.route().proxies().getFirst());
+  private final String direct = DirectProxy.of(usual, plan, addresses);
 
   @Test
   void servers_have_the_addresses_of_their_containers() {

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.containers.engine;
 
 /**
  * The resource use of a node's agent process, excluding its guardian.

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** How long PostgreSQL and its tools take on a node, measured by a script that runs there. */
-public final class ServerTimes {
+final class ServerTimes {
   private static final String SCRIPT = "server-times.sh";
   private static final String FOLDER = "/var/lib/postgresql/times";
 
@@ -25,7 +25,7 @@ public final class ServerTimes {
    *
    * @throws EnvironmentFailed when the script fails
    */
-  public static SortedMap<String, List<Long>> on(MemberContainer node, Duration limit) {
+  static SortedMap<String, List<Long>> on(MemberContainer node, Duration limit) {
     ExecAnswer answer =
         node.exec("postgres", limit, "bash", "-c", script(), "server-times", FOLDER);
     if (!answer.ok()) {

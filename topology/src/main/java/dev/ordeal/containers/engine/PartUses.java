@@ -1,10 +1,8 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.containers.engine;
 
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.MemoryStatsConfig;
 import com.github.dockerjava.api.model.Statistics;
-import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.EnvironmentFailed;
 import java.io.IOException;
 import java.time.Duration;

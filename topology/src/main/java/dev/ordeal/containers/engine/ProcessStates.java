@@ -1,6 +1,5 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.containers.engine;
 
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,5 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.containers.engine;
 
-import dev.ordeal.containers.engine.ExecAnswer;
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.EnvironmentFailed;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
@@ -12,7 +12,7 @@ import java.util.Locale;
  * Suspends the proxy's process for a known time: one command inside the container sends SIGSTOP,
  * waits, sends SIGCONT and measures the time, so that no latency of the engine is included.
  */
-public final class ProxyStop {
+final class ProxyStop {
   private static final Duration ENGINE_LIMIT = Duration.ofSeconds(20);
   private static final String USER = "haproxy";
 
@@ -21,7 +21,7 @@ public final class ProxyStop {
    *
    * @param end on the system's clock
    */
-  public record Stop(Duration length, Instant end) {}
+  record Stop(Duration length, Instant end) {}
 
   /**
    * How long the command waits before and after the stop: its start and its end keep the engine
@@ -58,7 +58,7 @@ public final class ProxyStop {
    *
    * @throws FaultUnavailable when it could not be stopped
    */
-  public static Stop of(MemberContainer proxy, Duration time) throws FaultUnavailable {
+  static Stop of(MemberContainer proxy, Duration time) throws FaultUnavailable {
     ExecAnswer answer =
         proxy.exec(
             USER,

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.benchmarks;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.containers.engine;
 
 import java.time.Duration;
 import java.time.Instant;

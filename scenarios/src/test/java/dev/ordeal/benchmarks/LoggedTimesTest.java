@@ -1,4 +1,4 @@
-package dev.ordeal.containers.measures;
+package dev.ordeal.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
