@@ -1,17 +1,17 @@
-# The images of Ordeal, one stage each; but for that of the reference agent, which is made of what
-# Maven builds (reference/Dockerfile). docker/setup builds them: it makes the base image, the Go
-# binaries (.cache/bin), Patroni's wheel (.cache/wheels) and the passwords (.secrets) beforehand.
+# Ordeal's images, one stage each. The reference agent's image needs the Maven build and has its own
+# file (reference/Dockerfile). docker/setup builds these after it has prepared the base image, the Go
+# binaries (.cache/bin), Patroni's wheel (.cache/wheels) and the passwords (.secrets).
 #
-# Nothing in here uses HTTPS, because a container does not know the extra authorities that the
-# machine around it may trust: packages come over plain HTTP and are checked by their signatures,
-# everything else is copied in. It works with BuildKit and with the legacy builder, so no heredocs and
-# no COPY --chmod: docker/setup sends the files with their final modes.
+# Nothing here uses HTTPS, because a container lacks the additional CA certificates that its host may
+# trust. Packages are downloaded over HTTP and verified by their signatures; everything else is copied
+# in. To work with the legacy builder, this file uses no heredocs and no COPY --chmod: docker/setup
+# sends the files with their final modes.
 
 ARG DEBIAN=trixie
 
 # ---- base: Debian without documentation, and tini -------------------------------------------------
-# tini is process 1 everywhere: it reaps orphans at once. A dead postmaster left as a zombie counts
-# as alive for an agent and makes every failover slower.
+# tini is PID 1 everywhere, so that orphans are reaped immediately. An agent would consider a zombie
+# postmaster alive, which slows down every failover.
 FROM debian:${DEBIAN}-slim AS base
 RUN printf '%s\n' force-unsafe-io 'path-exclude=/usr/share/doc/*' 'path-exclude=/usr/share/man/*' \
         'path-exclude=/usr/share/locale/*' >/etc/dpkg/dpkg.cfg.d/ordeal \
@@ -45,7 +45,7 @@ RUN apt-get -q update \
     && DEBIAN_FRONTEND=noninteractive apt-get -qy install gcc libc6-dev \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/*
 
-# ---- fsync-gate: compiles what slows the disk of an etcd member -----------------------------------
+# ---- fsync-gate: the program that slows an etcd member's disk -------------------------------------
 FROM compiler AS fsync-gate
 COPY fsync-gate/fsyncgate.c /
 RUN gcc -O2 -Wall -Wextra -Werror -o /fsync-gate /fsyncgate.c
@@ -91,11 +91,11 @@ COPY slow-fsync/slowfsync.c /
 RUN gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o /libslowfsync.so /slowfsync.c -ldl
 
 # ---- postgres: a node, PostgreSQL under Patroni ---------------------------------------------------
-# Steps stand in the order in which they change: packages, agent, template, scripts.
+# Steps are ordered by how often they change: packages, agent, template, scripts.
 FROM base AS postgres
 ARG POSTGRESQL
-# The user comes first, with a fixed number, so that a volume can be given to it from outside.
-# Without a main cluster: nodes start from the template below.
+# Create the user first, with a fixed UID, so that volumes can be assigned to it from outside. No main
+# cluster is created: nodes start from the template below.
 RUN groupadd --gid 999 postgres \
     && useradd --uid 999 --gid 999 --home-dir /var/lib/postgresql --shell /bin/bash postgres \
     && mkdir -p /etc/postgresql-common \
@@ -116,9 +116,9 @@ ENV PATH=/usr/lib/postgresql/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/b
     PGDATA=/var/lib/postgresql/data/pgdata \
     PATRONICTL_CONFIG_FILE=/run/ordeal/patroni
 
-# Patroni's wheel is unpacked where Debian's Python looks; its needs are Debian's packages above.
-# Compiled now, or every start of a container would compile it again. The commands need their guard:
-# Patroni starts the postmaster from a child that imports the command's file once more.
+# Unpack Patroni's wheel into Debian's Python path; its dependencies are the packages above. Precompile
+# it, or every container start would compile it again. The commands need the __main__ guard, because
+# Patroni starts the postmaster from a child process that imports the command's file again.
 ARG PATRONI
 COPY .cache/wheels/patroni-${PATRONI}-py3-none-any.whl /tmp/
 RUN python3 -m zipfile -e "/tmp/patroni-${PATRONI}-py3-none-any.whl" /usr/lib/python3/dist-packages \
@@ -132,8 +132,8 @@ RUN python3 -m zipfile -e "/tmp/patroni-${PATRONI}-py3-none-any.whl" /usr/lib/py
     done \
     && echo "patroni=${PATRONI}" >>/etc/ordeal/versions
 
-# One data directory for all nodes: the same system identifier, so one is elected and the others
-# stream from it at once, without a base backup.
+# All nodes start from one data directory and so share a system identifier: one is elected, and the
+# others stream from it immediately, without a base backup.
 COPY postgres/make-template /usr/local/lib/ordeal/make-template
 COPY .secrets /etc/ordeal/passwords
 RUN chown postgres:postgres /etc/ordeal/passwords \
@@ -144,8 +144,8 @@ RUN chown postgres:postgres /etc/ordeal/passwords \
 COPY --from=slow-fsync /libslowfsync.so /usr/lib/ordeal/libslowfsync.so
 COPY postgres/node postgres/start-agent postgres/agent-pid postgres/server-pid /usr/local/bin/
 
-# The agent is whatever /usr/local/bin/agent is. An image with another agent starts
-# `FROM postgres AS …`, copies the agent in and points this link at it; nothing else differs.
+# /usr/local/bin/agent is the agent to run. An image with another agent starts with `FROM postgres AS
+# …`, copies the agent in and changes this link.
 RUN ln -s patroni /usr/local/bin/agent
 USER postgres
 WORKDIR /var/lib/postgresql

@@ -58,7 +58,7 @@ static long long delay(const char *control)
     return milliseconds * MILLISECOND;
 }
 
-/* Fails for a call that a signal interrupted. The kernel repeats that one, and reports it anew. */
+/* Fails for a call that a signal interrupted. The kernel repeats that one, and reports it again. */
 static void let_pass(int filter, __u64 id)
 {
     struct seccomp_notif_resp answer = {.id = id, .flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE};

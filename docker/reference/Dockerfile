@@ -2,7 +2,7 @@
 # /usr/lib/ordeal-agent. docker/reference-image builds it, from what the build left in reference-agent/target;
 # the Debian package and the archive contain the same folder (reference-agent/packaging).
 FROM ordeal/postgres:local AS agent
-# So that what a build leaves behind of its stages can be told and removed.
+# Marks intermediate images, so that they can be pruned.
 LABEL dev.ordeal.inputs=stage
 USER root
 COPY jre /usr/lib/ordeal-agent/java
@@ -10,8 +10,8 @@ COPY lib /usr/lib/ordeal-agent/lib
 COPY ordeal-agent /usr/lib/ordeal-agent/bin/
 COPY guardian-pid /usr/local/bin/
 ARG AGENT
-# Both agents by one name, so that one can take the place of the other. Derived images and tests use the
-# names /opt/java, /opt/agent and reference-agent.
+# Both agents are available under the same file name, so that one can replace the other. Derived images and
+# tests use the names /opt/java, /opt/agent and reference-agent.
 RUN ln -s "lib/ordeal-reference-agent-${AGENT}.jar" /usr/lib/ordeal-agent/ordeal-agent.jar \
     && ln -s /usr/lib/ordeal-agent/bin/ordeal-agent /usr/bin/ordeal-agent \
     && ln -s /usr/bin/ordeal-agent /usr/local/bin/reference-agent \
@@ -24,7 +24,7 @@ RUN ln -s "lib/ordeal-reference-agent-${AGENT}.jar" /usr/lib/ordeal-agent/ordeal
     && echo "reference-agent=${AGENT}" >>/etc/ordeal/versions
 USER postgres
 
-# Two agents and a store go through the life of a node, to record the start-up cache.
+# Runs two agents and etcd through typical events, to record the start-up cache.
 FROM agent AS rehearsal
 COPY --from=ordeal/etcd:local /usr/bin/etcd /usr/bin/etcdctl /usr/local/bin/
 COPY rehearse /usr/local/bin/

@@ -1,6 +1,6 @@
 /* Slows fsync and fdatasync by the milliseconds written in /run/ordeal/fsync-delay-ms.
  * Preloaded into the agent and PostgreSQL of a node. The file is read at every call, so a fault
- * bites and heals while the server runs; without the file the cost is one failed open. */
+ * takes effect and heals while the server runs; without the file the cost is one failed open. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
