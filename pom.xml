@@ -89,7 +89,7 @@
     <test.omitted>full</test.omitted>
     <ordeal.library>gate</ordeal.library>
     <!-- For processes that live a minute or less: the optimizing compiler would cost more CPU time than it saves. -->
-    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <quick.jit>-XX:TieredStopAtLevel=1</quick.jit>
   </properties>
 
   <dependencyManagement>
@@ -165,6 +165,12 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
+            <fork>true</fork>
+            <compilerArgs>
+              <arg>-J${quick.jit}</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xmn256m</arg>
+            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -172,7 +178,7 @@
           <version>${surefire-plugin.version}</version>
           <configuration>
             <forkCount>${test.processes}</forkCount>
-            <argLine>@{argLine} ${ordeal.jvm.arguments} ${test.jit} -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
+            <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
             <excludedGroups>container | packaged</excludedGroups>
             <systemPropertyVariables>
               <allure.results.directory>${allure.results.directory}</allure.results.directory>
@@ -189,7 +195,7 @@
             <forkCount>${test.processes}</forkCount>
             <!-- The longest come first, so that both processes end at about the same time. -->
             <runOrder>reversealphabetical</runOrder>
-            <argLine>@{argLine} ${ordeal.jvm.arguments} -XX:TieredStopAtLevel=1 -Djdk.virtualThreadScheduler.parallelism=8</argLine>
+            <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -Djdk.virtualThreadScheduler.parallelism=8</argLine>
             <groups>container | packaged</groups>
             <excludedGroups>${test.omitted}</excludedGroups>
             <!-- Failsafe itself no longer listens to it. -->
@@ -264,8 +270,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -339,6 +344,10 @@
                   <jarOutputDirectory>${project.build.directory}/documentation</jarOutputDirectory>
                   <doclint>all,-missing</doclint>
                   <quiet>true</quiet>
+                  <additionalJOptions>
+                    <additionalJOption>-J${quick.jit}</additionalJOption>
+                    <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+                  </additionalJOptions>
                 </configuration>
               </execution>
             </executions>
