@@ -4,10 +4,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Context;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
-import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
-import ch.qos.logback.core.util.Duration;
-import ch.qos.logback.core.util.FileSize;
+import ch.qos.logback.core.rolling.TriggeringPolicyBase;
 import dev.ordeal.agent.configuration.LogSection;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +30,14 @@ final class RotatingFile extends RollingFileAppender<ILoggingEvent> {
     setRollingPolicy(window);
     // As in Python, the file is never rotated if either limit is 0.
     boolean unlimited = section.files() == 0 || section.fileSize() == 0;
-    var trigger = new SizeBasedTriggeringPolicy<ILoggingEvent>();
-    trigger.setMaxFileSize(new FileSize(unlimited ? Long.MAX_VALUE : section.fileSize()));
-    trigger.setCheckIncrement(new Duration(0));
+    var trigger =
+        // Logback's own size trigger stops checking when the wall clock is set back.
+        new TriggeringPolicyBase<ILoggingEvent>() {
+          @Override
+          public boolean isTriggeringEvent(File current, ILoggingEvent event) {
+            return !unlimited && current.length() >= section.fileSize();
+          }
+        };
     trigger.start();
     setTriggeringPolicy(trigger);
   }

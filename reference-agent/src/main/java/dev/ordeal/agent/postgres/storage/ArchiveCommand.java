@@ -15,7 +15,7 @@ public final class ArchiveCommand {
   private ArchiveCommand() {}
 
   /**
-   * Throws {@link PortFailure.Refused} when the command fails.
+   * Throws {@code PortFailure.Refused} when the command fails.
    *
    * @param command {@code archive_command}; the server runs it in its data directory
    */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -200,7 +201,8 @@ public record DataDirectory(Path path) {
       Path file = history(taken);
       try {
         if (!Files.exists(file)) {
-          AtomicFile.write(file, RESERVED);
+          // No fsync: nothing may block between the last check of the leader key and the promotion.
+          AtomicFile.writeWithoutFsync(file, RESERVED.getBytes(StandardCharsets.UTF_8), null);
         }
       } catch (IOException e) {
         throw FileFailure.of("write " + file, e);
