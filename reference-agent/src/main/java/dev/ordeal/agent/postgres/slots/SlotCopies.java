@@ -82,10 +82,13 @@ public final class SlotCopies {
       for (var slot : fetched.entrySet()) {
         Path folder = directory.path().resolve("pg_replslot").resolve(slot.getKey());
         if (!Files.exists(folder)) {
-          Files.createDirectory(
-              folder,
+          // The server refuses to start with a slot that has no state, but removes any *.tmp.
+          Path temporary = folder.resolveSibling(slot.getKey() + ".tmp");
+          Files.createDirectories(
+              temporary,
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-          AtomicFile.write(folder.resolve("state"), slot.getValue());
+          AtomicFile.write(temporary.resolve("state"), slot.getValue());
+          Files.move(temporary, folder);
           AtomicFile.fsync(folder.resolveSibling(""));
         }
       }

@@ -150,6 +150,16 @@ final class ReplicaCreationTest {
     assertThat(slots.resolve("changes/state")).hasBinaryContent(new byte[] {1});
   }
 
+  /** PostgreSQL does not start with a slot directory that has no state file. */
+  @Test
+  void a_logical_slot_that_cannot_be_written_is_not_installed() throws IOException {
+    Path slots = directory.path().resolve("pg_replslot");
+    Files.createDirectories(slots.resolve("changes.tmp/state/in-the-way"));
+    parts.slotCopies().hold(new TreeMap<>(Map.of("changes", new byte[] {1})));
+    assertThatThrownBy(parts.slotCopies()::install).hasMessageContaining("logical slots");
+    assertThat(slots.resolve("changes")).doesNotExist();
+  }
+
   /** Happens when a crashed primary is killed again while it starts as a replica. */
   @Test
   void the_standby_signal_is_removed_before_a_rewind() throws IOException {
