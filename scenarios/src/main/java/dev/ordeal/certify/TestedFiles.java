@@ -8,6 +8,7 @@ import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
@@ -26,6 +27,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The files that decide what is tested, with their texts. */
 final class TestedFiles {
@@ -37,16 +39,19 @@ final class TestedFiles {
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .enable(SerializationFeature.INDENT_OUTPUT)
           // Certificates are published.
-          .addMixIn(EnvironmentPlan.class, WithoutCompose.class)
+          .addMixIn(EnvironmentPlan.class, PublishedPlan.class)
           .build();
 
   /**
    * The Compose settings are omitted because they contain passwords and local paths; the
-   * environment file, which is among the files too, names it.
+   * environment file, which is among the files too, names it. Images are recorded by their digests.
    */
-  private interface WithoutCompose {
+  private interface PublishedPlan {
     @JsonIgnore
     Optional<ComposePlan> compose();
+
+    @JsonIgnore
+    Images images();
   }
 
   private TestedFiles() {}
@@ -69,7 +74,7 @@ final class TestedFiles {
           TestedFile.of(
               FileKind.CONFIGURATION,
               set.name() + TestedSetup.CONFIGURATION,
-              JSON.writeValueAsString(set.scenario().plan()) + "\n");
+              json(set.scenario().plan()));
       files.add(configuration);
       set.scenario()
           .plan()
@@ -86,6 +91,13 @@ final class TestedFiles {
                 .ifPresent(
                     text -> files.add(TestedFile.of(FileKind.CONFIGURATION, path(file), text))));
     return files;
+  }
+
+  /** The plan as a certificate has it. {@code proxy} is a released field: the first proxy. */
+  static String json(EnvironmentPlan plan) {
+    ObjectNode json = JSON.valueToTree(plan);
+    plan.route().proxies().stream().findFirst().ifPresent(proxy -> json.putPOJO("proxy", proxy));
+    return JSON.writeValueAsString(json) + "\n";
   }
 
   /** The environment file of a set. */
@@ -122,20 +134,16 @@ final class TestedFiles {
    * longer there, has its name alone.
    */
   static List<TestedFile> from(Path folder, List<TestedFile> files) {
-
     return files.stream()
         .map(file -> {
           Path now = Path.of(file.path()).toAbsolutePath().normalize();
-          boolean isPartOfOrdeal =
-              now.startsWith(home().resolve("scenarios/library"))
-                  || now.startsWith(home().resolve("topology/environments"));
           boolean isThere =
               Files.isRegularFile(
                   ProjectHashes.areIn(file)
                       ? Path.of(ProjectHashes.composeFile(now.toString()))
                       : now);
           String path =
-              isThere && !isPartOfOrdeal
+              isThere && !isPartOfOrdeal(now)
                   ? slashes(folder.toAbsolutePath().normalize().relativize(now))
                   : String.valueOf(now.getFileName());
           return new TestedFile(file.kind(), path, file.sha256(), file.text());
@@ -155,8 +163,7 @@ final class TestedFiles {
             ? EnvironmentLibrary.shipped()
                 .source(EnvironmentReader.nameOf(file))
                 .equals(Optional.of(now.text()))
-            : Stream.of("library", "found", "endurance")
-                .anyMatch(folder -> file.startsWith(home().resolve("scenarios").resolve(folder)));
+            : isPartOfOrdeal(file);
     try {
       return isShipped && withoutDescriptions(now).equals(withoutDescriptions(before));
     } catch (YamlEngineException damaged) {
@@ -171,8 +178,11 @@ final class TestedFiles {
     return keys;
   }
 
-  private static Path home() {
-    return Path.of(System.getProperty("ordeal.home", "/nowhere")).toAbsolutePath();
+  private static boolean isPartOfOrdeal(Path file) {
+    Path home = Path.of(System.getProperty("ordeal.home", "/nowhere")).toAbsolutePath();
+    return Stream.of(
+            "scenarios/library", "scenarios/found", "scenarios/endurance", "topology/environments")
+        .anyMatch(folder -> file.startsWith(home.resolve(folder)));
   }
 
   private static String slashes(Path path) {

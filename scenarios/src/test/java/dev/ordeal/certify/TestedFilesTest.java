@@ -1,0 +1,53 @@
+package dev.ordeal.certify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.certificate.Certification.FileKind;
+import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.yaml.Problems;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+class TestedFilesTest {
+  private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
+
+  private final EnvironmentPlan plan =
+      EnvironmentReader.read("test", "test.yaml", "proxy: { fall: 7 }", new Problems())
+          .orElseThrow();
+
+  @Test
+  void the_configuration_keeps_its_released_fields() {
+    var json = JsonMapper.shared().readTree(TestedFiles.json(plan));
+    assertThat(json.propertyNames())
+        .contains("name", "nodes", "replication", "store", "proxy", "agent", "parameters");
+    assertThat(json.at("/proxy/fall").asInt()).isEqualTo(7);
+  }
+
+  @Test
+  void the_names_of_images_do_not_change_the_configuration() {
+    EnvironmentPlan other = plan.withImages(plan.images().with("haproxy", "another"));
+    assertThat(TestedFiles.json(other)).isEqualTo(TestedFiles.json(plan));
+  }
+
+  /** With a path, the certificate would be out of date as soon as a release rewords the file. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "library/agent-freezes.yaml",
+        "found/rewind-broken-off.yaml",
+        "endurance/no-false-failover.yaml"
+      })
+  void a_shipped_scenario_is_recorded_by_its_name(String name) {
+    Path file = HOME.resolve("scenarios").resolve(name);
+    var tested = TestedFile.of(FileKind.SCENARIO, file.toString(), "");
+    assertThat(TestedFiles.from(HOME, List.of(tested)))
+        .extracting(TestedFile::path)
+        .containsExactly(file.getFileName().toString());
+  }
+}
