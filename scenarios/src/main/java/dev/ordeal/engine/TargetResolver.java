@@ -104,6 +104,10 @@ final class TargetResolver {
     if (isUnderFault(node)) {
       return true;
     }
+    if (!plan.nodes().contains(node)) {
+      // The leader key of a copy may name an agent that the environment file does not list.
+      return false;
+    }
     Reach reach = probes.server(node, STANDBY_LIMIT).reach();
     return reach == Reach.REFUSED || reach == Reach.FAILED;
   }

@@ -53,7 +53,17 @@ class SettlingTest {
 
   /** An environment in which the cluster is seen as {@code view}, and single servers are silent. */
   private static Environment environment(EnvironmentPlan plan, ClusterView view) {
-    Probes probes = answering(Probes.class, probe -> probe.equals("server") ? SILENT : view);
+    Probes probes =
+        answering(
+            Probes.class,
+            probe -> {
+              if (!probe.equals("server")) {
+                return view;
+              }
+              // As in containers, there is no probe for a server outside the plan.
+              assertThat(plan.nodes()).containsAll(view.leader().stream().toList());
+              return SILENT;
+            });
     return answering(
         Environment.class,
         port ->
@@ -96,6 +106,16 @@ class SettlingTest {
         .asString()
         .contains("node1 holds the leader key, but its server does not answer")
         .doesNotContain("stream");
+  }
+
+  @Test
+  void a_leader_that_is_not_in_the_plan_is_named_and_not_probed() {
+    var view = new ClusterView(Optional.of(new NodeName("other")), List.of(), false, List.of());
+
+    assertThat(settle(view, false))
+        .isInstanceOf(StepResult.Unknown.class)
+        .asString()
+        .contains("other holds the leader key");
   }
 
   @Test

@@ -48,6 +48,8 @@ public record SteadyStart(
    * @throws EnvironmentFailed when {@code wait} ends before the environment is steady
    */
   public void await(Wait wait) {
+    // A member may have exited although the cluster looks healthy at the first poll.
+    wait.check().run();
     Optional<Lsn> created = Optional.empty();
     while (true) {
       List<String> missing = missing();

@@ -105,7 +105,7 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
 
   @Override
   protected NodeName anyAgent(Duration limit) {
-    return leader.get().orElse(plan.nodes().getFirst());
+    return leader.get().filter(plan.nodes()::contains).orElse(plan.nodes().getFirst());
   }
 
   @Override
