@@ -82,7 +82,7 @@
     <ordeal.jvm.arguments>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Djdk.trackAllThreads=false</ordeal.jvm.arguments>
     <argLine/>
     <format.apply>false</format.apply>
-    <!-- In so many processes test classes run side by side; more than two environments at once overload two processors. -->
+    <!-- The number of test classes that run at once; more than two environments overload two CPUs. -->
     <test.processes>2</test.processes>
     <skipTests>false</skipTests>
     <!-- The container tests that this tier omits; see the profile full. -->
@@ -191,14 +191,14 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
           <configuration>
-            <!-- Beside containers more carriers of virtual threads than processors; a simulated world is slower by them. -->
+            <!-- Container tests get more carrier threads than CPUs; that would slow down simulations. -->
             <forkCount>${test.processes}</forkCount>
             <!-- The longest come first, so that both processes end at about the same time. -->
             <runOrder>reversealphabetical</runOrder>
             <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -Djdk.virtualThreadScheduler.parallelism=8</argLine>
             <groups>container | packaged</groups>
             <excludedGroups>${test.omitted}</excludedGroups>
-            <!-- Failsafe itself no longer listens to it. -->
+            <!-- Failsafe does not read this property by itself. -->
             <skipTests>${skipTests}</skipTests>
             <systemPropertyVariables>
               <allure.results.directory>${allure.results.directory}</allure.results.directory>
@@ -218,7 +218,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- Before the search for a JDK, which says in many words that it found none. -->
+        <!-- Runs before the toolchain search, whose own error message is hard to read. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>${enforcer-plugin.version}</version>
         <executions>
@@ -261,7 +261,7 @@
         <ordeal.library>all</ordeal.library>
       </properties>
     </profile>
-    <!-- Error Prone with NullAway, and the rules on the dependency graph; `-Dfast` leaves both out for a quick inner loop. -->
+    <!-- Error Prone with NullAway, and the rules on the dependency graph; `-Dfast` skips both. -->
     <profile>
       <id>strict</id>
       <activation><property><name>!fast</name></property></activation>
@@ -316,7 +316,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Sources and Javadoc for whoever writes against our classes. In a folder of their own: the launcher takes every jar beside the classes. -->
+    <!-- Source and Javadoc jars, in their own folder because the launcher loads every jar in target. -->
     <profile>
       <id>documentation</id>
       <activation><property><name>!fast</name></property></activation>

@@ -22,14 +22,14 @@
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-distribution</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>compile</scope></dependency>
-    <!-- Of the command line alone: in a build of their own people bind logs as they like. -->
+    <!-- Only for the command line; users' builds choose their own logging. -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><optional>true</optional></dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- Files are read by our own reader, as people's are. -->
+        <!-- The tests read YAML with Ordeal's own reader. -->
         <exclusion><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
       </exclusions>
     </dependency>
@@ -44,7 +44,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The jar has no configuration for logs, and libraries then tell all that they do. -->
+          <!-- The jar has no logging configuration, so libraries would log at debug level. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <systemPropertyVariables>
             <ordeal.library>${ordeal.library}</ordeal.library>
@@ -83,7 +83,7 @@
             <configuration><excludes><exclude>logback.xml</exclude></excludes></configuration>
           </execution>
           <execution>
-            <!-- The launcher takes every jar here; a build of one's own has its own configuration. -->
+            <!-- The launcher loads every jar here; users' builds have their own logging configuration. -->
             <id>logging-of-the-launcher</id>
             <goals><goal>jar</goal></goals>
             <configuration>

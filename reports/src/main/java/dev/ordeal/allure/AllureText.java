@@ -61,7 +61,7 @@ final class AllureText {
    * writes out 20.37 s: a title}.
    */
   static String name(Evidence evidence, List<Verdict> verdicts, Expected expected) {
-    String result = abortReason(evidence).map(_ -> "cut short").orElse(result(verdicts, expected));
+    String result = abortReason(evidence).map(_ -> "aborted").orElse(result(verdicts, expected));
     return result
         + writesOut(verdicts).map(figure -> ", writes out " + figure.text()).orElse("")
         + ": "
@@ -131,9 +131,7 @@ final class AllureText {
           "the run did not finish: Ordeal was killed or could not write its evidence");
     }
     var end = ends.getLast();
-    return end.completed()
-        ? Optional.empty()
-        : Optional.of("the run was cut short: " + end.reason());
+    return end.completed() ? Optional.empty() : Optional.of("the run was aborted: " + end.reason());
   }
 
   /**

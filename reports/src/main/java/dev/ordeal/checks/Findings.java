@@ -37,7 +37,7 @@ final class Findings {
             ended -> {
               if (!ended.completed()) {
                 gap(
-                    "The run was cut short at "
+                    "The run was aborted at "
                         + DurationText.seconds(ended.atNs())
                         + ": "
                         + ended.reason());

@@ -268,7 +268,7 @@ class AllureWriterTest {
     JsonNode aborted =
         written(new EvidenceBuilder().build(), expected, verdict("leaders-at-once", Outcome.FAIL));
     assertThat(status(aborted)).isEqualTo("broken");
-    assertThat(aborted.get("name").asString()).isEqualTo("cut short: made by hand");
+    assertThat(aborted.get("name").asString()).isEqualTo("aborted: made by hand");
   }
 
   @Test

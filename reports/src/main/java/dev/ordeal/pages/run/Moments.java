@@ -69,7 +69,7 @@ final class Moments {
                   .orElse("leader key released or expired"));
       case Event.Note note -> of(event, "run", note.words());
       case Event.RunEnded ended ->
-          of(event, "run", ended.completed() ? "run finished" : "cut short: " + ended.reason());
+          of(event, "run", ended.completed() ? "run finished" : "aborted: " + ended.reason());
       default -> Optional.empty();
     };
   }

@@ -12,7 +12,7 @@ final class PhaseText {
       case "promotion" -> "the new leader accepted writes";
       case "routing" -> "the proxy routed to the new leader";
       case "client" -> "a client's write succeeded again";
-      default -> phase + "  ended";
+      default -> phase + " ended";
     };
   }
 }
