@@ -83,7 +83,9 @@ public final class Ordeal {
       errors.listen();
       int result = call(System.out, System.err, arguments);
       if (errors.first().isPresent()) {
-        System.err.println("ordeal: the Java runtime failed, so the output above is not reliable:");
+        System.err.println(
+            "ordeal: the Java runtime failed, so the output above is not reliable; run the"
+                + " command again, and report this error if it recurs:");
         printFailure(System.err, errors.first().get());
       } else {
         code = result;

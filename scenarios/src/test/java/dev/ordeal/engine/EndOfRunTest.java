@@ -112,7 +112,7 @@ final class EndOfRunTest {
               }
             });
     assertThat(end(events).completed()).isFalse();
-    assertThat(end(events).reason()).contains("the logs cannot be written");
+    assertThat(end(events).reason()).contains("could not write the logs");
   }
 
   private static boolean isCollection(Event event) {

@@ -157,7 +157,11 @@ public final class ContainerEnvironment
     try {
       started.join();
     } catch (CompletionException e) {
-      throw new EnvironmentFailed("could not start a container: " + e.getCause(), e);
+      throw new EnvironmentFailed(
+          "could not start a container: "
+              + e.getCause()
+              + "; run `ordeal doctor` to check the container engine",
+          e);
     }
   }
 

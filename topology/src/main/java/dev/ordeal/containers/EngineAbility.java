@@ -143,7 +143,8 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
     attempt(() ->
             answer(toxiproxy, "until [[ -e /run/ordeal/toxiproxy-pid ]]; do sleep 0.02; done"))
         .ifPresent(reason -> {
-          throw new EnvironmentFailed("Toxiproxy's container did not start: " + reason);
+          throw new EnvironmentFailed(
+              "Toxiproxy's container did not start: " + reason + "; run docker/setup again");
         });
   }
 

@@ -67,7 +67,9 @@ class WithoutPacketDropIT {
     var cut = new Cut(List.of(new Cut.Flow(link, true, true)), Cut.Manner.SILENCE);
     assertThatThrownBy(() -> started.environment.faults().apply(cut))
         .isInstanceOf(FaultUnavailable.class)
-        .hasMessage("the container engine's kernel cannot drop packets: taken away");
+        .hasMessage(
+            "the container engine's kernel cannot drop packets: taken away;"
+                + " use `by: refusal` or `by: stall`");
   }
 
   @Test

@@ -182,7 +182,9 @@ public final class ConfigurationCheck {
           .against(settings.timing().timeToLive(), settings.timing().loopWait())
           .ifPresent(reason ->
               problems.add(
-                  document.keyAt("watchdog"), "the watchdog cannot be used: " + reason, ""));
+                  document.keyAt("watchdog"),
+                  "the watchdog cannot be used: " + reason,
+                  "check the device, or change `watchdog.mode`"));
     }
   }
 

@@ -287,7 +287,7 @@ final class LeaseKeeper {
         log.error(
             "not renewing the DCS lease because the agent seems to hang: its last HA cycle ended "
                 + silent.toMillis()
-                + " ms ago");
+                + " ms ago; restart the agent if this persists");
       }
       return true;
     }

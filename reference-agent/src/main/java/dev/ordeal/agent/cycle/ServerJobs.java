@@ -130,7 +130,8 @@ final class ServerJobs {
                 .log()
                 .warning(
                     "could not update the replication slots after the promotion: "
-                        + e.getMessage());
+                        + e.getMessage()
+                        + "; check pg_replication_slots");
           }
         });
   }

@@ -95,7 +95,7 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
       if (!failing) {
         LOG.error(
             "could not start the guardian process, so postgres will not be stopped if this agent"
-                + " hangs: {}",
+                + " hangs: {}; check the limits on processes and memory",
             e.getMessage());
       }
       failing = true;

@@ -70,7 +70,10 @@ final class ConfigurationReloader {
     try {
       onChange.take(fresh);
     } catch (IOException | IllegalArgumentException e) {
-      log.error("could not apply the reloaded configuration: " + e.getMessage());
+      log.error(
+          "could not apply the reloaded configuration: "
+              + e.getMessage()
+              + "; correct it and reload again");
     }
   }
 }

@@ -217,7 +217,9 @@ public final class Program {
       return new HttpPeerCalls(Wiring.credentials(section), Wiring.towardsPeers(section));
     } catch (IOException e) {
       System.err.println(
-          "could not load the TLS files of section ctl or restapi: " + e.getMessage());
+          "could not load the TLS files of section ctl or restapi: "
+              + e.getMessage()
+              + "; check their paths, permissions and format");
       System.exit(1);
       throw new IllegalStateException(e);
     }

@@ -53,7 +53,7 @@ final class PemKey {
                     + block.label()
                     + "'; use a key in PKCS#8 format");
       };
-    } catch (VertxException e) {
+    } catch (VertxException | InvalidKeySpecException e) {
       throw new IOException(where + ": invalid private key: " + e.getMessage(), e);
     }
   }
@@ -72,7 +72,7 @@ final class PemKey {
         // Not of this algorithm: try the next one.
       }
     }
-    throw new InvalidKeySpecException("invalid private key; expected an RSA, EC or EdDSA key");
+    throw new InvalidKeySpecException("expected an RSA, EC or EdDSA key");
   }
 
   private static byte[] decrypt(byte[] content, String password)

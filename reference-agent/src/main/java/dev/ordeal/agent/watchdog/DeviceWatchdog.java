@@ -81,7 +81,12 @@ public final class DeviceWatchdog implements Watchdog {
       return true;
     } catch (IOException e) {
       failed = true;
-      report("could not activate watchdog " + section.device() + ": " + e.getMessage());
+      report(
+          "could not activate watchdog "
+              + section.device()
+              + ": "
+              + e.getMessage()
+              + "; check that the agent's user can write to it");
       return section.mode() != Mode.REQUIRED;
     }
   }
@@ -156,7 +161,11 @@ public final class DeviceWatchdog implements Watchdog {
       active.feed();
     } catch (IOException e) {
       log.error(
-          "could not send a keepalive to watchdog " + section.device() + ": " + e.getMessage());
+          "could not send a keepalive to watchdog "
+              + section.device()
+              + ": "
+              + e.getMessage()
+              + "; check the device, which may reset the machine");
       disable();
       failed = true;
     }
@@ -176,7 +185,8 @@ public final class DeviceWatchdog implements Watchdog {
             "could not disable watchdog "
                 + section.device()
                 + ", so it may reset the machine: "
-                + e.getMessage());
+                + e.getMessage()
+                + "; check the device");
       }
     }
   }

@@ -228,6 +228,6 @@ class PemFilesTest {
     assertThatThrownBy(() -> read(cut)).isInstanceOf(IOException.class);
     Path damaged = file("PRIVATE KEY", HexFormat.of().parseHex("300102"));
     assertThatThrownBy(() -> read(damaged))
-        .hasMessage("invalid private key; expected an RSA, EC or EdDSA key");
+        .hasMessage(damaged + ": invalid private key: expected an RSA, EC or EdDSA key");
   }
 }

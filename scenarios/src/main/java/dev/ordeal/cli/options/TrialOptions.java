@@ -161,7 +161,8 @@ public final class TrialOptions {
     if (sets.isEmpty() && errors.isEmpty() && problems.isEmpty()) {
       errors.add(
           environments.isEmpty()
-              ? "--world: nothing to run, because only the reference agent can be simulated; use --agent reference or --world containers"
+              ? "--world: nothing to run, because only the reference agent can be simulated; use"
+                  + " --agent reference or --world containers"
               : ChosenEnvironment.OPTION
                   + ": this environment supports none of these scenarios; run one of them alone to"
                   + " see why");

@@ -141,7 +141,7 @@ public final class ContainerEngine {
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
     if (!await(client.execStartCmd(exec.getId()), new Collector(output, errors), limit, command)) {
       throw new EnvironmentFailed(
-          "the command '%s' did not finish within %s"
+          "the command '%s' did not finish within %s; check the load of the container engine"
               .formatted(String.join(" ", command), DurationText.of(limit)));
     }
     Long code = client.inspectExecCmd(exec.getId()).exec().getExitCodeLong();
@@ -168,7 +168,13 @@ public final class ContainerEngine {
       Thread.currentThread().interrupt();
       throw new EnvironmentFailed("interrupted while running " + command[0] + " in a container", e);
     } catch (IOException e) {
-      throw new EnvironmentFailed("could not run " + command[0] + " in a container: " + e, e);
+      throw new EnvironmentFailed(
+          "could not run "
+              + command[0]
+              + " in a container: "
+              + e
+              + "; check that the container is still running",
+          e);
     }
   }
 

@@ -72,7 +72,12 @@ public final class OwnNetwork implements Network {
       return new OwnNetwork(engine, name, id, range);
     } catch (DockerException e) {
       throw new EnvironmentFailed(
-          "could not create a network on " + range + ": " + e.getMessage(), e);
+          "could not create a network on "
+              + range
+              + ": "
+              + e.getMessage()
+              + "; run `ordeal doctor` to check the container engine",
+          e);
     }
   }
 

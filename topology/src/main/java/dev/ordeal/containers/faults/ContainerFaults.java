@@ -85,7 +85,8 @@ public final class ContainerFaults implements Faults {
       }
     }
     if (!problems.isEmpty()) {
-      throw new EnvironmentFailed("could not heal faults: " + String.join("; ", problems));
+      throw new EnvironmentFailed(
+          "could not heal faults: " + String.join("; ", problems) + "; start a new environment");
     }
   }
 }

@@ -49,7 +49,9 @@ final class Cutting {
     Optional<String> obstacle = context.links().filter().obstacle();
     if (obstacle.isPresent()) {
       throw new FaultUnavailable(
-          "the container engine's kernel cannot drop packets: " + obstacle.get());
+          "the container engine's kernel cannot drop packets: "
+              + obstacle.get()
+              + "; use `by: refusal` or `by: stall`");
     }
     Object holder = new Object();
     context.links().filter().hold(holder, flows);

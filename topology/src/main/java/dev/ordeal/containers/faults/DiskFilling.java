@@ -39,7 +39,7 @@ final class DiskFilling {
       throw new FaultUnavailable(
           "cannot fill the disk of "
               + fault.node()
-              + ": its data is on the container engine's own disk");
+              + ": its data is on the container engine's own disk; mount a volume for it");
     }
     // Checked at once, because an agent may free some of its own space soon.
     Optional<String> seen =

@@ -20,7 +20,9 @@ final class KeyDeleting {
         context
             .store()
             .deleteBelow(keys, LIMIT)
-            .orElseThrow(() -> new FaultUnavailable("the store does not answer"));
+            .orElseThrow(() ->
+                new FaultUnavailable(
+                    "the store does not answer; a majority of its members must be running"));
     if (deleted == 0) {
       throw new NoFaultTarget("there is no key " + keys);
     }

@@ -47,7 +47,8 @@ final class Killing {
             "the agent starts the server");
       }
       case Component.Postmaster _ ->
-          throw new FaultUnavailable("the postmaster alone can only be paused: " + host);
+          throw new FaultUnavailable(
+              "the postmaster alone can only be paused: " + host + "; target `server` instead");
       case Component.Guardian _ -> {
         Processes processes = context.processes(host);
         String pid = processes.guardian();

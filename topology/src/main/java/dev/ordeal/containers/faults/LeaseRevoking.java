@@ -20,7 +20,9 @@ final class LeaseRevoking {
             .store()
             .leaseOf(key, LIMIT)
             .orElseThrow(() ->
-                new FaultUnavailable(fault.node() + " has no lease, or the store does not answer"));
+                new FaultUnavailable(
+                    fault.node()
+                        + " has no lease, or the store does not answer; both must be running"));
     context.store().revoke(lease, LIMIT);
     return InjectedFault.momentary(
         context.world(),

@@ -65,7 +65,8 @@ final class Pausing {
         yield process(context, fault, "SIGSTOP", processes, processes.guardian());
       }
       case Component.Backend _ ->
-          throw new FaultUnavailable("a client backend cannot be paused alone: " + host);
+          throw new FaultUnavailable(
+              "a client backend cannot be paused alone: " + host + "; target `server` instead");
     };
   }
 

@@ -48,7 +48,8 @@ final class Stopping {
             "the agent starts the server");
       }
       case Component.Postmaster _ ->
-          throw new FaultUnavailable("the postmaster alone can only be paused: " + host);
+          throw new FaultUnavailable(
+              "the postmaster alone can only be paused: " + host + "; target `server` instead");
       case Component.Guardian _ ->
           throw new FaultUnavailable(
               "a guardian cannot be stopped, only killed or paused: " + host);

@@ -83,7 +83,9 @@ public final class Links implements AutoCloseable {
         open(link, limit);
       }
     } catch (IOException e) {
-      throw new EnvironmentFailed("could not create the links in Toxiproxy: " + e.getMessage(), e);
+      throw new EnvironmentFailed(
+          "could not create the links in Toxiproxy: " + e.getMessage() + "; see Toxiproxy's log",
+          e);
     }
   }
 
@@ -111,7 +113,12 @@ public final class Links implements AutoCloseable {
       filter.refuse(upstreams(members));
     } catch (IOException e) {
       throw new EnvironmentFailed(
-          "could not close the links to " + members + ": " + e.getMessage(), e);
+          "could not close the links to "
+              + members
+              + ": "
+              + e.getMessage()
+              + "; see Toxiproxy's log",
+          e);
     }
   }
 
@@ -121,7 +128,12 @@ public final class Links implements AutoCloseable {
       filter.admit(upstreams(members));
     } catch (IOException e) {
       throw new EnvironmentFailed(
-          "could not open the links to " + members + ": " + e.getMessage(), e);
+          "could not open the links to "
+              + members
+              + ": "
+              + e.getMessage()
+              + "; see Toxiproxy's log",
+          e);
     }
   }
 
@@ -137,7 +149,8 @@ public final class Links implements AutoCloseable {
       clearToxics();
       api.reset(RESET_LIMIT);
     } catch (IOException e) {
-      throw new EnvironmentFailed("could not reset the links: " + e.getMessage(), e);
+      throw new EnvironmentFailed(
+          "could not reset the links: " + e.getMessage() + "; see Toxiproxy's log", e);
     }
   }
 

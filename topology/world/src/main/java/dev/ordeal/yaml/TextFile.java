@@ -41,7 +41,7 @@ public final class TextFile {
     } catch (IOException unreadable) {
       String reason =
           unreadable instanceof AccessDeniedException ? "permission denied" : unreadable.toString();
-      return problems.none(start, "could not read the file: " + reason, "");
+      return problems.none(start, "could not read the file: " + reason, "check its permissions");
     }
   }
 

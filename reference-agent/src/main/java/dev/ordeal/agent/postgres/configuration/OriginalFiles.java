@@ -44,7 +44,8 @@ final class OriginalFiles {
     } else if (!restoreFromCopy(base)) {
       if (Files.exists(main)) {
         LOG.warn(
-            "{} is missing and has no backup; parameters set only there revert to their defaults",
+            "{} is missing and has no backup, so parameters set only there revert to their"
+                + " defaults; copy it from another node",
             base);
       }
       folder.write(base, "");

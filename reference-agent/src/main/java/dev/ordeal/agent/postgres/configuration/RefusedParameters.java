@@ -82,7 +82,9 @@ final class RefusedParameters {
         }
       }
     } catch (PortFailure e) {
-      LOG.warn("could not determine why PostgreSQL failed to start: {}", e.getMessage());
+      LOG.warn(
+          "could not determine why PostgreSQL failed to start: {}; see the server log",
+          e.getMessage());
     }
     return names;
   }
