@@ -29,28 +29,35 @@ class ExplorationTest {
   @TempDir private Path folder;
 
   private Exploration.Settings settings(List<String> environments, long first, int runs) {
+    return settings(environments, first, runs, 2);
+  }
+
+  private Exploration.Settings settings(List<String> environments, long first, int runs, int jobs) {
     return new Exploration.Settings(
-        environments, first, runs, Optional.empty(), 1, 1, 2, false, 100, folder);
+        environments, first, runs, Optional.empty(), 1, 1, jobs, false, 100, folder);
   }
 
   private static ExplorationState explore(Exploration.Settings settings, Misbehaviour... planted) {
     return new Exploration(settings, Set.of(planted)).explore(progress -> {});
   }
 
-  /** Starts close to the first seed that breaks the promise, to keep the build fast. */
+  /**
+   * To keep the build fast, each starts close to the first seed that breaks the promise, and most
+   * use one job: a second one goes on exploring while the first shrinks.
+   */
   @ParameterizedTest
   @CsvSource({
-    "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 1",
-    "LOSES_ACKNOWLEDGED_WRITES, acknowledged-writes-lost, three-nodes-synchronous, 395",
-    "LEAVES_OLD_SESSIONS_OPEN, old-sessions-closed, three-nodes, 20",
-    "MINDS_NO_DEAD_SERVER, every-node-streams-again, three-nodes, 1",
-    "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 18",
-    "IGNORES_TIMELINES, timelines-lost, three-nodes-check-timeline, 2130",
-    "TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER, leaders-at-once, three-nodes, 70"
+    "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 6, 2",
+    "LOSES_ACKNOWLEDGED_WRITES, acknowledged-writes-lost, three-nodes-synchronous, 398, 1",
+    "LEAVES_OLD_SESSIONS_OPEN, old-sessions-closed, three-nodes, 80, 1",
+    "MINDS_NO_DEAD_SERVER, every-node-streams-again, three-nodes, 1, 2",
+    "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 29, 1",
+    "IGNORES_TIMELINES, timelines-lost, three-nodes-check-timeline, 2136, 1",
+    "TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER, leaders-at-once, three-nodes, 70, 1"
   })
   void finds_a_planted_mistake_and_shrinks_its_schedule(
-      Misbehaviour planted, String promise, String environment, long first) {
-    ExplorationState state = explore(settings(List.of(environment), first, 200), planted);
+      Misbehaviour planted, String promise, String environment, long first, int jobs) {
+    ExplorationState state = explore(settings(List.of(environment), first, 200, jobs), planted);
 
     // While one job shrinks its schedule, the other may find that the mistake breaks more promises.
     assertThat(state.found()).extracting(ExplorationState.Found::promise).contains(promise);
@@ -93,7 +100,7 @@ class ExplorationTest {
     assertThat(state.runs()).isEqualTo(12);
     assertThat(state.plays()).as("some have additional faults, at most two").isBetween(13L, 36L);
     assertThat(state.next()).isEqualTo(212);
-    assertThat(state.repeated()).as("seed 200 is played twice").isEqualTo(1);
+    assertThat(state.repeated()).as("seed 200 is run twice").isEqualTo(1);
     assertThat(state.states()).hasSizeGreaterThan(12);
     assertThat(state.rules()).containsKeys("leader-race", "leading", "following");
   }
