@@ -96,6 +96,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Starts the longest test, ExplorationTest, early. -->
+          <runOrder>reversealphabetical</runOrder>
           <!-- A simulation is fastest on one carrier thread. The formatter needs javac's internal packages. -->
           <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -XX:+UseSerialGC -Xmn256m -Djdk.virtualThreadScheduler.parallelism=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
         </configuration>

@@ -47,11 +47,11 @@ class ExplorationTest {
    */
   @ParameterizedTest
   @CsvSource({
-    "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 6, 2",
+    "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 6, 1",
     "LOSES_ACKNOWLEDGED_WRITES, acknowledged-writes-lost, three-nodes-synchronous, 398, 1",
     "LEAVES_OLD_SESSIONS_OPEN, old-sessions-closed, three-nodes, 80, 1",
-    "MINDS_NO_DEAD_SERVER, every-node-streams-again, three-nodes, 1, 2",
-    "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 29, 1",
+    "MINDS_NO_DEAD_SERVER, every-node-streams-again, three-nodes, 1, 1",
+    "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 29, 2",
     "IGNORES_TIMELINES, timelines-lost, three-nodes-check-timeline, 2136, 1",
     "TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER, leaders-at-once, three-nodes, 70, 1"
   })

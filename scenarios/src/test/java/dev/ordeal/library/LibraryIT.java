@@ -38,18 +38,16 @@ class LibraryIT {
   private static final String SELECTION = System.getProperty("ordeal.library", "gate");
   private static final Path LIBRARY = HOME.resolve("scenarios/library");
 
-  /** One scenario each for crash, switchover, failover, guardian, mixed cluster and split brain. */
+  /** Switchover, failover, guardian and a mixed cluster; {@code OwnProjectIT} runs a crash. */
   private static final Set<String> GATE =
       Set.of(
-          "server-crashes.yaml",
           "switchover-under-load.yaml",
           "primary-loses-power.yaml",
           "agent-freezes.yaml",
-          "mixed-synchronous-then-quorum.yaml",
-          "two-writers.yaml");
+          "mixed-synchronous-then-quorum.yaml");
 
-  /** Does not wait for Patroni's lease, which is at least 20 s. */
-  private static final Set<String> GATE_UNDER_PATRONI = Set.of("server-crashes.yaml");
+  /** A canary, which must break a promise. It does not wait for Patroni's lease of 20 s. */
+  private static final Set<String> GATE_UNDER_PATRONI = Set.of("two-writers.yaml");
 
   private final ScenarioTests scenarios =
       new ScenarioTests(

@@ -182,9 +182,7 @@ public final class ConfigurationCheck {
           .against(settings.timing().timeToLive(), settings.timing().loopWait())
           .ifPresent(reason ->
               problems.add(
-                  document.keyAt("watchdog"),
-                  "the watchdog cannot be used: " + reason,
-                  "check the device, or change `watchdog.mode`"));
+                  document.keyAt("watchdog"), "the watchdog cannot be used: " + reason, ""));
     }
   }
 

@@ -40,12 +40,12 @@ final class PemKey {
             : block.content();
     try {
       return switch (block.label()) {
-        case "PRIVATE KEY" -> decode(content);
+        case "PRIVATE KEY" -> decode(content, where);
         case "RSA PRIVATE KEY" ->
             KeyFactory.getInstance("RSA").generatePrivate(PrivateKeyParser.getRSAKeySpec(content));
         case "EC PRIVATE KEY" ->
             KeyFactory.getInstance("EC").generatePrivate(PrivateKeyParser.getECKeySpec(content));
-        case "ENCRYPTED PRIVATE KEY" -> decode(decrypt(content, required(password, where)));
+        case "ENCRYPTED PRIVATE KEY" -> decode(decrypt(content, required(password, where)), where);
         default ->
             throw new IOException(
                 where
@@ -53,7 +53,7 @@ final class PemKey {
                     + block.label()
                     + "'; use a key in PKCS#8 format");
       };
-    } catch (VertxException | InvalidKeySpecException e) {
+    } catch (VertxException e) {
       throw new IOException(where + ": invalid private key: " + e.getMessage(), e);
     }
   }
@@ -63,7 +63,7 @@ final class PemKey {
         () -> new IOException(where + ": the private key is encrypted; configure its password"));
   }
 
-  private static PrivateKey decode(byte[] pkcs8) throws GeneralSecurityException {
+  private static PrivateKey decode(byte[] pkcs8, String where) throws GeneralSecurityException {
     var specification = new PKCS8EncodedKeySpec(pkcs8);
     for (String algorithm : List.of("RSA", "EC", "EdDSA")) {
       try {
@@ -72,7 +72,8 @@ final class PemKey {
         // Not of this algorithm: try the next one.
       }
     }
-    throw new InvalidKeySpecException("expected an RSA, EC or EdDSA key");
+    throw new InvalidKeySpecException(
+        where + ": invalid private key: expected an RSA, EC or EdDSA key");
   }
 
   private static byte[] decrypt(byte[] content, String password)
