@@ -4,7 +4,6 @@ import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.pages.Markup;
-import dev.ordeal.yaml.JsonWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +43,6 @@ final class OutageTrend {
     metric.put("better", "lower");
     metric.put("group", "writes-out");
     metric.put("groupTitle", "Writes out");
-    return JsonWriter.indented(List.of(metric));
+    return ResultsFolder.json(List.of(metric));
   }
 }

@@ -1,6 +1,5 @@
 package dev.ordeal.allure;
 
-import dev.ordeal.yaml.JsonWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,11 +35,11 @@ public final class ReportConfiguration {
     configuration.put("historyLimit", HISTORY);
     configuration.put("plugins", Map.of("awesome", Map.of("options", options)));
     configuration.put("categories", Categories.all());
-    return JsonWriter.indented(configuration);
+    return ResultsFolder.json(configuration);
   }
 
   /** The text of {@code executor.json}, by which Allure names the build; empty outside of one. */
   static Optional<String> executor(Map<String, String> variables) {
-    return BuildServer.executor(variables).map(JsonWriter::indented);
+    return BuildServer.executor(variables).map(ResultsFolder::json);
   }
 }

@@ -1,11 +1,11 @@
 package dev.ordeal.allure;
 
 import dev.ordeal.world.AtomicFile;
-import dev.ordeal.yaml.JsonWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes the files that a folder of Allure results has once for all runs. Versions and the machine
@@ -17,7 +17,7 @@ final class ResultsFolder {
   /** Writes the files that do not exist yet. */
   static void prepare(Path folder) throws IOException {
     Files.createDirectories(folder);
-    writeIfAbsent(folder.resolve("categories.json"), JsonWriter.indented(Categories.all()));
+    writeIfAbsent(folder.resolve("categories.json"), json(Categories.all()));
     writeIfAbsent(
         folder.resolve(ReportConfiguration.FILE),
         ReportConfiguration.text(Path.of("allure-history.jsonl")));
@@ -31,5 +31,10 @@ final class ResultsFolder {
     if (!Files.exists(file)) {
       AtomicFile.write(file, text);
     }
+  }
+
+  /** The text of one of Allure's JSON files. */
+  static String json(Object value) {
+    return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
   }
 }

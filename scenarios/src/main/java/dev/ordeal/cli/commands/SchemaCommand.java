@@ -4,7 +4,6 @@ import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.terminal.ExitCode;
-import dev.ordeal.yaml.JsonWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +13,9 @@ import java.util.Locale;
 import java.util.SequencedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Prints the JSON Schema of a kind of file: of input for editors, of results for programs. */
 @Command(
@@ -56,7 +58,12 @@ public final class SchemaCommand extends Subcommand {
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     schema.put("title", "Ordeal " + name(kind));
     schema.putAll(form);
-    return JsonWriter.indented(schema).stripTrailing();
+    var separators =
+        Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER);
+    return JsonMapper.shared()
+        .writer()
+        .with(new DefaultPrettyPrinter(separators))
+        .writeValueAsString(schema);
   }
 
   private static String name(Kind kind) {

@@ -1,10 +1,8 @@
 package dev.ordeal.yaml;
 
-import java.util.Collection;
-import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes JSON; keys stay in their order. */
+/** Writes YAML nodes as JSON; keys stay in their order, and numbers as they were written. */
 public final class JsonWriter {
   private static final String NUMBER = "-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?";
 
@@ -21,41 +19,6 @@ public final class JsonWriter {
               .map(entry -> quoted(entry.key().text()) + ": " + of(entry.value()))
               .collect(Collectors.joining(", ", "{", "}"));
     };
-  }
-
-  /** Maps, collections, strings, numbers and booleans, indented by two spaces a level. */
-  public static String indented(Object value) {
-    return indented(value, "") + "\n";
-  }
-
-  private static String indented(Object value, String margin) {
-    String inner = margin + "  ";
-    return switch (value) {
-      case Map<?, ?> map when map.isEmpty() -> "{}";
-      case Map<?, ?> map ->
-          map.entrySet().stream()
-              .map(entry ->
-                  inner
-                      + quoted(String.valueOf(entry.getKey()))
-                      + ": "
-                      + indented(entry.getValue(), inner))
-              .collect(Collectors.joining(",\n", "{\n", "\n" + margin + "}"));
-      case Collection<?> items when isFlat(items) ->
-          items.stream()
-              .map(item -> indented(item, inner))
-              .collect(Collectors.joining(", ", "[", "]"));
-      case Collection<?> items ->
-          items.stream()
-              .map(item -> inner + indented(item, inner))
-              .collect(Collectors.joining(",\n", "[\n", "\n" + margin + "]"));
-      case Number number -> number.toString();
-      case Boolean flag -> flag.toString();
-      default -> quoted(String.valueOf(value));
-    };
-  }
-
-  private static boolean isFlat(Collection<?> items) {
-    return items.stream().noneMatch(item -> item instanceof Map || item instanceof Collection);
   }
 
   private static String scalar(LocatedNode.Scalar scalar) {
