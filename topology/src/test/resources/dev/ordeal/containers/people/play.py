@@ -131,7 +131,8 @@ def warnings(configuration):
     found = {}
     for line in log_of(configuration).splitlines():
         if re.search("WARNING|ERROR|CRITICAL", line):
-            words = re.findall(r"\w+(?:\.\w+)*", line)
+            # What follows "ignored:" is the reason, which may name other keys.
+            words = re.findall(r"\w+(?:\.\w+)*", line.partition(" is ignored: ")[0])
             for key in keys:
                 if any(word == key or word.endswith("." + key) for word in words):
                     found.setdefault(key, []).append(line)
