@@ -43,6 +43,10 @@ public final class StoredCertificate {
   public static StoredCertificate read(Path file) {
     String text = text(file);
     if (!text.stripLeading().startsWith("<")) {
+      if (!text.isBlank() && !text.contains("payload")) {
+        throw new UnreadableEvidence(
+            file + ":1:1: this is not a certificate; specify a certificate.html or its JSON file");
+      }
       return new StoredCertificate(file, Optional.empty(), Envelope.read(text, file.toString()));
     }
     int start = text.indexOf(CertificatePage.ENVELOPE_START);
@@ -59,6 +63,10 @@ public final class StoredCertificate {
 
   private static String text(Path file) {
     try {
+      if (Files.isDirectory(file)) {
+        throw new UnreadableEvidence(
+            file + ":1:1: this is a folder; specify the certificate.html in it");
+      }
       if (!Files.isRegularFile(file)) {
         throw new UnreadableEvidence(file + ":1:1: there is no such file");
       }

@@ -336,7 +336,9 @@ class CertificateTest {
   @Test
   void other_files_are_no_certificates() throws Exception {
     assertThat(changes("<html></html>").getFirst()).contains("holds no signed data");
-    assertThat(changes("nothing").getFirst()).contains("damaged");
+    assertThat(changes("nothing").getFirst()).contains("this is not a certificate");
+    assertThat(changes("{\"payloadType\": ").getFirst()).contains("damaged");
+    assertThatThrownBy(() -> StoredCertificate.read(folder)).hasMessageContaining("is a folder");
     String other = Envelope.signed("{\"predicateType\":\"x\"}".getBytes(UTF_8), key).json();
     assertThat(changes(other).getFirst()).contains("not an Ordeal certificate");
     assertThatThrownBy(() -> StoredCertificate.read(folder.resolve("none.html")))

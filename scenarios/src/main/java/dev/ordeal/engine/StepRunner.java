@@ -111,7 +111,7 @@ final class StepRunner implements AutoCloseable {
         run.interruption().await(() -> wanted.check().isMet(), POLL_INTERVAL, expect.within());
     // The condition may have become true after the last poll.
     StepResult result = isMet || !expect.needed() ? StepResult.met() : wanted.check();
-    String missed = result instanceof StepResult.Unknown ? "not observed" : "not";
+    String missed = result instanceof StepResult.Unknown ? "not observed" : "not as expected";
     return result.withDetail(
         detail -> "%s within %s: %s".formatted(missed, DurationText.of(expect.within()), detail));
   }

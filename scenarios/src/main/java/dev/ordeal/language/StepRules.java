@@ -54,9 +54,11 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
               fault.target(),
               written,
               "`" + fault.type().yamlName() + "`",
-              fault.type() == FaultType.SLOW_DISK
-                  ? "use `member` for the disk of a store member"
-                  : A_NODE);
+              switch (fault.type()) {
+                case SLOW_DISK -> "use `member` for the disk of a store member";
+                case POWER_OFF -> "use `kill` or `cut` for a store member or a proxy";
+                default -> A_NODE;
+              });
       case StepAction.OnComponents fault -> {
         part(fault.part(), fault.target(), written);
         if (fault.type() == FaultType.SLOW_DISK) {

@@ -47,7 +47,7 @@ public final class Simulation {
       problems.add(
           scenario.position(),
           "only the reference agent can be simulated, not " + AgentDescription.of(scenario.plan()),
-          "run the scenario in containers");
+          "use the agent `reference`, or run the scenario in containers");
       return false;
     }
     Optional<Step> replacement =

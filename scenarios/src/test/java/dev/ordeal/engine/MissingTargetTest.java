@@ -72,7 +72,7 @@ final class MissingTargetTest {
     Verdict verdict = new StepsCompleted().judge(Run.of(run(missingTarget, STORE_DEAD)));
     assertThat(verdict.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(verdict.words())
-        .contains("expect", "not within 5 s", "no running member matches `dcs-leader`");
+        .contains("expect", "not as expected within 5 s", "no running member matches `dcs-leader`");
   }
 
   @Test

@@ -52,7 +52,7 @@ class SimulationTest {
         file
             + ":1:1: only the reference agent can be simulated, not "
             + named
-            + "; run the scenario in containers";
+            + "; use the agent `reference`, or run the scenario in containers";
 
     assertThat(Simulation.takes(scenario, problems)).isFalse();
     assertThat(problems.inOrder()).extracting(Problem::toString).containsExactly(problem);

@@ -70,10 +70,7 @@ public final class VerdictPrinter {
           case INCONCLUSIVE -> "Inconclusive: insufficient evidence.";
           case FAIL -> "A promise was broken.";
         };
-    String surprise =
-        judgement.surprises().isEmpty()
-            ? ""
-            : " The scenario expects a different result for this agent.";
+    String surprise = judgement.surprises().isEmpty() ? "" : " This result was not expected.";
     return coloured(SafetyFinding.colour(judgement.outcome(), safety), summary) + surprise;
   }
 

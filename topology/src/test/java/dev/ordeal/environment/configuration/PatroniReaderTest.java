@@ -202,7 +202,7 @@ class PatroniReaderTest {
           '{synchronous_mode: on, synchronous_node_count: 3}' | patroni.yml:1:48: 3 synchronous standbys are too many for 3 nodes; use at most 2
           services: {}                            | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
           just words                              | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
-          'ttl: {{ ttl }}'                        | patroni.yml:1:7: a key must be a scalar, not a list or mapping
+          'ttl: {{ ttl }}'                        | patroni.yml:1:7: a key must be a scalar, not a list or mapping; if this is a template, render it first
           """)
   void a_mistake_has_its_place_in_the_configuration(String configuration, String expected)
       throws IOException {

@@ -62,6 +62,9 @@ public final class LocatedYaml {
             "invalid YAML: no-break space (U+00A0)",
             "replace it with an ordinary space");
       }
+      if (String.valueOf(broken.getProblem()).contains("(TAB)")) {
+        return problems.none(place, "invalid YAML: tab character", "indent with spaces");
+      }
       return problems.none(
           place,
           "invalid YAML: " + oneLine(broken.getProblem() == null ? "" : broken.getProblem()),

@@ -87,7 +87,10 @@ final class NodeReader {
       LocatedNode key = read(depth + 1);
       LocatedNode value = read(depth + 1);
       if (!(key instanceof LocatedNode.Scalar word)) {
-        problems.add(key.position(), "a key must be a scalar, not a list or mapping", "");
+        problems.add(
+            key.position(),
+            "a key must be a scalar, not a list or mapping",
+            "if this is a template, render it first");
       } else if (word.text().equals("<<") && !word.quoted()) {
         merge(value, merged);
       } else {
