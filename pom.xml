@@ -88,7 +88,7 @@
     <!-- The container tests that this tier omits; see the profile full. -->
     <test.omitted>full</test.omitted>
     <ordeal.library>gate</ordeal.library>
-    <!-- For processes that live a minute or less: the optimizing compiler would cost more CPU time than it saves. -->
+    <!-- For the compiler and the tests, where the optimizing compiler would cost more CPU time than it saves. -->
     <quick.jit>-XX:TieredStopAtLevel=1</quick.jit>
   </properties>
 
