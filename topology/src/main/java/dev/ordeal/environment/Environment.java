@@ -60,6 +60,11 @@ public interface Environment extends AutoCloseable {
   /** The versions of server, agent, store and proxy, and the image digests. */
   SortedMap<String, String> versions();
 
+  /** The settings in effect; to be called while the environment is steady. */
+  default EffectiveSettings settings() {
+    return EffectiveSettings.of(plan());
+  }
+
   /**
    * Writes the log of every part into {@code folder}, one file each, named after the part. After a
    * failed start, the logs of what had been started.

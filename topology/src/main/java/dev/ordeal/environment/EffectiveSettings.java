@@ -1,0 +1,43 @@
+package dev.ordeal.environment;
+
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.evidence.ProxyChecks;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The settings in effect that decide how long a failover takes.
+ *
+ * @param agent empty if the agents have no such times, or did not report them
+ * @param proxy empty if there is no HAProxy, or its configuration could not be read
+ */
+public record EffectiveSettings(Optional<AgentTimes> agent, Optional<ProxyChecks> proxy) {
+  /** Patroni's {@code ttl}, {@code loop_wait} and {@code retry_timeout}. */
+  public record AgentTimes(Duration timeToLive, Duration loopWait, Duration retryTimeout) {}
+
+  /** The settings that {@code plan} prescribes. A Compose project has its own, so none for it. */
+  public static EffectiveSettings of(EnvironmentPlan plan) {
+    if (plan.compose().isPresent()) {
+      return new EffectiveSettings(Optional.empty(), Optional.empty());
+    }
+    var agent = plan.agent();
+    return new EffectiveSettings(
+        Optional.of(new AgentTimes(agent.timeToLive(), agent.loopWait(), agent.retryTimeout())),
+        plan.route().proxies().stream().findFirst().map(EffectiveSettings::checks));
+  }
+
+  private static ProxyChecks checks(ProxyPlan proxy) {
+    return new ProxyChecks(
+        seconds(proxy.checkInterval()),
+        seconds(proxy.checkIntervalWhileChanging()),
+        seconds(proxy.checkIntervalWhileDown()),
+        proxy.rise(),
+        proxy.fall(),
+        proxy.shutdownSessions());
+  }
+
+  private static double seconds(Duration duration) {
+    return duration.toMillis() / 1000.0;
+  }
+}
