@@ -1,7 +1,7 @@
 package dev.ordeal.environment;
 
 /** Ordeal could not start or keep up the environment; no failure of the system under test. */
-public final class EnvironmentFailed extends RuntimeException {
+public class EnvironmentFailed extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public EnvironmentFailed(String message) {

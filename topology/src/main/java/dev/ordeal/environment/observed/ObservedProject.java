@@ -1,0 +1,114 @@
+package dev.ordeal.environment.observed;
+
+import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.plan.Replication;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A Compose project as its running copy showed it. Services have their names in the Compose file,
+ * and none is in more than one of the lists. Contains no password.
+ *
+ * @param nodes the services that run a server of the cluster; at least two
+ * @param store the members of the store that the agents use; empty if faults cannot target it
+ * @param clients the user and database with which sessions succeeded on the route
+ * @param others the remaining services, each with a few words on what it was seen to do
+ * @param notes what the user should know about the result, one line each
+ */
+public record ObservedProject(
+    List<Member> nodes,
+    List<Member> store,
+    Route route,
+    Agent agent,
+    Replication replication,
+    Clients clients,
+    SortedMap<String, String> others,
+    List<String> notes,
+    Elapsed elapsed) {
+  public ObservedProject {
+    nodes = List.copyOf(nodes);
+    store = List.copyOf(store);
+    others = new TreeMap<>(others);
+    notes = List.copyOf(notes);
+  }
+
+  /**
+   * A service that faults can target.
+   *
+   * @param ports the port on which it serves a purpose, by the port that {@code ServicePorts} or
+   *     {@code StoreKind} has for that purpose; without the purposes that it does not serve. A node
+   *     has the purposes of a proxy too if clients enter there.
+   * @param other the remaining TCP ports on which other services can reach it
+   */
+  public record Member(
+      String service, SortedMap<Integer, Integer> ports, SortedSet<Integer> other) {
+    public Member {
+      ports = new TreeMap<>(ports);
+      other = new TreeSet<>(other);
+    }
+  }
+
+  /**
+   * How clients reach the nodes.
+   *
+   * @param through the services between clients and nodes, except nodes
+   * @param writes the services at whose port for writes clients enter, in order of preference;
+   *     empty if they connect to the servers directly
+   * @param reads likewise for reads from replicas; also empty if the route has no such port
+   * @param balance of the port for reads; empty if it is unknown
+   */
+  public record Route(
+      List<Member> through,
+      List<String> writes,
+      List<String> reads,
+      Optional<ProxyPlan.Balance> balance) {
+    public static final Route DIRECT = new Route(List.of(), List.of(), List.of(), Optional.empty());
+
+    public Route {
+      through = List.copyOf(through);
+      writes = List.copyOf(writes);
+      reads = List.copyOf(reads);
+    }
+
+    public boolean isDirect() {
+      return writes.isEmpty();
+    }
+  }
+
+  /**
+   * The high-availability agent of the nodes.
+   *
+   * @param program such as {@code patroni} or {@code repmgrd}; empty if none was recognized
+   * @param timing the values in effect; empty for an agent without Patroni's REST API
+   * @param keyPrefix of its keys in the store, such as {@code /service/demo/}; empty if unknown
+   * @param tags Patroni's tags by service; only services that have some
+   */
+  public record Agent(
+      AgentPlan.Kind kind,
+      Optional<String> program,
+      Optional<Timing> timing,
+      Optional<String> keyPrefix,
+      SortedMap<String, SortedMap<String, String>> tags) {
+    public Agent {
+      tags = new TreeMap<>(tags);
+    }
+  }
+
+  /** Patroni's {@code ttl}, {@code loop_wait} and {@code retry_timeout}. */
+  public record Timing(Duration timeToLive, Duration loopWait, Duration retryTimeout) {}
+
+  /** A user of PostgreSQL and the database to which it connects. */
+  public record Clients(String user, String database) {}
+
+  /**
+   * @param untilHealthy from the start of the services until the cluster was healthy
+   * @param discovery from then until everything else was known
+   */
+  public record Elapsed(Duration untilHealthy, Duration discovery) {}
+}
