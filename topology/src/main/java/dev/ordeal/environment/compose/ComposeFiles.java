@@ -36,34 +36,55 @@ public final class ComposeFiles {
   }
 
   /**
-   * The compose file itself, those that it names, and what services mount read-only from its folder
-   * or beside that. The machine's own files, such as its time zone, are omitted.
+   * The Compose and env files, those that they name, and what services mount from the project's
+   * folder or beside that. The machine's own files, such as its time zone, are omitted.
    *
    * @param model the model that Compose resolved from the file
    */
   public static SortedSet<Path> of(ComposeProject project, JsonNode model) {
-    Path file = project.file().toAbsolutePath().normalize();
-    var found = new ComposeFiles(file.getParent() == null ? file : file.getParent());
-    found.add(file);
-    found.add(project.variables().orElse(found.folder.resolve(".env")));
-    TextFile.read(file, new Problems())
-        .flatMap(text -> LocatedYaml.read(file.toString(), text, new Problems()))
-        .ifPresent(root -> found.addNamed(root, false));
+    var found = new ComposeFiles(project.folder());
+    project.files().forEach(file -> found.addComposeFile(file, found.folder));
+    if (project.variables().isEmpty()) {
+      found.add(found.folder.resolve(".env"));
+    }
+    project.variables().forEach(found::addAnywhere);
     model.path("services").valueStream().forEach(found::addMounted);
     model.path("configs").valueStream().forEach(each -> found.addText(each.path("file")));
     return found.files;
   }
 
-  private void addNamed(LocatedNode node, boolean named) {
+  /**
+   * @param base the folder at which the paths in it start
+   */
+  private void addComposeFile(Path file, Path base) {
+    if (addAnywhere(file)) {
+      TextFile.read(file, new Problems())
+          .flatMap(text -> LocatedYaml.read(file.toString(), text, new Problems()))
+          .ifPresent(root -> addNamed(root, base, ""));
+    }
+  }
+
+  /**
+   * @param naming the nearest key of {@link #NAMING} above {@code node}; empty if there is none
+   */
+  private void addNamed(LocatedNode node, Path base, String naming) {
     switch (node) {
-      case LocatedNode.Scalar text when named -> add(folder.resolve(text.text()));
-      case LocatedNode.Scalar _ -> {}
-      case LocatedNode.Sequence list -> list.items().forEach(item -> addNamed(item, named));
-      case LocatedNode.Mapping mapping ->
-          mapping
-              .entries()
-              .forEach(
-                  entry -> addNamed(entry.value(), named || NAMING.contains(entry.key().text())));
+      case LocatedNode.Scalar _ when naming.isEmpty() -> {}
+      case LocatedNode.Scalar text -> {
+        Path file = base.resolve(text.text()).normalize();
+        if (naming.equals("env_file")) {
+          add(file);
+        } else if (file.startsWith(around)) {
+          addComposeFile(file, file.resolveSibling(""));
+        }
+      }
+      case LocatedNode.Sequence list -> list.items().forEach(item -> addNamed(item, base, naming));
+      case LocatedNode.Mapping mapping -> {
+        for (LocatedNode.Entry entry : mapping.entries()) {
+          String key = entry.key().text();
+          addNamed(entry.value(), base, NAMING.contains(key) ? key : naming);
+        }
+      }
     }
   }
 
@@ -97,16 +118,21 @@ public final class ComposeFiles {
   }
 
   private void add(Path path) {
+    if (path.toAbsolutePath().normalize().startsWith(around)) {
+      addAnywhere(path);
+    }
+  }
+
+  /** Whether it is a new one. */
+  private boolean addAnywhere(Path path) {
     Path file = path.toAbsolutePath().normalize();
     try {
-      if (file.startsWith(around)
-          && Files.isRegularFile(file)
+      return Files.isRegularFile(file)
           && Files.isReadable(file)
-          && Files.size(file) <= LARGEST_BYTES) {
-        files.add(file);
-      }
+          && Files.size(file) <= LARGEST_BYTES
+          && files.add(file);
     } catch (IOException gone) {
-      // The file was just deleted.
+      return false;
     }
   }
 }

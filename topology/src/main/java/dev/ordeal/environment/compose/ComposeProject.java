@@ -1,5 +1,6 @@
 package dev.ordeal.environment.compose;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,21 +14,63 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A compose file with what decides how Compose reads it.
+ * Compose files with what decides how Compose reads them. Exactly these files are read; {@link
+ * #asComposeUp} adds those that Compose would find by itself.
  *
- * @param file the compose file
+ * @param files as {@code --file}: later ones override earlier ones, and relative paths in all of
+ *     them start at the folder of the first
  * @param profiles the active profiles
- * @param variables the file with variables, {@code --env-file}; {@code .env} beside the compose
- *     file without it
+ * @param variables the files with variables, {@code --env-file}; {@code .env} in {@link #folder} if
+ *     there is none
  */
-public record ComposeProject(Path file, List<String> profiles, Optional<Path> variables) {
+public record ComposeProject(List<Path> files, List<String> profiles, List<Path> variables) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final String PROBE = "probe";
   private static final Pattern LOGGED =
       Pattern.compile("level=(\\w+) msg=(\"(?:\\\\.|[^\"\\\\])*\"|\\S+)");
 
   public ComposeProject {
+    if (files.isEmpty()) {
+      throw new IllegalArgumentException("a Compose project needs at least one file");
+    }
+    files = List.copyOf(files);
     profiles = List.copyOf(profiles);
+    variables = List.copyOf(variables);
+  }
+
+  /** A project of one Compose file. */
+  public ComposeProject(Path file, List<String> profiles, Optional<Path> variables) {
+    this(List.of(file), profiles, variables.stream().toList());
+  }
+
+  /**
+   * The project that {@code docker compose up} starts. If the only one of {@code files} is a
+   * folder, or a file that Compose reads in its folder without {@code --file}, the project has all
+   * files that Compose reads there: those of {@code COMPOSE_FILE}, or else the override file too.
+   * Without {@code profiles}, those of {@code COMPOSE_PROFILES} are active.
+   *
+   * @throws ComposeFailed if a folder has no Compose file, or Compose refuses the variables
+   */
+  public static ComposeProject asComposeUp(
+      List<Path> files, List<String> profiles, List<Path> variables) throws ComposeFailed {
+    Path first = files.getFirst();
+    Path folder = Files.isDirectory(first) ? first : first.resolveSibling("");
+    Model settings = probe(folder, variables, ComposeDefaults.VARIABLES);
+    var defaults = new ComposeDefaults(folder, name -> settings.variable(List.of(), name));
+    return new ComposeProject(
+        files.size() == 1 ? defaults.filesWith(first) : files,
+        profiles.isEmpty() ? defaults.profiles() : profiles,
+        variables);
+  }
+
+  /** The first Compose file, by which messages name the project. */
+  public Path file() {
+    return files.getFirst();
+  }
+
+  /** The absolute path of the project's folder. */
+  public Path folder() {
+    return file().toAbsolutePath().normalize().resolveSibling("");
   }
 
   /**
@@ -66,20 +109,27 @@ public record ComposeProject(Path file, List<String> profiles, Optional<Path> va
    * @throws ComposeFailed if Compose refuses the file with the variables or is not there
    */
   public Optional<String> variable(String name) throws ComposeFailed {
+    return probe(folder(), variables, List.of(name)).variable(List.of(), name);
+  }
+
+  private static Model probe(Path folder, List<Path> variables, List<String> names)
+      throws ComposeFailed {
     ObjectNode probe = JSON.createObjectNode().put("name", PROBE);
     ObjectNode service = probe.putObject("services").putObject(PROBE).put("image", PROBE);
-    service.putArray("environment").add(name);
-    String folder = file.toAbsolutePath().resolveSibling("").toString();
-    List<String> arguments = new ArrayList<>(List.of("--project-directory", folder, "--file", "-"));
-    variables.ifPresent(path -> arguments.addAll(List.of("--env-file", path.toString())));
-    return config(arguments, probe.toString()).variable(List.of(), name);
+    names.forEach(service.putArray("environment")::add);
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("--project-directory", folder.toAbsolutePath().toString(), "--file", "-"));
+    variables.forEach(path -> arguments.addAll(List.of("--env-file", path.toString())));
+    return config(arguments, probe.toString());
   }
 
   /** The arguments that name this project; a command of Compose follows them. */
   public List<String> arguments() {
-    List<String> arguments = new ArrayList<>(List.of("--file", file.toString()));
+    List<String> arguments = new ArrayList<>();
+    files.forEach(path -> arguments.addAll(List.of("--file", path.toString())));
     profiles.forEach(profile -> arguments.addAll(List.of("--profile", profile)));
-    variables.ifPresent(path -> arguments.addAll(List.of("--env-file", path.toString())));
+    variables.forEach(path -> arguments.addAll(List.of("--env-file", path.toString())));
     return arguments;
   }
 
