@@ -1,8 +1,10 @@
 package dev.ordeal.environment;
 
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +30,36 @@ public final class LinkList {
     links.addAll(plan.route().writes(nodes));
     links.addAll(plan.route().reads(nodes));
     links.addAll(Link.between(Link.CLIENTS, nodes, List.of(ServicePorts.POSTGRESQL)));
+    plan.compose().ifPresent(copy -> links.addAll(furtherLinksOfCopy(plan, copy)));
     return ServicePorts.served(plan, links);
+  }
+
+  /**
+   * Who connects to whom in a user's project is not declared, and no traffic may bypass a fault. So
+   * there is a link for every port that the source could have a use for.
+   */
+  private static List<Link> furtherLinksOfCopy(EnvironmentPlan plan, ComposePlan copy) {
+    List<Link> links = new ArrayList<>();
+    for (NodeName source : plan.members()) {
+      for (NodeName destination : plan.members()) {
+        ComposePlan.Member member = copy.members().get(destination.value());
+        if (member != null && !source.equals(destination)) {
+          member.ports().keySet().stream()
+              .filter(port -> mayUse(plan, source, port))
+              .forEach(port -> links.add(new Link(source.value(), destination.value(), port)));
+        }
+      }
+    }
+    return links;
+  }
+
+  private static boolean mayUse(EnvironmentPlan plan, NodeName source, int port) {
+    if (plan.store().members().contains(source)) {
+      return ServicePorts.isOther(port);
+    }
+    // One proxy may check the health of another at its statistics page.
+    return port == ServicePorts.PROXY_STATISTICS
+        ? plan.proxyNames().contains(source)
+        : !plan.store().kind().peerPorts().contains(port);
   }
 }

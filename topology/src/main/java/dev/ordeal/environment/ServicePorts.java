@@ -1,9 +1,11 @@
 package dev.ordeal.environment;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The ports of nodes and proxies; links use the same ones. Those of the store depend on its kind.
@@ -15,13 +17,34 @@ public final class ServicePorts {
   public static final int PROXY_PRIMARY = 5000;
   public static final int PROXY_REPLICAS = 5001;
 
-  /** HAProxy's page of statistics; no link carries it. */
+  /** HAProxy's page of statistics; only links between proxies carry it. */
   public static final int PROXY_STATISTICS = 7000;
 
   /** The ports of a node: PostgreSQL and its agent. */
   public static final List<Integer> OF_NODE = List.of(POSTGRESQL, REST);
 
+  /** Above all real ports. */
+  private static final int SHIFT = 100_000;
+
   private ServicePorts() {}
+
+  /**
+   * The purpose of a port of a copy that serves none of the known ones: its own number, unless that
+   * stands for a known purpose.
+   */
+  public static int other(int port) {
+    return isOther(port) ? port : SHIFT + port;
+  }
+
+  /** Whether {@code purpose} is a result of {@link #other}. */
+  public static boolean isOther(int purpose) {
+    return !OF_NODE.contains(purpose)
+        && !carriesSql(purpose)
+        && purpose != PROXY_STATISTICS
+        && Stream.of(StoreKind.values())
+            .noneMatch(
+                store -> store.clientPort() == purpose || store.peerPorts().contains(purpose));
+  }
 
   /** Whether clients use PostgreSQL's protocol on {@code port}. */
   public static boolean carriesSql(int port) {

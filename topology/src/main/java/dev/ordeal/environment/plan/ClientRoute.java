@@ -3,8 +3,8 @@ package dev.ordeal.environment.plan;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** How clients reach the PostgreSQL nodes: the members in between, and the links they use. */
 public sealed interface ClientRoute {
@@ -13,7 +13,10 @@ public sealed interface ClientRoute {
     return proxies.isEmpty() ? new Direct() : new Proxied(proxies);
   }
 
-  /** The HAProxy instances on the route. */
+  /**
+   * The members between clients and nodes. In a copy they may be any proxy or connection pooler, of
+   * which only the name is certain.
+   */
   List<ProxyPlan> proxies();
 
   /** Every member that the route adds to the environment. */
@@ -21,8 +24,12 @@ public sealed interface ClientRoute {
     return proxies().stream().map(ProxyPlan::name).toList();
   }
 
-  /** The links from these members to the next hop, including those of health checks. */
-  List<Link> links(List<NodeName> nodes);
+  /** The links from these members to the nodes, including those of health checks. */
+  default List<Link> links(List<NodeName> nodes) {
+    return members().stream()
+        .flatMap(proxy -> Link.between(proxy.value(), nodes, ServicePorts.OF_NODE).stream())
+        .toList();
+  }
 
   /** The links on which clients can connect for writes, in order of preference. */
   List<Link> writes(List<NodeName> nodes);
@@ -30,25 +37,36 @@ public sealed interface ClientRoute {
   /** The links on which clients can connect for reads from replicas, in order of preference. */
   List<Link> reads(List<NodeName> nodes);
 
+  /** How the route spreads reads over the replicas; empty if that is unknown. */
+  Optional<ProxyPlan.Balance> balance();
+
   private static List<Link> fromClients(List<NodeName> members, int port) {
     return Link.between(Link.CLIENTS, members, List.of(port));
   }
 
-  /** No proxy: clients connect to the nodes themselves. */
-  record Direct() implements ClientRoute {
+  /**
+   * No proxy: clients have the list of the nodes, and find the primary or a replica themselves.
+   *
+   * @param pooled whether they connect to a pooler in each node's container, at its port for writes
+   */
+  record Direct(boolean pooled) implements ClientRoute {
+    public Direct() {
+      this(false);
+    }
+
+    @Override
+    public Optional<ProxyPlan.Balance> balance() {
+      return Optional.empty();
+    }
+
     @Override
     public List<ProxyPlan> proxies() {
       return List.of();
     }
 
     @Override
-    public List<Link> links(List<NodeName> nodes) {
-      return List.of();
-    }
-
-    @Override
     public List<Link> writes(List<NodeName> nodes) {
-      return fromClients(nodes, ServicePorts.POSTGRESQL);
+      return fromClients(nodes, pooled ? ServicePorts.PROXY_PRIMARY : ServicePorts.POSTGRESQL);
     }
 
     @Override
@@ -64,12 +82,8 @@ public sealed interface ClientRoute {
     }
 
     @Override
-    public List<Link> links(List<NodeName> nodes) {
-      List<Link> links = new ArrayList<>();
-      for (NodeName proxy : members()) {
-        links.addAll(Link.between(proxy.value(), nodes, ServicePorts.OF_NODE));
-      }
-      return links;
+    public Optional<ProxyPlan.Balance> balance() {
+      return proxies.stream().findFirst().map(ProxyPlan::balance);
     }
 
     @Override
@@ -80,6 +94,41 @@ public sealed interface ClientRoute {
     @Override
     public List<Link> reads(List<NodeName> nodes) {
       return fromClients(members(), ServicePorts.PROXY_REPLICAS);
+    }
+  }
+
+  /** Proxies and poolers in any arrangement, of which only the entries for clients are declared. */
+  record Hops(
+      List<ProxyPlan> proxies,
+      Entries forWrites,
+      Entries forReads,
+      boolean readsIncludePrimary,
+      Optional<ProxyPlan.Balance> balance)
+      implements ClientRoute {
+    public Hops {
+      proxies = List.copyOf(proxies);
+    }
+
+    @Override
+    public List<Link> writes(List<NodeName> nodes) {
+      return fromClients(forWrites.members(), ServicePorts.PROXY_PRIMARY);
+    }
+
+    @Override
+    public List<Link> reads(List<NodeName> nodes) {
+      return fromClients(forReads.members(), ServicePorts.PROXY_REPLICAS);
+    }
+  }
+
+  /**
+   * Where clients enter a route.
+   *
+   * @param members proxies, or nodes whose containers run one, in order of preference
+   * @param database the name under which a pooler offers the workload's database, if it has another
+   */
+  record Entries(List<NodeName> members, Optional<String> database) {
+    public Entries {
+      members = List.copyOf(members);
     }
   }
 }

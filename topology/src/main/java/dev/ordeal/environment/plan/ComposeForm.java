@@ -11,22 +11,31 @@ import dev.ordeal.yaml.Values;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The keys below {@code compose} in an environment file. */
 final class ComposeForm {
   private static final int HIGHEST_PORT = 65535;
 
-  static final Field<Located<String>> COMPOSE_FILE =
+  static final Field<List<Located<String>>> COMPOSE_FILE =
       Field.required(
-          "file", Scalars.TEXT.located(), "The path of the Compose file, relative to this file.");
+          "file",
+          Shapes.oneOrMore("files", Scalars.TEXT.located()),
+          "The Compose file, or several as with -f; paths are relative to this file.");
   static final Field<List<String>> PROFILES =
       Field.optional(
           "profiles", Shapes.oneOrMore("profiles", Scalars.TEXT), "The active profiles.");
-  static final Field<Located<String>> VARIABLES =
+  static final Field<List<Located<String>>> VARIABLES =
       Field.optional(
           "variables",
-          Scalars.TEXT.located(),
-          "The file with Compose's variables (--env-file). Default: .env.");
+          Shapes.oneOrMore("files", Scalars.TEXT.located()),
+          "The file with Compose's variables (--env-file), or several. Default: .env.");
+  static final Field<Boolean> DRAFT =
+      Field.optional(
+          "draft",
+          Scalars.SWITCH,
+          "Whether this file was derived from the project's files alone; a run then observes the"
+              + " project first.");
   static final Field<SortedMap<String, Located<String>>> SERVICES =
       Field.optional(
           "services",
@@ -42,27 +51,43 @@ final class ComposeForm {
       Field.optional("etcd", port(), "The client port of etcd. Default: 2379.");
   static final Field<Integer> STORE_PEER_PORT =
       Field.optional("etcd-peers", port(), "The peer port of etcd. Default: 2380.");
-  static final Field<Integer> WRITES_PORT =
-      Field.optional("writes", port(), "The proxy's port for the primary. Default: 5000.");
+  static final Field<Optional<Integer>> WRITES_PORT =
+      Field.optional(
+          "writes", portOrNone(), "The proxy's port for the primary, or none. Default: 5000.");
   static final Field<Optional<Integer>> READS_PORT =
       Field.optional(
           "reads", portOrNone(), "The proxy's port for replicas, or none. Default: 5001.");
   static final Field<Optional<Integer>> STATISTICS_PORT =
       Field.optional(
           "statistics", portOrNone(), "The port of HAProxy's statistics page. Default: none.");
+  private static final List<Field<?>> KNOWN_PORTS =
+      List.of(
+          POSTGRESQL_PORT,
+          REST_PORT,
+          STORE_PORT,
+          STORE_PEER_PORT,
+          WRITES_PORT,
+          READS_PORT,
+          STATISTICS_PORT);
   static final Field<Values> PORTS =
       Field.optional(
           "ports",
-          Form.of(
-              "`ports`",
-              POSTGRESQL_PORT,
-              REST_PORT,
-              STORE_PORT,
-              STORE_PEER_PORT,
-              WRITES_PORT,
-              READS_PORT,
-              STATISTICS_PORT),
+          new Form("`ports`", KNOWN_PORTS),
           "Where the members listen inside their containers.");
+  static final Field<List<Integer>> OTHER_PORTS =
+      Field.optional(
+          "other",
+          Shapes.oneOrMore("ports", port()),
+          "Further ports to which other members connect, so that faults affect them too.");
+  static final Field<SortedMap<String, Values>> MEMBER_PORTS =
+      Field.optional(
+          "member-ports",
+          Shapes.mapOf(
+              "ports by member",
+              new Form(
+                  "the ports of a member",
+                  Stream.<Field<?>>concat(KNOWN_PORTS.stream(), Stream.of(OTHER_PORTS)).toList())),
+          "The ports of single members; they override `ports`.");
 
   static final Field<String> KEYS =
       Field.optional(
@@ -81,6 +106,11 @@ final class ComposeForm {
           "The password, or preferably a reference to it: a Compose variable ${NAME} or a file.");
   static final Field<String> DATABASE =
       Field.optional("database", Scalars.TEXT, "The database. Default: postgres.");
+  static final Field<String> WORKLOAD_DATABASE =
+      Field.optional(
+          "database",
+          Scalars.TEXT,
+          "The workload's database on the nodes, unless its login names one. Default: postgres.");
   static final Field<Values> CLIENTS =
       Field.optional(
           "clients",
@@ -98,16 +128,25 @@ final class ComposeForm {
           "The user of the agents' REST API, for switchovers and restarts.");
   static final Form LOGINS_FORM = Form.of("`logins`", CLIENTS, SUPERUSER, REST_API);
   static final Field<Values> LOGINS =
-      Field.required(
-          "logins",
-          LOGINS_FORM,
-          "The logins; at least one of `superuser` and `clients` is required.");
+      Field.optional(
+          "logins", LOGINS_FORM, "Logins to use in place of those found in the running copy.");
 
   /** All of it. */
   static final Field<Values> COMPOSE =
       Field.optional(
           "compose",
-          Form.of("`compose`", COMPOSE_FILE, PROFILES, VARIABLES, SERVICES, PORTS, KEYS, LOGINS)
+          Form.of(
+                  "`compose`",
+                  COMPOSE_FILE,
+                  PROFILES,
+                  VARIABLES,
+                  DRAFT,
+                  SERVICES,
+                  PORTS,
+                  MEMBER_PORTS,
+                  KEYS,
+                  WORKLOAD_DATABASE,
+                  LOGINS)
               .partly(),
           "The Compose project that this environment copies; `./ordeal adopt` writes this.");
 

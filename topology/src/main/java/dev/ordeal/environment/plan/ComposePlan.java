@@ -1,5 +1,6 @@
 package dev.ordeal.environment.plan;
 
+import dev.ordeal.environment.compose.ComposeProject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -9,24 +10,67 @@ import java.util.TreeMap;
 /**
  * The user's compose file of which an environment is a copy: its services are the members.
  *
- * @param file the compose file
+ * @param files the Compose files, as with {@code -f}: at least one, and later ones override
  * @param profiles the profiles that are active in the copy
- * @param variables the file with variables for Compose, its {@code --env-file}
+ * @param variableFiles the files with variables for Compose, its {@code --env-file}
  * @param members the service behind every node, store member and proxy, by the member's name
  * @param keyPrefix the prefix of the agents' keys in the store, with a slash at its end, such as
  *     {@code /service/demo/}; empty if there are none or they are unknown
- * @param logins the users whose passwords the copy knows
+ * @param logins the logins that the environment file gives; a run discovers the others
+ * @param database the workload's database on the nodes; empty if the file names none
+ * @param draft whether the environment was derived from files alone, and not observed
  */
 public record ComposePlan(
-    Path file,
+    List<Path> files,
     List<String> profiles,
-    Optional<Path> variables,
+    List<Path> variableFiles,
     SortedMap<String, Member> members,
     Optional<String> keyPrefix,
-    Logins logins) {
+    Logins logins,
+    Optional<String> database,
+    boolean draft) {
   public ComposePlan {
+    if (files.isEmpty()) {
+      throw new IllegalArgumentException("a Compose project needs at least one file");
+    }
+    files = List.copyOf(files);
     profiles = List.copyOf(profiles);
+    variableFiles = List.copyOf(variableFiles);
     members = new TreeMap<>(members);
+  }
+
+  /** A project of one file that is no draft. */
+  public ComposePlan(
+      Path file,
+      List<String> profiles,
+      Optional<Path> variables,
+      SortedMap<String, Member> members,
+      Optional<String> keyPrefix,
+      Logins logins) {
+    this(
+        List.of(file),
+        profiles,
+        variables.stream().toList(),
+        members,
+        keyPrefix,
+        logins,
+        logins.workload().map(DatabaseLogin::database),
+        false);
+  }
+
+  /** The project as Compose reads it. */
+  public ComposeProject project() {
+    return new ComposeProject(files, profiles, variableFiles);
+  }
+
+  /** The first Compose file; paths in all of them are relative to its folder. */
+  public Path file() {
+    return files.getFirst();
+  }
+
+  /** The first of {@link #variableFiles}. */
+  public Optional<Path> variables() {
+    return variableFiles.stream().findFirst();
   }
 
   /**
@@ -35,7 +79,8 @@ public record ComposePlan(
    * @param service its name there
    * @param ports the port on which it serves a purpose, by the port that {@link
    *     dev.ordeal.environment.ServicePorts} has for the same purpose; without those purposes that
-   *     it does not serve
+   *     it does not serve. Ports without a known purpose are at {@link
+   *     dev.ordeal.environment.ServicePorts#other}.
    */
   public record Member(String service, SortedMap<Integer, Integer> ports) {
     public Member {
@@ -44,12 +89,33 @@ public record ComposePlan(
   }
 
   /**
-   * @param clients the login of the workload and of the probes
-   * @param superuser for faults that need one; empty if it is unknown
-   * @param restApi for changes through the agents' REST API; empty if it needs none
+   * @param workload the login of the clients, which is the superuser unless they have their own
+   * @param superuser for faults that need one
+   * @param restApi for changes through the agents' REST API
    */
   public record Logins(
-      DatabaseLogin clients, Optional<DatabaseLogin> superuser, Optional<ApiLogin> restApi) {}
+      Optional<DatabaseLogin> workload,
+      Optional<DatabaseLogin> superuser,
+      Optional<ApiLogin> restApi) {
+    /** Leaves every login to discovery. */
+    public static final Logins NONE =
+        new Logins(Optional.<DatabaseLogin>empty(), Optional.empty(), Optional.empty());
+
+    /** With a login for the clients. */
+    public Logins(
+        DatabaseLogin clients, Optional<DatabaseLogin> superuser, Optional<ApiLogin> restApi) {
+      this(Optional.of(clients), superuser, restApi);
+    }
+
+    /**
+     * The login of the clients.
+     *
+     * @throws java.util.NoSuchElementException if none is given
+     */
+    public DatabaseLogin clients() {
+      return workload.orElseThrow();
+    }
+  }
 
   /** A user of PostgreSQL, and the database to which it connects. */
   public record DatabaseLogin(String database, String user, String password) {}

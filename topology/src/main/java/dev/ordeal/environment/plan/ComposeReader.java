@@ -2,14 +2,12 @@ package dev.ordeal.environment.plan;
 
 import static dev.ordeal.environment.plan.ComposeForm.*;
 
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import dev.ordeal.environment.plan.ComposePlan.DatabaseLogin;
 import dev.ordeal.environment.plan.ComposePlan.Logins;
 import dev.ordeal.environment.plan.ComposePlan.Member;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
@@ -56,7 +54,7 @@ final class ComposeReader {
   /** The positions of passwords that are given as plain text. */
   static List<Position> plainPasswords(Values compose) {
     return Stream.of(CLIENTS, SUPERUSER, REST_API)
-        .flatMap(login -> compose.need(LOGINS).get(login).stream())
+        .flatMap(login -> compose.get(LOGINS).flatMap(logins -> logins.get(login)).stream())
         .map(login -> login.need(PASSWORD))
         .filter(source -> source instanceof PasswordSource.Plain plain && !plain.text().isEmpty())
         .map(PasswordSource::position)
@@ -69,38 +67,50 @@ final class ComposeReader {
 
   private Optional<ComposePlan> read() {
     int before = problems.size();
-    Located<String> file = values.need(COMPOSE_FILE);
-    Path composeFile = existing(file);
-    Optional<Path> variables = values.get(VARIABLES).map(this::existing);
+    List<Path> files = existing(values.need(COMPOSE_FILE));
+    List<Path> variables = existing(values.get(VARIABLES, List.of()));
     List<String> profiles = values.get(PROFILES, List.of());
     SortedMap<String, Member> members = members();
     if (problems.size() > before) {
       return Optional.empty();
     }
-    var project = new ComposeProject(composeFile, profiles, variables);
     var passwords =
         new PasswordReader(
-            project,
+            new ComposeProject(files, profiles, variables),
             folder,
             // Only the nodes are certain to have the passwords of PostgreSQL and the agents.
-            plan.nodes().stream().map(node -> member(node, nodePorts()).service()).toList(),
+            plan.nodes().stream().map(this::service).toList(),
             problems);
-    Optional<Logins> logins = logins(values.need(LOGINS), passwords);
-    return logins
-        .filter(_ -> problems.size() == before)
-        .map(found ->
+    Logins logins = values.get(LOGINS).map(given -> logins(given, passwords)).orElse(Logins.NONE);
+    return problems.size() > before
+        ? Optional.empty()
+        : Optional.of(
             new ComposePlan(
-                composeFile,
+                files,
                 profiles,
                 variables,
                 members,
                 values.get(KEYS).map(ComposeReader::prefix),
-                found));
+                logins,
+                database(),
+                values.get(DRAFT, false)));
+  }
+
+  private Optional<String> database() {
+    return values
+        .get(LOGINS)
+        .flatMap(logins -> logins.get(CLIENTS).or(() -> logins.get(SUPERUSER)))
+        .flatMap(login -> login.get(DATABASE))
+        .or(() -> values.get(WORKLOAD_DATABASE));
   }
 
   /** With a slash at both ends, as Patroni writes keys. */
   private static String prefix(String keys) {
     return "/" + keys.replaceAll("^/|/$", "") + "/";
+  }
+
+  private List<Path> existing(List<Located<String>> paths) {
+    return paths.stream().map(this::existing).toList();
   }
 
   private Path existing(Located<String> path) {
@@ -116,11 +126,9 @@ final class ComposeReader {
 
   private SortedMap<String, Member> members() {
     SortedMap<String, Member> members = new TreeMap<>();
-    plan.nodes().forEach(node -> members.put(node.value(), member(node, nodePorts())));
-    plan.store()
-        .members()
-        .forEach(member -> members.put(member.value(), member(member, storePorts())));
-    plan.proxyNames().forEach(proxy -> members.put(proxy.value(), member(proxy, proxyPorts())));
+    new MemberPorts(values, plan, problems)
+        .read()
+        .forEach((name, ports) -> members.put(name.value(), new Member(service(name), ports)));
     SortedMap<String, Located<String>> services = values.get(SERVICES, new TreeMap<>());
     services.forEach((name, service) -> {
       if (!members.containsKey(name)) {
@@ -143,68 +151,28 @@ final class ComposeReader {
     return members;
   }
 
-  private Member member(NodeName name, SortedMap<Integer, Integer> ports) {
-    Located<String> service = values.get(SERVICES, new TreeMap<>()).get(name.value());
-    return new Member(service == null ? name.value() : service.value(), ports);
+  private String service(NodeName member) {
+    Located<String> service = values.get(SERVICES, new TreeMap<>()).get(member.value());
+    return service == null ? member.value() : service.value();
   }
 
-  private SortedMap<Integer, Integer> nodePorts() {
-    SortedMap<Integer, Integer> ports = new TreeMap<>();
-    ports.put(ServicePorts.POSTGRESQL, port(POSTGRESQL_PORT, ServicePorts.POSTGRESQL));
-    boolean hasApi = plan.agent().kind() != AgentPlan.Kind.OTHER;
-    optionalPort(REST_PORT, hasApi ? Optional.of(ServicePorts.REST) : Optional.empty())
-        .ifPresent(port -> ports.put(ServicePorts.REST, port));
-    return ports;
-  }
-
-  private SortedMap<Integer, Integer> storePorts() {
-    SortedMap<Integer, Integer> ports = new TreeMap<>();
-    StoreKind kind = plan.store().kind();
-    ports.put(kind.clientPort(), port(STORE_PORT, kind.clientPort()));
-    kind.peerPorts().forEach(peers -> ports.put(peers, port(STORE_PEER_PORT, peers)));
-    return ports;
-  }
-
-  private SortedMap<Integer, Integer> proxyPorts() {
-    SortedMap<Integer, Integer> ports = new TreeMap<>();
-    ports.put(ServicePorts.PROXY_PRIMARY, port(WRITES_PORT, ServicePorts.PROXY_PRIMARY));
-    optionalPort(READS_PORT, Optional.of(ServicePorts.PROXY_REPLICAS))
-        .ifPresent(port -> ports.put(ServicePorts.PROXY_REPLICAS, port));
-    optionalPort(STATISTICS_PORT, Optional.empty())
-        .ifPresent(port -> ports.put(ServicePorts.PROXY_STATISTICS, port));
-    return ports;
-  }
-
-  private int port(Field<Integer> key, int usual) {
-    return values.get(PORTS).flatMap(ports -> ports.get(key)).orElse(usual);
-  }
-
-  private Optional<Integer> optionalPort(Field<Optional<Integer>> key, Optional<Integer> usual) {
-    return values.get(PORTS).flatMap(ports -> ports.get(key)).orElse(usual);
-  }
-
-  private Optional<Logins> logins(Values given, PasswordReader passwords) {
+  private Logins logins(Values given, PasswordReader passwords) {
     Optional<DatabaseLogin> superuser =
         given.get(SUPERUSER).map(login -> databaseLogin(login, passwords));
     Optional<DatabaseLogin> clients =
         given.get(CLIENTS).map(login -> databaseLogin(login, passwords)).or(() -> superuser);
-    if (clients.isEmpty()) {
-      return problems.none(
-          given.position(), "no login for PostgreSQL is given", "add `superuser` or `clients`");
-    }
-    return Optional.of(
-        new Logins(
-            clients.get(),
-            superuser,
-            given
-                .get(REST_API)
-                .map(login ->
-                    new ApiLogin(login.need(USER), password(login.need(PASSWORD), passwords)))));
+    return new Logins(
+        clients,
+        superuser,
+        given
+            .get(REST_API)
+            .map(login ->
+                new ApiLogin(login.need(USER), password(login.need(PASSWORD), passwords))));
   }
 
   private DatabaseLogin databaseLogin(Values login, PasswordReader passwords) {
     return new DatabaseLogin(
-        login.get(DATABASE, USUAL_DATABASE),
+        login.get(DATABASE, values.get(WORKLOAD_DATABASE, USUAL_DATABASE)),
         login.need(USER),
         password(login.need(PASSWORD), passwords));
   }

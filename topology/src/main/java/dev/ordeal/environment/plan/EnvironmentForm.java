@@ -22,14 +22,6 @@ import java.util.stream.IntStream;
 
 /** The keys of environment files. */
 final class EnvironmentForm {
-  static final Shape<Located<NodeName>> NAME =
-      Scalars.scalar(
-              "a name",
-              pattern("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"),
-              "use lowercase letters, digits and hyphens, such as node1",
-              text -> NodeName.isValid(text) ? Optional.of(new NodeName(text)) : Optional.empty())
-          .located();
-
   static final Field<List<Located<NodeName>>> NODES =
       Field.optional(
           "nodes",
@@ -80,7 +72,7 @@ final class EnvironmentForm {
           "store", STORE_FORM.partly(), "The configuration store (DCS) that holds the leader key.");
 
   static final Field<Located<NodeName>> PROXY_NAME =
-      Field.optional("name", NAME, "The name of the proxy.");
+      Field.optional("name", MemberNames.SHAPE, "The name of the proxy.");
   static final Field<ProxyPlan.Balance> BALANCE =
       Field.optional(
           "balance",
@@ -200,6 +192,7 @@ final class EnvironmentForm {
           REPLICATION,
           STORE,
           proxy(configurationFile("haproxy.cfg")),
+          RouteForm.ROUTE,
           agent(
               ANY_KIND,
               configurationFile("patroni.yml, or the output of `patronictl show-config`")),
@@ -253,19 +246,13 @@ final class EnvironmentForm {
   private static Shape<List<Located<NodeName>>> names(String prefix, int least) {
     return Shapes.either(
         node -> node instanceof LocatedNode.Sequence,
-        Shapes.listOf("names", NAME),
+        Shapes.listOf("names", MemberNames.SHAPE),
         Scalars.count(least, 99)
             .located()
             .map(count ->
                 IntStream.rangeClosed(1, count.value())
                     .mapToObj(i -> new Located<>(count.position(), new NodeName(prefix + i)))
                     .toList()));
-  }
-
-  private static SequencedMap<String, Object> pattern(String pattern) {
-    SequencedMap<String, Object> schema = Shape.schema("type", "string");
-    schema.put("pattern", pattern);
-    return schema;
   }
 
   private static SequencedMap<String, Object> anyScalar() {

@@ -4,6 +4,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -131,6 +132,30 @@ public record EnvironmentPlan(
   /** Whether clients can reach replicas; a user's own proxy may have no port for that. */
   public boolean takesReads() {
     return !readLinks().isEmpty();
+  }
+
+  /**
+   * Whether reads are meant to reach the primary too: without a proxy, where the route says so, and
+   * where clients connect for reads just as they do for writes.
+   */
+  public boolean readsIncludePrimary() {
+    return switch (route) {
+      case ClientRoute.Direct _ -> true;
+      case ClientRoute.Proxied _ -> readsShareAPort();
+      case ClientRoute.Hops hops ->
+          hops.readsIncludePrimary()
+              || (readsShareAPort()
+                  && hops.forReads().database().equals(hops.forWrites().database()));
+    };
+  }
+
+  private boolean readsShareAPort() {
+    return readLinks().stream()
+        .flatMap(link -> compose.map(copy -> copy.members().get(link.destination())).stream())
+        .map(ComposePlan.Member::ports)
+        .anyMatch(ports ->
+            Objects.equals(
+                ports.get(ServicePorts.PROXY_REPLICAS), ports.get(ServicePorts.PROXY_PRIMARY)));
   }
 
   /** The same plan as a copy of {@code file}. */

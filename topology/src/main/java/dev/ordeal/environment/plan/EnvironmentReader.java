@@ -210,7 +210,7 @@ public final class EnvironmentReader {
                 .map(part -> replication(base.replication(), part))
                 .orElse(base.replication()),
             values.get(STORE).map(part -> store(base.store(), part)).orElse(base.store()),
-            values.get(PROXY).map(part -> route(base.route(), part)).orElse(base.route()),
+            route(base.route(), values),
             values.get(AGENT).map(part -> agent(base.agent(), part)).orElse(base.agent()),
             values
                 .get(POSTGRESQL)
@@ -250,8 +250,15 @@ public final class EnvironmentReader {
   }
 
   /** The settings of {@code proxy} apply to every proxy of the route. */
-  private static ClientRoute route(ClientRoute base, Values values) {
-    return ClientRoute.through(base.proxies().stream().map(each -> proxy(each, values)).toList());
+  private static ClientRoute route(ClientRoute base, Values file) {
+    List<ProxyPlan> proxies =
+        base.proxies().stream()
+            .map(each -> file.get(PROXY).map(part -> proxy(each, part)).orElse(each))
+            .toList();
+    if (file.has(RouteForm.ROUTE)) {
+      return RouteForm.read(file, proxies.getFirst());
+    }
+    return base instanceof ClientRoute.Proxied ? ClientRoute.through(proxies) : base;
   }
 
   private static ProxyPlan proxy(ProxyPlan base, Values values) {

@@ -66,10 +66,10 @@ final class EnvironmentRules {
   /** Checks {@code plan}; problems refer to the keys of {@code file} that cause them. */
   static void check(EnvironmentPlan plan, Values file, Problems problems) {
     checkNames(plan, file, problems);
+    RouteRules.check(plan, file, problems);
     if (isReadable(file, REPLICATION, MODE)) {
       checkReplication(plan, file, problems);
     }
-    checkAddresses(plan, file, problems);
     if (plan.compose().isPresent()) {
       checkChangesOfCopy(file, problems);
       return;
@@ -78,6 +78,7 @@ final class EnvironmentRules {
       checkCopy(file, problems);
       return;
     }
+    checkAddresses(plan, file, problems);
     checkStore(plan.store(), file, problems);
     if (isReadable(file, AGENT, KIND)) {
       checkKind(plan.agent(), file, problems);
@@ -153,7 +154,9 @@ final class EnvironmentRules {
     addNames(
         taken,
         plan.route().members(),
-        file.get(PROXY).flatMap(proxy -> proxy.get(PROXY_NAME)).map(List::of).orElse(List.of()),
+        file.has(RouteForm.ROUTE)
+            ? RouteForm.names(file, RouteForm.THROUGH)
+            : file.get(PROXY).flatMap(proxy -> proxy.get(PROXY_NAME)).stream().toList(),
         file.positionOf(PROXY),
         problems);
   }
@@ -187,7 +190,9 @@ final class EnvironmentRules {
           "`standbys` cannot be set in asynchronous mode",
           "remove it, or set `mode` to synchronous, strict or quorum");
     }
-    if (!asynchronous && replication.synchronousStandbys() >= plan.nodes().size()) {
+    // A user's agents may ask for more standbys than there are; Patroni then uses all of them.
+    boolean isCopy = file.has(COMPOSE) || plan.compose().isPresent();
+    if (!asynchronous && !isCopy && replication.synchronousStandbys() >= plan.nodes().size()) {
       problems.add(
           file.has(REPLICATION) ? place(file, REPLICATION, STANDBYS) : file.positionOf(NODES),
           replication.synchronousStandbys()

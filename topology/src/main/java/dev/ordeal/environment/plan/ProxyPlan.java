@@ -51,6 +51,21 @@ public record ProxyPlan(
         Connections.USUAL);
   }
 
+  /** The same settings for another proxy. */
+  ProxyPlan named(NodeName other) {
+    return new ProxyPlan(
+        other,
+        balance,
+        check,
+        checkInterval,
+        fall,
+        rise,
+        shutdownSessions,
+        maximumLagBytes,
+        checkTimes,
+        connections);
+  }
+
   /**
    * Times of checks that depend on the interval unless they are given.
    *

@@ -8,6 +8,7 @@ import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Environment files that describe the copy of a compose file. */
 class ComposeReaderTest {
@@ -114,6 +116,71 @@ class ComposeReaderTest {
         .isEqualTo(new DatabaseLogin("postgres", "postgres", "secret"));
   }
 
+  @Test
+  void every_login_may_be_left_to_discovery() throws IOException {
+    assertThat(compose("compose: {file: docker-compose.yml}").logins())
+        .isEqualTo(ComposePlan.Logins.NONE);
+    assertThat(
+            compose(
+                    "compose: {file: docker-compose.yml, logins: {rest-api: {user: a, password:"
+                        + " b}}}")
+                .logins())
+        .isEqualTo(
+            new ComposePlan.Logins(
+                Optional.<DatabaseLogin>empty(),
+                Optional.empty(),
+                Optional.of(new ComposePlan.ApiLogin("a", "b"))));
+  }
+
+  @Test
+  void the_database_of_a_login_wins_over_that_of_the_project() throws IOException {
+    String start = "compose: {file: docker-compose.yml, database: shop";
+    assertThat(compose("compose: {file: docker-compose.yml}").database()).isEmpty();
+    assertThat(compose(start + "}").database()).contains("shop");
+    assertThat(compose(start + ", " + LOGIN + "}").logins().workload())
+        .contains(new DatabaseLogin("shop", "postgres", "secret"));
+    assertThat(
+            compose(start + ", logins: {clients: {user: a, password: b, database: own}}}")
+                .database())
+        .contains("own");
+  }
+
+  @Test
+  void several_files_keep_their_order() throws IOException {
+    for (String name : List.of("a.yml", "b.env", "a.env")) {
+      Files.writeString(folder.resolve(name), "");
+    }
+    ComposePlan plan =
+        compose("compose: {file: [docker-compose.yml, a.yml], variables: [b.env, a.env]}");
+
+    assertThat(plan.files())
+        .containsExactly(folder.resolve("docker-compose.yml"), folder.resolve("a.yml"));
+    assertThat(plan.variableFiles())
+        .containsExactly(folder.resolve("b.env"), folder.resolve("a.env"));
+    assertThat(plan.draft()).isFalse();
+  }
+
+  @Test
+  void a_draft_needs_only_its_file() throws IOException {
+    String draft = "compose: {file: docker-compose.yml, draft: true}";
+    assertThat(compose(draft).draft()).isTrue();
+    assertThat(compose(draft + "\nroute: {through: [a, b]}").members()).containsKeys("a", "b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "store: {members: 2}",
+        "store: {members: 4}",
+        "{nodes: 16, store: {members: 21}}",
+        "{nodes: 2, replication: {mode: synchronous, standbys: 2}}"
+      })
+  void the_limits_of_built_environments_do_not_apply(String members) throws IOException {
+    String keys = members.startsWith("{") ? members.substring(1, members.length() - 1) : members;
+    assertThat(read("{" + keys + "}")).isEmpty();
+    assertThat(read("{compose: {file: docker-compose.yml}, " + keys + "}")).isPresent();
+  }
+
   /** The project may be gone when a run is judged again. */
   @Test
   void the_copy_in_a_run_folder_needs_no_compose_project() throws IOException {
@@ -137,8 +204,8 @@ class ComposeReaderTest {
       textBlock =
           """
           compose: {file: none.yml, LOGIN}                                     | 1:17: there is no file `none.yml`
-          compose: {file: docker-compose.yml}                                  | 1:10: `compose` needs the key `logins`
-          compose: {file: docker-compose.yml, logins: {}}                      | 1:45: no login for PostgreSQL is given
+          compose: {file: [docker-compose.yml, b.yml]}                         | 1:38: there is no file `b.yml`
+          compose: {file: []}                                                  | 1:17: files must not be empty
           compose: {file: docker-compose.yml, services: {nod1: a}, LOGIN}      | 1:54: there is no member `nod1`
           compose: {file: docker-compose.yml, services: {node1: node2}, LOGIN} | 1:10: the service `node2` is both node1 and node2
           compose: {file: docker-compose.yml, ports: {reads: no}, LOGIN}       | 1:52: expected a whole number, not `no`
