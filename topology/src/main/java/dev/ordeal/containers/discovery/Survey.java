@@ -6,7 +6,6 @@ import dev.ordeal.environment.observed.ObservedProject;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.world.World;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Starts an isolated copy of a Compose project, waits until its cluster is healthy, and observes
@@ -20,10 +19,7 @@ public final class Survey implements AutoCloseable {
   public record Request(
       ComposeProject project, Optional<ComposePlan.Logins> logins, int diskMegabytes) {}
 
-  /**
-   * @param awaited is told what the survey waits for, whenever that changes
-   */
-  public Survey(Request request, World world, Consumer<String> awaited) {}
+  public Survey(Request request, World world) {}
 
   /**
    * @throws dev.ordeal.environment.UnsupportedProject when the project cannot be judged

@@ -41,13 +41,17 @@ public record ObservedProject(
   /**
    * A service that faults can target.
    *
+   * @param description what it was seen to be, such as "primary, PostgreSQL 17.6"
    * @param ports the port on which it serves a purpose, by the port that {@code ServicePorts} or
    *     {@code StoreKind} has for that purpose; without the purposes that it does not serve. A node
    *     has the purposes of a proxy too if clients enter there.
    * @param other the remaining TCP ports on which other services can reach it
    */
   public record Member(
-      String service, SortedMap<Integer, Integer> ports, SortedSet<Integer> other) {
+      String service,
+      String description,
+      SortedMap<Integer, Integer> ports,
+      SortedSet<Integer> other) {
     public Member {
       ports = new TreeMap<>(ports);
       other = new TreeSet<>(other);
@@ -58,26 +62,41 @@ public record ObservedProject(
    * How clients reach the nodes.
    *
    * @param through the services between clients and nodes, except nodes
-   * @param writes the services at whose port for writes clients enter, in order of preference;
-   *     empty if they connect to the servers directly
-   * @param reads likewise for reads from replicas; also empty if the route has no such port
+   * @param writes where clients enter for writes; nowhere if they have the list of the nodes, and
+   *     connect to their ports for writes, or without such ports to the servers
+   * @param reads where clients enter for reads from replicas; nowhere also if no port leads to one
+   * @param readsIncludePrimary whether those reads may also reach the primary
    * @param balance of the port for reads; empty if it is unknown
    */
   public record Route(
       List<Member> through,
-      List<String> writes,
-      List<String> reads,
+      Entries writes,
+      Entries reads,
+      boolean readsIncludePrimary,
       Optional<ProxyPlan.Balance> balance) {
-    public static final Route DIRECT = new Route(List.of(), List.of(), List.of(), Optional.empty());
+    public static final Route DIRECT =
+        new Route(List.of(), Entries.NONE, Entries.NONE, false, Optional.empty());
 
     public Route {
       through = List.copyOf(through);
-      writes = List.copyOf(writes);
-      reads = List.copyOf(reads);
     }
 
     public boolean isDirect() {
-      return writes.isEmpty();
+      return writes.services().isEmpty();
+    }
+  }
+
+  /**
+   * Where clients enter a route.
+   *
+   * @param services in order of preference
+   * @param database the name under which a pooler offers the clients' database, if it has another
+   */
+  public record Entries(List<String> services, Optional<String> database) {
+    public static final Entries NONE = new Entries(List.of(), Optional.empty());
+
+    public Entries {
+      services = List.copyOf(services);
     }
   }
 
@@ -87,23 +106,17 @@ public record ObservedProject(
    * @param program such as {@code patroni} or {@code repmgrd}; empty if none was recognized
    * @param timing the values in effect; empty for an agent without Patroni's REST API
    * @param keyPrefix of its keys in the store, such as {@code /service/demo/}; empty if unknown
-   * @param tags Patroni's tags by service; only services that have some
    */
   public record Agent(
       AgentPlan.Kind kind,
       Optional<String> program,
       Optional<Timing> timing,
-      Optional<String> keyPrefix,
-      SortedMap<String, SortedMap<String, String>> tags) {
-    public Agent {
-      tags = new TreeMap<>(tags);
-    }
-  }
+      Optional<String> keyPrefix) {}
 
   /** Patroni's {@code ttl}, {@code loop_wait} and {@code retry_timeout}. */
   public record Timing(Duration timeToLive, Duration loopWait, Duration retryTimeout) {}
 
-  /** A user of PostgreSQL and the database to which it connects. */
+  /** A user of PostgreSQL and the name of its database on the nodes. */
   public record Clients(String user, String database) {}
 
   /**
