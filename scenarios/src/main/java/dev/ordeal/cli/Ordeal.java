@@ -22,13 +22,16 @@ import dev.ordeal.cli.commands.UpCommand;
 import dev.ordeal.cli.commands.ValidateCommand;
 import dev.ordeal.cli.commands.VerifyCommand;
 import dev.ordeal.cli.options.InputErrors;
+import dev.ordeal.environment.WaitReporter;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.Screen;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.trials.JavaErrors;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
+import java.io.Writer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -101,10 +104,13 @@ public final class Ordeal {
    * exit code.
    */
   static int call(PrintStream out, PrintStream err, String... arguments) {
-    try {
+    var screen = new Screen(writer(out), writer(err), Terminal.canClearLines(), Terminal::width);
+    try (var _ = WaitReporter.start(screen)) {
       boolean coloured = Terminal.ansi().enabled();
       CommandLine ordeal =
-          commandLine().setOut(printer(out, coloured)).setErr(printer(err, coloured));
+          commandLine()
+              .setOut(new EscapingPrinter(screen.out(), coloured))
+              .setErr(new EscapingPrinter(screen.err(), coloured));
       return InputErrors.unknownCommand(ordeal, arguments)
           .map(message -> {
             ordeal.getErr().println(message);
@@ -127,8 +133,8 @@ public final class Ordeal {
     }
   }
 
-  private static EscapingPrinter printer(PrintStream to, boolean coloured) {
-    return new EscapingPrinter(new OutputStreamWriter(to, to.charset()), coloured);
+  private static Writer writer(PrintStream to) {
+    return new OutputStreamWriter(to, to.charset());
   }
 
   public static CommandLine commandLine() {

@@ -8,6 +8,7 @@ import dev.ordeal.containers.BesideEngine;
 import dev.ordeal.containers.ImageSetup;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.WaitReporter;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
@@ -16,6 +17,7 @@ import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.EnvironmentPool;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.Simulation;
+import dev.ordeal.trials.StartNotes;
 import dev.ordeal.trials.Trial;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.World;
@@ -70,6 +72,7 @@ public final class ScenarioTests implements AutoCloseable {
   private final Optional<String> agent;
   private final boolean inSimulation;
   private final BesideEngine besideEngine;
+  private final StartNotes notes;
 
   /** Uses seed 1 and does nothing with the results. */
   public ScenarioTests(Path runs) {
@@ -97,6 +100,7 @@ public final class ScenarioTests implements AutoCloseable {
     agent = Optional.empty();
     inSimulation = false;
     this.besideEngine = besideEngine;
+    notes = new StartNotes(note -> System.err.println("ordeal: " + note));
   }
 
   private ScenarioTests(
@@ -110,6 +114,7 @@ public final class ScenarioTests implements AutoCloseable {
     world = others.world;
     pool = others.pool;
     besideEngine = others.besideEngine;
+    notes = others.notes;
     this.environment = environment;
     this.agent = agent;
     this.inSimulation = inSimulation;
@@ -188,6 +193,16 @@ public final class ScenarioTests implements AutoCloseable {
 
   /** Runs one scenario and compares the outcomes with the expected ones. */
   public void run(Path file) {
+    try (var _ = reportWaits()) {
+      runAndCompare(file);
+    }
+  }
+
+  private static WaitReporter reportWaits() {
+    return WaitReporter.start(WaitReporter.lines(System.err::println));
+  }
+
+  private void runAndCompare(Path file) {
     var problems = new Problems();
     Optional<Scenario> scenario =
         read(file, problems).flatMap(read -> AgentChoice.under(agent, read, problems));
@@ -278,7 +293,7 @@ public final class ScenarioTests implements AutoCloseable {
     }
     EnvironmentPool.Lease lease = pool.lease(scenario.plan());
     try {
-      return new Trial(scenario, file, seed, world, lease.environment(), folder, List.of())
+      return new Trial(scenario, file, seed, world, lease.environment(), folder, List.of(notes))
           .run(lease.preparation());
     } catch (RuntimeException failure) {
       // The state of the environment is unknown after a failure.
@@ -308,6 +323,8 @@ public final class ScenarioTests implements AutoCloseable {
 
   @Override
   public void close() {
-    pool.close();
+    try (var _ = reportWaits()) {
+      pool.close();
+    }
   }
 }

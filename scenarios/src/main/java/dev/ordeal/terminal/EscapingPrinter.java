@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  */
 public final class EscapingPrinter extends java.io.PrintWriter {
   private static final Pattern COLOUR_ESCAPE = Pattern.compile("\u001b\\[[0-9;]*m");
-  private static final String CLEAR_LINE = "\r\u001b[2K";
+  static final String CLEAR_LINE = "\r\u001b[2K";
 
   private final boolean coloursAllowed;
 

@@ -3,7 +3,9 @@ package dev.ordeal.environment;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * A wait for an environment to reach some state.
@@ -26,6 +28,22 @@ public record Wait(World world, Moment deadline, Runnable check) {
   public void until(BooleanSupplier condition, String failure) {
     while (!condition.getAsBoolean()) {
       retry(failure);
+    }
+  }
+
+  /**
+   * Polls {@code missing} until it returns nothing, and tells the user meanwhile what it returns.
+   *
+   * @param subject completes "waiting for"
+   * @throws EnvironmentFailed with what is still missing after the deadline
+   */
+  public void until(String subject, Supplier<List<String>> missing) {
+    try (var waiting = Waiting.begin(world, subject)) {
+      for (List<String> now = missing.get(); !now.isEmpty(); now = missing.get()) {
+        String detail = String.join("; ", now);
+        waiting.detail(detail);
+        retry("timed out waiting for " + subject + ": " + detail);
+      }
     }
   }
 

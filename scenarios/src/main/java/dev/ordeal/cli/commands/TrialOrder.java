@@ -9,6 +9,7 @@ import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.PhaseTimes;
+import dev.ordeal.trials.StartNotes;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.trials.TrialsOverview;
@@ -59,6 +60,8 @@ record TrialOrder(List<NextTrial> trials) {
     List<FinishedTrial> all = new ArrayList<>();
     var lines = new TrialLines(out, trials.size());
     var times = new PhaseTimes();
+    List<String> newNotes = new ArrayList<>();
+    var notes = new StartNotes(newNotes::add);
     World world = RealWorld.of(first);
     try (var series = new TrialSeries(folder, first, isSameCluster);
         var _ = SignalHandler.install(series::interrupt, series::close)) {
@@ -67,12 +70,15 @@ record TrialOrder(List<NextTrial> trials) {
           lines.printStart(next.set(), next.seed());
           List<Consumer<Event>> listeners = new ArrayList<>(lines.live(next.set()));
           listeners.add(times);
+          listeners.add(notes);
           Moment begun = world.monotonic();
           FinishedTrial trial = series.run(next.set(), next.seed(), listeners);
           boolean inContainers = next.set().delays().isEmpty();
           times.endTrial(
               world.monotonic().since(begun), inContainers && trial.judgement().isPresent());
           lines.printEnd(trial);
+          newNotes.forEach(out::println);
+          newNotes.clear();
           all.add(trial);
         }
       }
