@@ -2,6 +2,7 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.LeaderSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,27 +89,40 @@ public record Outage(
       return this;
     }
     String next = backAt.get();
-    Optional<Long> free =
-        first(run, change -> !change.leader().equals(run.leaders().at(fromNs)), fromNs);
-    if (free.isEmpty()) {
-      return this;
-    }
-    Optional<Long> taken = first(run, c -> c.leader().equals(backAt), free.get());
-    if (taken.isEmpty()) {
-      return this;
-    }
     List<Part> parts = new ArrayList<>();
-    parts.add(new Part("detection", fromNs, free.get(), true));
-    parts.add(new Part("election", free.get(), taken.get(), true));
-    boolean commitsObserved = commitProbes(run, next).anyMatch(p -> isWithinOutage(p, taken.get()));
-    boolean routingObserved = proxySamples(run, next).anyMatch(s -> isWithinOutage(s, taken.get()));
+    boolean isKeyWatched = LeaderSource.of(run.evidence()) == LeaderSource.STORE;
+    Optional<Long> taken = Optional.empty();
+    if (isKeyWatched) {
+      Optional<Long> free =
+          first(run, change -> !change.leader().equals(run.leaders().at(fromNs)), fromNs);
+      taken = free.flatMap(since -> first(run, c -> c.leader().equals(backAt), since));
+      if (taken.isEmpty()) {
+        return this;
+      }
+      parts.add(new Part("detection", fromNs, free.orElseThrow(), true));
+      parts.add(new Part("election", free.orElseThrow(), taken.get(), true));
+    } else if (run.leaders().at(fromNs).filter(before -> !before.equals(next)).isEmpty()) {
+      return this;
+    }
+    long earliest = taken.orElse(fromNs);
+    boolean commitsObserved = commitProbes(run, next).anyMatch(p -> isWithinOutage(p, earliest));
+    boolean routingObserved = proxySamples(run, next).anyMatch(s -> isWithinOutage(s, earliest));
     long promoted =
-        commitsObserved ? clampToOutage(taken.get(), firstCommit(run, next, taken.get())) : toNs;
-    long since = commitsObserved ? promoted : taken.get();
+        commitsObserved ? clampToOutage(earliest, firstCommit(run, next, earliest)) : toNs;
+    long since = commitsObserved ? promoted : earliest;
     long routed = routingObserved ? clampToOutage(since, firstRouted(run, next, since)) : toNs;
-    parts.add(new Part("promotion", taken.get(), promoted, commitsObserved));
-    parts.add(new Part("routing", since, routed, commitsObserved && routingObserved));
-    parts.add(new Part("client", routingObserved ? routed : since, toNs, routingObserved));
+    if (!isKeyWatched) {
+      // Polls of the nodes do not show when the key expired or was taken.
+      parts.add(new Part("detection", fromNs, promoted, false));
+      parts.add(new Part("election", fromNs, promoted, false));
+    }
+    parts.add(new Part("promotion", earliest, promoted, commitsObserved && isKeyWatched));
+    if (run.evidence().run().proxies().isEmpty()) {
+      parts.add(new Part("client", since, toNs, commitsObserved));
+    } else {
+      parts.add(new Part("routing", since, routed, commitsObserved && routingObserved));
+      parts.add(new Part("client", routingObserved ? routed : since, toNs, routingObserved));
+    }
     return new Outage(fromNs, toNs, ended, backAt, parts);
   }
 

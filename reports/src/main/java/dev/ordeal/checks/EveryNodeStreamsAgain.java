@@ -16,7 +16,8 @@ import java.util.Optional;
 /**
  * Holds if within {@code within} after the last fault was healed, every replica streams on the
  * leader's timeline and lags by at most one second, and stays so until the run has settled. The
- * figures also give the time from the first fault.
+ * figures also give the time from the first fault. A standby that restores WAL from an archive, and
+ * so never streamed before the first fault, is exempt.
  *
  * <p>Inconclusive if no fault was applied or healed, if one could not be healed, if no node held
  * the leader key at the end, if the server sensor had no sample of a node for longer than 1 s or
@@ -72,8 +73,10 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
           "The timeline of " + leader.get() + " is unknown after the last fault was healed");
     }
     long slowest = from;
+    List<String> exempt =
+        evidence.run().nodes().stream().filter(node -> neverStreamed(run, node)).toList();
     for (String node : evidence.run().nodes()) {
-      if (!node.equals(leader.get()) && timeline.isPresent()) {
+      if (!node.equals(leader.get()) && timeline.isPresent() && !exempt.contains(node)) {
         findings.needSensor(Sensor.SERVER, node, from, to);
         var samples = samples(evidence, node, from, to);
         var comparison = new LeaderComparison(leaderSamples, timeline.get());
@@ -85,7 +88,22 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     findings.seconds("recovery from fault", slowest - fault);
     return findings.verdict(
         "Every replica was streaming from %s again %s after the last fault was healed"
-            .formatted(leader.get(), DurationText.of(slowest - from)));
+                .formatted(leader.get(), DurationText.of(slowest - from))
+            + (exempt.isEmpty()
+                ? ""
+                : ", except " + String.join(" and ", exempt) + ", which did not stream before"));
+  }
+
+  private static boolean neverStreamed(Run run, String node) {
+    var before =
+        samples(run.evidence(), node, 0, run.firstFaultNs().orElse(0L)).stream()
+            .filter(sample -> sample.role().isPresent())
+            .toList();
+    return !before.isEmpty()
+        && before.stream()
+            .allMatch(sample ->
+                sample.role().equals(Optional.of(Role.REPLICA.name()))
+                    && sample.streaming().equals(Optional.of(false)));
   }
 
   private static List<Event.ServerSample> samples(
@@ -173,8 +191,9 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
         written = position(leaderSamples.get(next)).or(() -> written);
         next++;
       }
+      // A streaming standby hides its timeline from a user without privileges.
       return sample.role().equals(Optional.of(Role.REPLICA.name()))
-          && sample.timeline().equals(Optional.of(timeline))
+          && sample.timeline().map(own -> own == timeline).orElse(true)
           && sample.streaming().orElse(false)
           && position(sample).filter(this::hasCaughtUp).isPresent();
     }

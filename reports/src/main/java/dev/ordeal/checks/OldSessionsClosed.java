@@ -3,6 +3,7 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.Leaders;
 import dev.ordeal.analysis.LongSession;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +87,10 @@ public record OldSessionsClosed(Duration within) implements Check {
       findings.violation(sentence, List.of(node), lost, until);
     } else if (session.closedNs().isEmpty()) {
       findings.gap(sentence + ", when the run ended");
+    } else if (LeaderSource.of(run.evidence()) != LeaderSource.STORE
+        && until - run.firstFaultNs().orElse(0L) > within.toNanos()) {
+      // The key may have been lost at any time since the fault.
+      findings.gap("It is unknown when " + node + " lost the leader key, which cannot be read");
     }
     return open;
   }

@@ -1,14 +1,21 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Span;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.LeaderSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Holds if of the writes that were acknowledged through the proxy's primary port, at most {@code
  * atMost} were served by a node that did not hold the leader key at any instant between their
  * sending and their answer, plus or minus 100 ms for the delay of the watch.
+ *
+ * <p>Writes that the port sent to a standby also count, but only before the first fault and the
+ * first change of leader: after those, a correct proxy does so too until its next check. Where the
+ * key cannot be read, the agents' reports or the timelines decide, see {@link LeaderOfWrites}.
  *
  * <p>Inconclusive if a write was served by the next holder of the free key, up to 1 s before the
  * watch reported it: on a busy machine its events are delayed. Also inconclusive if the leader key
@@ -30,8 +37,7 @@ public record WritesMisrouted(long atMost) implements Check {
     return "at most " + atMost;
   }
 
-  private static final long USUAL_WATCH_DELAY_NS = 100_000_000;
-  private static final long LONGEST_WATCH_DELAY_NS = 1_000_000_000;
+  private static final String READ_ONLY = "25006";
   private static final long LEAST_WRITES = 100;
 
   @Override
@@ -41,32 +47,33 @@ public record WritesMisrouted(long atMost) implements Check {
     List<Event.ClientOperation> misrouted = new ArrayList<>();
     long unknown = 0;
     long doubtful = 0;
+    LeaderOfWrites leader = LeaderOfWrites.of(run);
     for (var write : writes) {
       if (write.servedBy().isEmpty()) {
         unknown++;
         continue;
       }
-      String node = write.servedBy().get();
-      long from = write.sentNs() - USUAL_WATCH_DELAY_NS;
-      long to = write.atNs() + USUAL_WATCH_DELAY_NS;
-      if (run.leaders().held(node, from, to)
-          || !run.silences().isWatched(write.sentNs(), write.atNs())) {
-        continue;
-      }
-      if (run.leaders().mayHaveHeld(node, from, to, LONGEST_WATCH_DELAY_NS)) {
-        doubtful++;
-      } else {
-        misrouted.add(write);
+      if (run.silences().isWatched(write.sentNs(), write.atNs())) {
+        switch (leader.wasLeader(write.servedBy().get(), write)) {
+          case YES -> {}
+          case NO -> misrouted.add(write);
+          case UNKNOWN -> doubtful++;
+        }
       }
     }
-    findings.figure("writes misrouted", misrouted.size(), "1");
+    List<Event.ClientOperation> refused = refusedByStandbys(run);
+    int all = misrouted.size() + refused.size();
+    findings.figure("writes misrouted", all, "1");
     findings.figure("writes acknowledged", writes.size(), "1");
     findings.needAtLeast(
         LEAST_WRITES, writes.size(), "writes were acknowledged through the primary port");
     if (unknown > 0) {
       findings.gap("It is unknown which node served " + unknown + " of the acknowledged writes");
     }
-    if (doubtful > 0) {
+    if (doubtful > 0 && LeaderSource.of(run.evidence()) != LeaderSource.STORE) {
+      findings.gap(
+          doubtful + " writes were served by a node that did not report whether it was the leader");
+    } else if (doubtful > 0) {
       findings.gap(
           doubtful
               + " writes were served by the next leader up to 1 s before it was seen to hold the"
@@ -76,12 +83,33 @@ public record WritesMisrouted(long atMost) implements Check {
       findings.needWatch(writes.getFirst().sentNs(), writes.getLast().atNs());
     }
     // If no holder was observed, every write would look misrouted; that is a gap in the evidence.
-    if (misrouted.size() > atMost && !run.leaders().spans().isEmpty()) {
+    if (all > atMost && !refused.isEmpty()) {
+      long from = refused.getFirst().sentNs();
+      long to = refused.getLast().atNs();
+      findings.violation(
+          "The port for writes sent %d writes to standbys before any fault, %s; check that the proxy's health checks accept only the primary"
+              .formatted(refused.size(), CheckText.from(from, to)),
+          List.of(),
+          from,
+          to);
+    }
+    if (all > atMost && !run.leaders().spans().isEmpty()) {
       MisroutedOperations.report(
           misrouted, "writes while it did not hold the leader key", findings, findings::violation);
     }
     return findings.verdict(
         "%d of %d acknowledged writes were served by a node without the leader key"
             .formatted(misrouted.size(), writes.size()));
+  }
+
+  private static List<Event.ClientOperation> refusedByStandbys(Run run) {
+    long calmUntil =
+        Math.min(
+            run.firstFaultNs().orElse(run.endNs()),
+            run.leaders().spans().stream().mapToLong(Span::toNs).findFirst().orElse(0));
+    return run.operations().stream()
+        .filter(Run::isPrimaryWrite)
+        .filter(write -> write.atNs() < calmUntil && write.error().equals(Optional.of(READ_ONLY)))
+        .toList();
   }
 }

@@ -48,8 +48,11 @@ final class OutageBlock {
     if (outage.phases().isEmpty()) {
       part(html, "unknown", outage.lengthNs() / widthNs);
     }
+    long drawnUntil = outage.fromNs();
     for (Outage.Part phase : outage.phases()) {
-      part(html, style(phase), (phase.toNs() - phase.fromNs()) / widthNs);
+      // Unknown phases overlap.
+      part(html, style(phase), (phase.toNs() - drawnUntil) / widthNs);
+      drawnUntil = phase.toNs();
     }
     if (limit.isPresent()) {
       html.append(
