@@ -76,13 +76,28 @@ record Expectations(RunContext run, TargetResolver resolver) {
     return resolver.isKnownDown(leader) ? new Missed(detail) : new Unknown(detail + " in time");
   }
 
+  /**
+   * Without a readable store, a node under a fault may or may not hold the key; but it is certain
+   * that no other node has taken over.
+   *
+   * @param silent the nodes that did not report whether they are the leader
+   */
+  private StepResult unknownLeader(Holder expected, List<NodeName> silent) {
+    if (silent.isEmpty()) {
+      return KEY_NOT_READ;
+    }
+    return expected == Holder.ANOTHER_NODE && silent.stream().allMatch(resolver::isUnderFault)
+        ? new Missed("no other node reported to be the leader")
+        : new Unknown(silent.getFirst() + " did not report whether it is the leader");
+  }
+
   private Condition leader(Expectation.LeaderIs expectation) throws UnresolvedTarget {
     List<NodeName> named =
         expectation.target().isPresent() ? resolver.nodes(expectation.target().get()) : List.of();
     return () -> {
       ClusterView cluster = resolver.cluster();
       if (cluster.unknown().leader()) {
-        return KEY_NOT_READ;
+        return unknownLeader(expectation.holder(), cluster.unknown().standbys());
       }
       if (cluster.leader().isEmpty()) {
         return expectation.holder() == Holder.NOBODY ? StepResult.met() : NO_LEADER;

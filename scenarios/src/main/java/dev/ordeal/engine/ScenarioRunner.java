@@ -2,6 +2,7 @@ package dev.ordeal.engine;
 
 import dev.ordeal.engine.RunInterruption.Aborted;
 import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.Waiting;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
@@ -15,6 +16,7 @@ import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -77,6 +79,7 @@ final class ScenarioRunner {
   }
 
   private void runPhases() {
+    environment.notes().forEach(run::note);
     sensors.start();
     for (Blindfold off : scenario.sensorsOff()) {
       sensors.switchOff(off.sensor(), off.target());
@@ -96,9 +99,11 @@ final class ScenarioRunner {
     run.interruption().pause(ScenarioEngine.offset(scenario, run.world()));
     runSteps();
     enter(Phase.HEAL);
-    steps.injector().healAll();
-    steps.operations().awaitAnswers();
-    steps.operations().endMaintenance();
+    try (var _ = Waiting.begin(run.world(), "all faults to be healed")) {
+      steps.injector().healAll();
+      steps.operations().awaitAnswers();
+      steps.operations().endMaintenance();
+    }
     enter(Phase.SETTLE);
     settle();
   }
@@ -109,11 +114,18 @@ final class ScenarioRunner {
 
   /** Continues after the time limit: sensors that are not ready make checks inconclusive later. */
   private void awaitSensors() {
-    run.interruption()
-        .await(
-            () -> run.sensorReadiness().areReady(scenario.plan().nodes(), scenario.sensorsOff()),
-            POLL_INTERVAL,
-            SENSORS_READY_LIMIT);
+    try (var waiting = Waiting.begin(run.world(), "the sensors to sample at their full rate")) {
+      run.interruption()
+          .await(
+              () -> {
+                List<String> missing =
+                    run.sensorReadiness().missing(scenario.plan().nodes(), scenario.sensorsOff());
+                waiting.detail(String.join("; ", missing));
+                return missing.isEmpty();
+              },
+              POLL_INTERVAL,
+              SENSORS_READY_LIMIT);
+    }
   }
 
   private void runSteps() {
@@ -166,7 +178,7 @@ final class ScenarioRunner {
    * @return why the run was aborted, which may happen even now; empty if it was not
    */
   private String collect(String abortReason) {
-    try {
+    try (var _ = Waiting.begin(run.world(), "the final rows to be read")) {
       if (!abortReason.isEmpty()) {
         enter(Phase.HEAL);
         steps.healEverything();

@@ -4,6 +4,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.language.Scenario.Blindfold;
 import dev.ordeal.names.NodeName;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,16 +46,19 @@ final class SensorReadiness implements Consumer<Event> {
     commits.values().forEach(counter -> counter.steadySamples = 0);
   }
 
-  /**
-   * Whether the leader key and every node are being sampled, except where a sensor is switched off.
-   */
-  synchronized boolean areReady(List<NodeName> nodes, List<Blindfold> off) {
-    boolean keyOff = off.stream().anyMatch(each -> each.sensor() == Sensor.LEADER_KEY);
-    return (leaderKeySeen || keyOff)
-        && nodes.stream()
-            .filter(node -> !isOff(node, off))
-            .map(node -> commits.get(node.value()))
-            .allMatch(counter -> counter != null && counter.steadySamples >= STEADY_SAMPLES);
+  /** What is not being sampled yet, except where a sensor is switched off. */
+  synchronized List<String> missing(List<NodeName> nodes, List<Blindfold> off) {
+    List<String> missing = new ArrayList<>();
+    if (!leaderKeySeen && off.stream().noneMatch(each -> each.sensor() == Sensor.LEADER_KEY)) {
+      missing.add("the leader has not been reported");
+    }
+    for (NodeName node : nodes) {
+      SampleCounter counter = commits.get(node.value());
+      if (!isOff(node, off) && (counter == null || counter.steadySamples < STEADY_SAMPLES)) {
+        missing.add("test writes on " + node + " are late");
+      }
+    }
+    return missing;
   }
 
   private static boolean isOff(NodeName node, List<Blindfold> off) {

@@ -2,23 +2,33 @@ package dev.ordeal.engine;
 
 import dev.ordeal.engine.StepResult.Missed;
 import dev.ordeal.engine.StepResult.Unknown;
+import dev.ordeal.environment.Baseline;
+import dev.ordeal.environment.Baseline.Routing;
 import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.Probes.ProxyView;
+import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.names.Role;
 import dev.ordeal.world.DurationText;
+import dev.ordeal.world.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * Waits until a healed environment has settled: there is a leader, every other node streams from
  * it, directly or in a cascade, the proxy routes writes to the leader alone and reads to all
  * others, and writes flow. An instance is used once.
+ *
+ * <p>A user's own proxies are compared with the {@link Baseline} instead. A difference only delays
+ * the end: their configuration may treat nodes differently, and the promises judge it.
  */
 final class Settling {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -45,10 +55,16 @@ final class Settling {
   /** The checks that lacked an answer since the last one that found the environment unsettled. */
   private int unanswered;
 
+  /** How the proxies differ from the baseline. */
+  private List<String> differences = List.of();
+
+  private Moment lastUnsettled;
+
   Settling(RunContext run, TargetResolver resolver, boolean writesAreExpected) {
     this.run = run;
     this.resolver = resolver;
     this.writesAreExpected = writesAreExpected;
+    this.lastUnsettled = run.world().monotonic();
   }
 
   /**
@@ -57,7 +73,11 @@ final class Settling {
    */
   StepResult settle(Duration limit) {
 
-    if (run.interruption().await(this::isSteady, POLL_INTERVAL, limit)) {
+    try (var waiting = Waiting.begin(run.world(), "the cluster to settle")) {
+      run.interruption().await(() -> isSteady(waiting), POLL_INTERVAL, limit);
+    }
+    if (steady >= STEADY_CHECKS) {
+      differences.forEach(text -> run.note("the routing differs from that at the start: " + text));
       return StepResult.met();
     }
     String detail = " within " + DurationText.of(limit) + ": " + missedCounts();
@@ -67,21 +87,32 @@ final class Settling {
         : new Missed("not settled" + detail);
   }
 
-  private boolean isSteady() {
+  private boolean isSteady(Waiting waiting) {
     checks++;
     switch (check()) {
-      case StepResult.Met _ -> steady++;
+      case StepResult.Met _ -> {
+        steady++;
+        waiting.detail(String.join("; ", differences));
+      }
       case Missed(String detail) -> {
         steady = 0;
         unanswered = 0;
+        lastUnsettled = run.world().monotonic();
         missed.merge(detail, 1, Integer::sum);
+        waiting.detail(detail);
       }
       case Unknown(String detail) -> {
         unanswered++;
         missed.merge(detail, 1, Integer::sum);
+        waiting.detail(detail);
       }
     }
-    return steady >= STEADY_CHECKS;
+    return steady >= STEADY_CHECKS && (differences.isEmpty() || isPatienceOver());
+  }
+
+  private boolean isPatienceOver() {
+    Duration patience = baseline().map(Baseline::patience).orElse(Duration.ZERO);
+    return run.world().monotonic().since(lastUnsettled).compareTo(patience) >= 0;
   }
 
   private String missedCounts() {
@@ -110,7 +141,14 @@ final class Settling {
   private StepResult checkMembers() {
     ClusterView cluster = resolver.cluster();
     if (cluster.unknown().leader()) {
-      return new Unknown("the leader key cannot be read from the store");
+      List<NodeName> silent = cluster.unknown().standbys();
+      if (silent.isEmpty()) {
+        return new Unknown("the leader key cannot be read from the store");
+      }
+      String detail = "no node reports to be the leader, and " + silent.getFirst() + " is silent";
+      return silent.stream().allMatch(resolver::isKnownDown)
+          ? new Missed(detail)
+          : new Unknown(detail);
     }
     if (cluster.leader().isEmpty()) {
       return new Missed("no node holds the leader key");
@@ -123,7 +161,7 @@ final class Settling {
     List<NodeName> others = plan().nodes().stream().filter(node -> !node.equals(leader)).toList();
     List<NodeName> silent = cluster.unknown().standbys();
     for (NodeName node : others) {
-      if (!cluster.streaming().contains(node)) {
+      if (!cluster.streaming().contains(node) && !isArchiveFedStandby(node)) {
         return silent.isEmpty()
             ? new Missed(node + " does not stream from " + leader)
             : new Unknown("the server of " + silent.getFirst() + " does not answer in time");
@@ -132,7 +170,21 @@ final class Settling {
     return checkRoutes(leader, others);
   }
 
+  private boolean isArchiveFedStandby(NodeName node) {
+    return baseline().filter(start -> start.archiveFed().contains(node)).isPresent()
+        && run.environment().probes().server(node, LIMIT).role().equals(Optional.of(Role.REPLICA));
+  }
+
   private StepResult checkRoutes(NodeName leader, List<NodeName> others) {
+    Optional<Baseline> baseline = baseline();
+    if (baseline.isPresent()) {
+      List<Routing> routing = new ArrayList<>();
+      for (NodeName proxy : plan().proxyNames()) {
+        routing.addAll(Routing.of(proxy, run.environment().probes().proxy(proxy, LIMIT), leader));
+      }
+      differences = baseline.get().differencesOfProxies(routing);
+      return StepResult.met();
+    }
     for (NodeName proxy : plan().proxyNames()) {
       StepResult result = checkProxy(proxy, leader, others);
       if (result instanceof Missed || result instanceof Unknown) {
@@ -157,6 +209,10 @@ final class Settling {
       }
     }
     return StepResult.met();
+  }
+
+  private Optional<Baseline> baseline() {
+    return run.environment().baseline();
   }
 
   private EnvironmentPlan plan() {

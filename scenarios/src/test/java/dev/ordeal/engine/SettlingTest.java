@@ -70,6 +70,7 @@ class SettlingTest {
             switch (port) {
               case "plan" -> plan;
               case "probes" -> probes;
+              case "baseline" -> Optional.empty();
               case "faults" ->
                   answering(
                       Faults.class,

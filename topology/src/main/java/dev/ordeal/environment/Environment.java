@@ -3,6 +3,7 @@ package dev.ordeal.environment;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** An environment in containers or in simulation: its life cycle and access to its parts. */
@@ -42,6 +43,16 @@ public interface Environment extends AutoCloseable {
    * they could keep clients of the next one out.
    */
   default void endSessions() {}
+
+  /** The steady state at the first start; empty if the plan determines it. */
+  default Optional<Baseline> baseline() {
+    return Optional.empty();
+  }
+
+  /** What users should know about the steady state, and what the sensors cannot see. */
+  default List<String> notes() {
+    return List.of();
+  }
 
   Faults faults();
 

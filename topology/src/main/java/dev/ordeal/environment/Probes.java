@@ -1,6 +1,7 @@
 package dev.ordeal.environment;
 
 import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.Range;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
@@ -56,8 +57,24 @@ public interface Probes {
   }
 
   /**
+   * Whether {@code sensor} gets usable answers from a healthy {@code target}. In a user's project
+   * it may not, and then takes no samples.
+   */
+  default boolean canSee(Sensor sensor, NodeName target) {
+    return true;
+  }
+
+  /** What {@link #watchLeaderKey} and {@link #cluster} take the leader from. */
+  default LeaderSource leaderSource() {
+    return LeaderSource.STORE;
+  }
+
+  /**
    * Role, timeline and WAL position; absent if the server did not answer.
    *
+   * @param timeline also absent if a standby hides it from a user without privileges
+   * @param lsn of a standby the replay position, or the receive position if replay is delayed on
+   *     purpose
    * @param streaming whether it receives WAL and has caught up with its own replay position again:
    *     a standby requests a whole segment whenever it connects
    */
@@ -118,8 +135,9 @@ public interface Probes {
      * The missing parts of a view.
      *
      * @param leader the leader key was not read, so an empty leader does not mean that it is free
-     * @param synchronousStandbys the key {@code sync} was not read
-     * @param standbys those that may stream, but did not answer in time
+     * @param synchronousStandbys neither the key {@code sync} nor the leader named them
+     * @param standbys those that may stream, but did not answer in time; if the leader is unknown
+     *     because nodes have to report it, those that did not
      */
     public record Unknown(boolean leader, boolean synchronousStandbys, List<NodeName> standbys) {}
   }

@@ -45,7 +45,8 @@ public record ReplicationTree(List<NodeName> streaming, List<NodeName> silent) {
       ServerView view = views.apply(node);
       if (view.reach() == Reach.SILENT) {
         silent.add(node);
-      } else if (view.streaming() && view.timeline().equals(timeline)) {
+      } else if (view.streaming()
+          && (view.timeline().isEmpty() || view.timeline().equals(timeline))) {
         streaming.add(node);
         if (!unlisted.isEmpty()) {
           senders

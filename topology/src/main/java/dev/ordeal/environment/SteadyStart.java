@@ -15,13 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Waits until an environment is steady and creates its tables, the same in containers and in
- * simulation.
+ * Waits until an environment is exactly as its plan says and creates its tables, the same in
+ * containers and in simulation. A user's own configuration needs an {@link ObservedStart}.
  *
  * @param writesGoAnywhere whether the proxy is configured to route writes to every server
  */
 public record SteadyStart(
     EnvironmentPlan plan, World world, Probes probes, Tables tables, boolean writesGoAnywhere) {
+  static final String SUBJECT = "the cluster to become healthy";
+
   private static final Duration PROBE_LIMIT = Duration.ofMillis(600);
   private static final Duration CREATE_LIMIT = Duration.ofSeconds(5);
 
@@ -50,19 +52,17 @@ public record SteadyStart(
   public void await(Wait wait) {
     // A member may have exited although the cluster looks healthy at the first poll.
     wait.check().run();
-    Optional<Lsn> created = Optional.empty();
-    while (true) {
-      List<String> missing = missing();
-      if (missing.isEmpty() && created.isEmpty()) {
-        created = createTables(missing);
-      }
-      created.ifPresent(since -> missing.addAll(withoutTables(since)));
-      if (missing.isEmpty()) {
-        return;
-      }
-      wait.retry(
-          "timed out waiting for the cluster to become healthy: " + String.join("; ", missing));
-    }
+    List<Lsn> created = new ArrayList<>();
+    wait.until(
+        SUBJECT,
+        () -> {
+          List<String> missing = missing();
+          if (missing.isEmpty() && created.isEmpty()) {
+            createTables(missing).ifPresent(created::add);
+          }
+          created.forEach(since -> missing.addAll(withoutTables(servers(), since)));
+          return missing;
+        });
   }
 
   private List<String> missing() {
@@ -93,14 +93,13 @@ public record SteadyStart(
     }
   }
 
-  private List<String> withoutTables(Lsn since) {
+  static List<String> withoutTables(Map<NodeName, ServerView> servers, Lsn since) {
     List<String> without = new ArrayList<>();
-    servers()
-        .forEach((node, view) -> {
-          if (view.lsn().filter(lsn -> lsn.compareTo(since) >= 0).isEmpty()) {
-            without.add(node + " has not replayed the creation of the workload's tables yet");
-          }
-        });
+    servers.forEach((node, view) -> {
+      if (view.lsn().filter(lsn -> lsn.compareTo(since) >= 0).isEmpty()) {
+        without.add(node + " has not replayed the creation of the workload's tables yet");
+      }
+    });
     return without;
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -37,28 +38,11 @@ final class SteadyState {
       return List.of(noLeader(cluster));
     }
     NodeName leader = cluster.leader().get();
-    List<String> missing = new ArrayList<>();
-    List<NodeName> replicas = plan.nodes().stream().filter(node -> !node.equals(leader)).toList();
-    checkLeader(leader, servers, missing);
-    for (NodeName replica : replicas) {
-      checkReplica(replica, leader, cluster, servers, missing);
-    }
-    int synchronous =
-        Math.min(
-            plan.replication().synchronousStandbys(),
-            (int)
-                replicas.stream()
-                    .filter(plan.agent()::canBeSynchronous)
-                    .filter(replica -> !cascades(plan, replica, replicas))
-                    .count());
-    if (cluster.synchronousStandbys().size() < synchronous) {
-      missing.add(
-          "only %d of %d synchronous standbys are active"
-              .formatted(cluster.synchronousStandbys().size(), synchronous));
-    }
+    List<String> missing = new ArrayList<>(missingServers(plan, cluster, servers, Set.of()));
+    missing.addAll(missingSynchronous(cluster, synchronousStandbys(plan, cluster)));
     Set<NodeName> all = new TreeSet<>(plan.nodes());
     Set<NodeName> readable =
-        replicas.stream()
+        replicas(plan, cluster).stream()
             .filter(plan.agent()::takesReads)
             .collect(Collectors.toCollection(TreeSet::new));
     for (ProxyPlan proxy : plan.route().proxies()) {
@@ -72,6 +56,58 @@ final class SteadyState {
       }
     }
     return missing;
+  }
+
+  /**
+   * What is missing for one primary from which all other nodes replicate.
+   *
+   * @param archiveFed standbys that need not stream
+   */
+  static List<String> missingServers(
+      EnvironmentPlan plan,
+      ClusterView cluster,
+      Map<NodeName, ServerView> servers,
+      Set<NodeName> archiveFed) {
+    if (cluster.leader().isEmpty()) {
+      return List.of(noLeader(cluster));
+    }
+    NodeName leader = cluster.leader().get();
+    List<String> missing = new ArrayList<>();
+    checkLeader(leader, servers, missing);
+    for (NodeName replica : replicas(plan, cluster)) {
+      if (!archiveFed.contains(replica)) {
+        checkReplica(replica, leader, cluster, servers, missing);
+      }
+    }
+    return missing;
+  }
+
+  /** The number of synchronous standbys that the plan asks for and that its nodes allow. */
+  static int synchronousStandbys(EnvironmentPlan plan, ClusterView cluster) {
+    List<NodeName> replicas = replicas(plan, cluster);
+    long eligible =
+        replicas.stream()
+            .filter(plan.agent()::canBeSynchronous)
+            .filter(replica -> !cascades(plan, replica, replicas))
+            .count();
+    return Math.min(plan.replication().synchronousStandbys(), (int) eligible);
+  }
+
+  static List<String> missingSynchronous(ClusterView cluster, int expected) {
+    int active = cluster.synchronousStandbys().size();
+    if (active >= expected) {
+      return List.of();
+    }
+    return List.of(
+        cluster.unknown().synchronousStandbys()
+            ? "the synchronous standbys cannot be read"
+            : "only %d of %d synchronous standbys are active".formatted(active, expected));
+  }
+
+  private static List<NodeName> replicas(EnvironmentPlan plan, ClusterView cluster) {
+    return plan.nodes().stream()
+        .filter(node -> !cluster.leader().equals(Optional.of(node)))
+        .toList();
   }
 
   /** Why {@code cluster} names no leader. */
@@ -109,7 +145,9 @@ final class SteadyState {
         || !view.streaming()
         || !cluster.streaming().contains(replica)) {
       missing.add(replica + " is not streaming from the leader");
-    } else if (primary != null && !view.timeline().equals(primary.timeline())) {
+    } else if (primary != null
+        && view.timeline().isPresent()
+        && !view.timeline().equals(primary.timeline())) {
       missing.add(replica + " is not on the leader's timeline");
     }
   }

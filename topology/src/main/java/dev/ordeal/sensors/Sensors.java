@@ -1,7 +1,6 @@
 package dev.ordeal.sensors;
 
 import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Recorder;
@@ -24,9 +23,6 @@ import java.util.function.Predicate;
  * SamplingIntervals#silence} is a sample of silence.
  */
 public final class Sensors {
-  /** The target name of the leader key sensor, which watches the store as a whole. */
-  public static final String STORE = "store";
-
   private final World world;
   private final Recorder recorder;
   private final SamplingIntervals intervals;
@@ -49,33 +45,25 @@ public final class Sensors {
     this.rate = new SamplingRate(world);
     this.probes = probes;
     var sensorProbes = new SensorProbes(probes, recorder, intervals.silence());
-    sensorTasks.add(new LeaderKeySensorTask(world, recorder, STORE, probes, this::raise));
+    sensorTasks.add(
+        new LeaderKeySensorTask(
+            world, recorder, probes.leaderSource().target(), probes, this::raise));
     schedule(Sensor.SERVER, plan.nodes(), intervals.server(), sensorProbes::server);
     schedule(Sensor.COMMIT, plan.nodes(), intervals.commit(), sensorProbes::commit);
-    // A sensor without a target takes no samples: promises that need them are then
-    // inconclusive.
-    schedule(
-        Sensor.AGENT,
-        serving(plan, plan.nodes(), ServicePorts.REST),
-        intervals.agent(),
-        sensorProbes::agent);
+    schedule(Sensor.AGENT, plan.nodes(), intervals.agent(), sensorProbes::agent);
     schedule(Sensor.STORE, plan.store().members(), intervals.store(), sensorProbes::store);
-    schedule(
-        Sensor.PROXY,
-        serving(plan, plan.proxyNames(), ServicePorts.PROXY_STATISTICS),
-        intervals.proxy(),
-        sensorProbes::proxy);
+    schedule(Sensor.PROXY, plan.proxyNames(), intervals.proxy(), sensorProbes::proxy);
   }
 
-  private static List<NodeName> serving(EnvironmentPlan plan, List<NodeName> members, int port) {
-    return members.stream().filter(member -> ServicePorts.isServed(plan, member, port)).toList();
-  }
-
+  /**
+   * A target that a sensor cannot see gets no samples; promises that need them are inconclusive.
+   */
   private void schedule(
       Sensor sensor,
-      List<NodeName> targets,
+      List<NodeName> members,
       Interval interval,
       Function<NodeName, SensorProbe> probe) {
+    List<NodeName> targets = members.stream().filter(each -> probes.canSee(sensor, each)).toList();
     for (int i = 0; i < targets.size(); i++) {
       NodeName target = targets.get(i);
       Duration phase = interval.active().multipliedBy(i).dividedBy(targets.size());

@@ -9,7 +9,10 @@ import dev.ordeal.environment.ReplicationTree;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.SyncKey;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.Sensor;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.World;
@@ -22,29 +25,32 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Probes the members at their containers' own addresses, not through links. Works only where this
  * machine reaches them: on Linux, not with an engine in a virtual machine.
  *
- * <p>The store of a Compose project may be unreadable, because it requires a login or is of an
- * unsupported kind. Until it has answered once, the leader is the {@link ReportedLeader}.
+ * <p>The store, the REST API and the statistics of a Compose project may be unreadable; see {@link
+ * LeaderFinder} and {@link SensorSight}.
  */
 public final class ContainerProbes implements Probes, AutoCloseable {
+  /** For a first request, which has to load classes and open connections on a busy machine. */
+  private static final Duration FIRST_LIMIT = Duration.ofSeconds(3);
+
   private final World world;
   private final EnvironmentPlan plan;
   private final StoreProbes store;
   private final Optional<AgentKeys> keys;
   private final AgentNames names;
-  private final ReportedLeader reportedLeader;
+  private final Addresses addresses;
+  private final LeaderFinder leaders;
+  private final SensorSight sight;
   private final Map<NodeName, ServerProbe> servers = new LinkedHashMap<>();
   private final Map<NodeName, AgentProbe> agents = new LinkedHashMap<>();
   private final Map<NodeName, ProxyProbe> proxies = new LinkedHashMap<>();
   private final List<Runnable> watchEnds = new ArrayList<>();
   private final AtomicLong storeWrites = new AtomicLong();
-
-  /** If true, no answer from the store is an outage. */
-  private volatile boolean storeIsReadable;
 
   /**
    * @param keys empty if the agents' keys in the store are unknown
@@ -63,8 +69,9 @@ public final class ContainerProbes implements Probes, AutoCloseable {
     this.store = store;
     this.keys = keys;
     this.names = names;
-    this.reportedLeader = new ReportedLeader(world, plan, this);
-    this.storeIsReadable = plan.compose().isEmpty();
+    this.addresses = addresses;
+    this.leaders = new LeaderFinder(world, plan, this, store, keys, names);
+    this.sight = new SensorSight(plan);
     for (NodeName node : plan.nodes()) {
       servers.put(node, new ServerProbe(addresses.of(node, ServicePorts.POSTGRESQL), login));
       HttpService.of(plan, addresses, node, ServicePorts.REST)
@@ -88,18 +95,63 @@ public final class ContainerProbes implements Probes, AutoCloseable {
   @Override
   public AgentView agent(NodeName node, Duration limit) {
     AgentProbe agent = agents.get(node);
-    return agent == null ? AgentProbe.unanswered(Reach.FAILED) : agent.view(limit);
+    AgentView view = agent == null ? AgentProbe.unanswered(Reach.FAILED) : agent.view(limit);
+    if (view.reach() == Reach.ANSWERED) {
+      sight.answered(Sensor.AGENT, node);
+    }
+    return view;
   }
 
   @Override
   public ProxyView proxy(NodeName proxy, Duration limit) {
-    return of(proxies, proxy).view(limit);
+    ProxyView view = of(proxies, proxy).view(limit);
+    if (view.lines().stream()
+        .anyMatch(line -> List.of(Event.PRIMARY, Event.REPLICAS).contains(line.backend()))) {
+      sight.answered(Sensor.PROXY, proxy);
+    }
+    return view;
   }
 
   @Override
   public Reach storeWrite(NodeName member, Duration limit) {
     String value = Long.toString(storeWrites.incrementAndGet());
-    return store.putThrough(member, "/ordeal/probe/" + member, value, limit);
+    Reach reach = store.putThrough(member, "/ordeal/probe/" + member, value, limit);
+    if (reach == Reach.ANSWERED) {
+      sight.answered(Sensor.STORE, member);
+    }
+    return reach;
+  }
+
+  /**
+   * Tries the sensors that have not seen their targets yet, and fixes the source of the leader. The
+   * cluster must be healthy.
+   */
+  public void chooseSensors() {
+    List<Runnable> attempts = new ArrayList<>(List.of(() -> leaders.fixSource(FIRST_LIMIT)));
+    unseen(Sensor.AGENT, plan.nodes())
+        .forEach(node -> attempts.add(() -> agent(node, FIRST_LIMIT)));
+    unseen(Sensor.STORE, plan.store().members())
+        .forEach(member -> attempts.add(() -> storeWrite(member, FIRST_LIMIT)));
+    Parallel.forEach(attempts, Runnable::run);
+  }
+
+  private Stream<NodeName> unseen(Sensor sensor, List<NodeName> targets) {
+    return targets.stream().filter(target -> !canSee(sensor, target));
+  }
+
+  @Override
+  public boolean canSee(Sensor sensor, NodeName target) {
+    return sight.canSee(sensor, target);
+  }
+
+  @Override
+  public LeaderSource leaderSource() {
+    return leaders.source();
+  }
+
+  /** What the sensors cannot see, and what is therefore unknown. */
+  public List<String> notes() {
+    return sight.notes(leaders.source());
   }
 
   @Override
@@ -110,47 +162,57 @@ public final class ContainerProbes implements Probes, AutoCloseable {
   @Override
   public synchronized Mailbox<LeaderKey> watchLeaderKey() {
     Mailbox<LeaderKey> changes = world.mailbox();
-    watchEnds.add(
-        storeIsReadable
-            ? store.watch(
-                keys.orElseThrow().leader(),
-                key ->
-                    changes.put(new LeaderKey(key.value().map(names::nodeOrName), key.revision())))
-            : reportedLeader.watch(changes));
+    watchEnds.add(leaders.watch(changes));
     return changes;
   }
 
   @Override
   public ClusterView cluster(Duration limit) {
     Duration share = limit.dividedBy(3);
-    Optional<StoreProbes.Entry> key = read("leader", share);
-    Optional<NodeName> leader =
-        storeIsReadable
-            ? key.flatMap(StoreProbes.Entry::value).map(names::nodeOrName)
-            : reportedLeader.find(share);
-    Optional<List<NodeName>> synchronous =
-        read("sync", share).flatMap(sync -> SyncKey.standbys(sync.value()));
+    ReportedLeader.Result found = leaders.find(share);
+    Optional<NodeName> leader = found.leader();
+    Optional<List<NodeName>> synchronous = synchronousStandbys(leader, share);
     Optional<ReplicationTree> tree =
         leader.filter(servers::containsKey).flatMap(node -> replication(node, share));
     leader.ifPresent(node -> proxies.values().forEach(proxy -> proxy.learn(node, share)));
     return new ClusterView(
         leader,
-        synchronous.orElse(List.of()).stream().map(name -> names.nodeOrName(name.value())).toList(),
+        synchronous.orElse(List.of()),
         tree.isPresent(),
         tree.map(ReplicationTree::streaming).orElse(List.of()),
         new ClusterView.Unknown(
-            storeIsReadable && key.isEmpty(),
-            storeIsReadable && synchronous.isEmpty(),
-            tree.map(ReplicationTree::silent).orElse(List.of())));
+            !found.known(),
+            synchronous.isEmpty(),
+            tree.map(ReplicationTree::silent).orElse(found.silent())));
   }
 
-  /** One of the agents' keys; empty if it cannot be read. */
-  private Optional<StoreProbes.Entry> read(String name, Duration limit) {
-    Optional<StoreProbes.Entry> entry = keys.flatMap(all -> store.get(all.prefix() + name, limit));
-    if (entry.isPresent()) {
-      storeIsReadable = true;
+  /**
+   * Those in the store, which the agents may promote; otherwise those of the leader's server. A
+   * copy may also set {@code synchronous_standby_names} itself.
+   */
+  private Optional<List<NodeName>> synchronousStandbys(Optional<NodeName> leader, Duration limit) {
+    if (leaders.source() == LeaderSource.STORE) {
+      Optional<StoreProbes.Entry> key =
+          keys.flatMap(all -> store.get(all.prefix() + "sync", limit));
+      if (plan.compose().isEmpty() || key.filter(sync -> sync.value().isEmpty()).isEmpty()) {
+        return key.flatMap(sync -> SyncKey.standbys(sync.value()))
+            .map(all -> all.stream().map(name -> names.nodeOrName(name.value())).toList());
+      }
     }
-    return entry;
+    return leader
+        .map(servers::get)
+        .flatMap(server -> server.synchronousStandbys(limit))
+        .map(all -> all.stream().map(this::nodeOf).flatMap(Optional::stream).toList());
+  }
+
+  /** Links keep the source address of a connection, unless it passes a proxy. */
+  private Optional<NodeName> nodeOf(ServerProbe.Standby standby) {
+    return standby
+        .address()
+        .flatMap(addresses::memberAt)
+        .map(NodeName::new)
+        .filter(servers::containsKey)
+        .or(() -> names.node(standby.applicationName()));
   }
 
   private Optional<ReplicationTree> replication(NodeName leader, Duration limit) {
@@ -190,6 +252,7 @@ public final class ContainerProbes implements Probes, AutoCloseable {
   public synchronized void endWatches() {
     watchEnds.forEach(Runnable::run);
     watchEnds.clear();
+    leaders.reset();
   }
 
   @Override

@@ -5,9 +5,11 @@ import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.List;
 
 /** A way to find out where one proxy routes its clients. */
 interface ProxyProbe {
@@ -24,7 +26,7 @@ interface ProxyProbe {
     }
     return HttpService.of(plan, addresses, proxy, ServicePorts.PROXY_STATISTICS)
         .<ProxyProbe>map(page -> new StatisticsPage(page, plan, names))
-        .orElseGet(() -> new LandingProbe(world, addresses, plan, proxy, login));
+        .orElse(_ -> new ProxyView(Reach.FAILED, List.of()));
   }
 
   ProxyView view(Duration limit);

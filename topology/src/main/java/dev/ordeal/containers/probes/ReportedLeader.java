@@ -1,60 +1,126 @@
 package dev.ordeal.containers.probes;
 
 import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Probes.LeaderKey;
-import dev.ordeal.environment.ServicePorts;
-import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.Probes.AgentView;
+import dev.ordeal.environment.Probes.ServerView;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
-import dev.ordeal.world.Mailbox;
-import dev.ordeal.world.TaskGroup;
-import dev.ordeal.world.World;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the leader without the store: the node whose agent reports to be the primary or, if no node
- * has a REST API, the primary on the highest timeline.
+ * Finds the leader without the store, from the reports of agents or servers. A node that does not
+ * answer may still be the leader, so its silence alone changes nothing.
  */
-record ReportedLeader(World world, EnvironmentPlan plan, Probes probes) {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-  private static final Duration POLL_LIMIT = Duration.ofMillis(300);
+final class ReportedLeader {
+  private Optional<Claim> last = Optional.empty();
 
-  Optional<NodeName> find(Duration limit) {
-    List<NodeName> nodes = plan.nodes();
-    if (nodes.stream().anyMatch(node -> ServicePorts.isServed(plan, node, ServicePorts.REST))) {
-      var agents = ContainerProbes.inParallel(nodes, node -> probes.agent(node, limit));
-      return nodes.stream()
-          .filter(node ->
-              agents.apply(node).primaryStatus().equals(Optional.of(HttpURLConnection.HTTP_OK)))
-          .findFirst();
+  /** A node reports to be the leader. */
+  record Claim(NodeName node, Optional<Integer> timeline) {}
+
+  /**
+   * The result of asking all nodes.
+   *
+   * @param silent the nodes that did not answer
+   * @param byAgents whether agents were asked, which know the leader key; a server does not know
+   *     that it was replaced
+   */
+  record Reports(List<Claim> claims, List<NodeName> silent, boolean byAgents) {
+    static Reports ofAgents(Probes probes, List<NodeName> nodes, Duration limit) {
+      var views = ContainerProbes.inParallel(nodes, node -> probes.agent(node, limit));
+      var reports = new Reports(new ArrayList<>(), new ArrayList<>(), true);
+      for (NodeName node : nodes) {
+        AgentView view = views.apply(node);
+        reports.add(
+            node,
+            view.primaryStatus().map(status -> status == HttpURLConnection.HTTP_OK),
+            view.timeline());
+      }
+      return reports;
     }
-    var servers = ContainerProbes.inParallel(nodes, node -> probes.server(node, limit));
-    return nodes.stream()
-        .filter(node -> servers.apply(node).role().equals(Optional.of(Role.PRIMARY)))
-        .max(Comparator.comparing(node -> servers.apply(node).timeline().orElse(0)));
+
+    static Reports ofServers(Probes probes, List<NodeName> nodes, Duration limit) {
+      var views = ContainerProbes.inParallel(nodes, node -> probes.server(node, limit));
+      var reports = new Reports(new ArrayList<>(), new ArrayList<>(), false);
+      for (NodeName node : nodes) {
+        ServerView view = views.apply(node);
+        reports.add(node, view.role().map(Role.PRIMARY::equals), view.timeline());
+      }
+      return reports;
+    }
+
+    private void add(NodeName node, Optional<Boolean> leads, Optional<Integer> timeline) {
+      if (leads.isEmpty()) {
+        silent.add(node);
+      } else if (leads.get()) {
+        claims.add(new Claim(node, timeline));
+      }
+    }
   }
 
   /**
-   * Polls for the leader and reports it as if the leader key had changed.
+   * What reports show.
    *
-   * @return ends the polling
+   * @param leader empty if there is none, or if it is not known
+   * @param silent if the leader is not known for lack of answers, the nodes that gave none
    */
-  Runnable watch(Mailbox<LeaderKey> changes) {
-    TaskGroup group = world.group("leader by role");
-    group.spawn(
-        "poll",
-        () -> {
-          var leader = new PolledLeader();
-          while (true) {
-            // One late answer does not mean that there is no leader.
-            leader.seen(find(POLL_LIMIT).or(() -> find(POLL_LIMIT))).forEach(changes::put);
-            world.sleep(POLL_INTERVAL);
-          }
-        });
-    return group::kill;
+  record Result(Optional<NodeName> leader, boolean known, List<NodeName> silent) {
+    static Result of(Optional<NodeName> leader) {
+      return new Result(leader, true, List.of());
+    }
+
+    static Result unknown(List<NodeName> silent) {
+      return new Result(Optional.empty(), false, List.copyOf(silent));
+    }
+  }
+
+  /** Evaluates the latest reports. */
+  synchronized Result next(Reports reports) {
+    Optional<Claim> silentLeader = last.filter(claim -> reports.silent().contains(claim.node()));
+    if (reports.claims().isEmpty()) {
+      if (silentLeader.isPresent() || (last.isEmpty() && !reports.silent().isEmpty())) {
+        return Result.unknown(reports.silent());
+      }
+      return Result.of(Optional.empty());
+    }
+    Optional<Claim> newest = newest(reports.claims());
+    if (newest.isEmpty()) {
+      return Result.unknown(List.of());
+    }
+    if (!reports.byAgents() && silentLeader.filter(old -> isNewer(old, newest.get())).isPresent()) {
+      return Result.unknown(reports.silent());
+    }
+    last = newest;
+    return Result.of(newest.map(Claim::node));
+  }
+
+  /** Forgets the last leader, whose cluster was replaced. */
+  synchronized void reset() {
+    last = Optional.empty();
+  }
+
+  /** The claim on the highest timeline; of equal ones, that of the last leader. */
+  private Optional<Claim> newest(List<Claim> claims) {
+    if (claims.size() == 1) {
+      return Optional.of(claims.getFirst());
+    }
+    if (claims.stream().anyMatch(claim -> claim.timeline().isEmpty())) {
+      return Optional.empty();
+    }
+    Optional<NodeName> before = last.map(Claim::node);
+    return claims.stream()
+        .max(
+            Comparator.<Claim, Integer>comparing(claim -> claim.timeline().orElseThrow())
+                .thenComparing(claim -> before.equals(Optional.of(claim.node()))));
+  }
+
+  private static boolean isNewer(Claim one, Claim other) {
+    return one.timeline()
+        .flatMap(first -> other.timeline().map(second -> first > second))
+        .orElse(false);
   }
 }

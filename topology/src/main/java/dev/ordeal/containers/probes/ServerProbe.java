@@ -25,18 +25,30 @@ import java.util.concurrent.TimeoutException;
 
 /** Queries one server, bypassing the links. */
 final class ServerProbe implements AutoCloseable {
+  /** Without the role {@code pg_read_all_stats}, a WAL receiver shows only its process ID. */
+  private static final String TIMELINE =
+      "case when not exists (select from pg_stat_wal_receiver where status is null) then "
+          + Sql.TIMELINE
+          + " end";
+
+  /** A standby that delays replay on purpose is up to date when it has received the WAL. */
+  private static final String POSITION =
+      "case when not pg_is_in_recovery() then pg_current_wal_lsn()"
+          + " when current_setting('recovery_min_apply_delay', true) <> '0'"
+          + " then greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())"
+          + " else pg_last_wal_replay_lsn() end";
+
   /**
    * Counts WAL that was written, not only what was flushed: a WAL receiver flushes only when more
    * arrives, which takes up to 15 s in an idle cluster.
    */
-  private static final String VIEW =
-      "select pg_is_in_recovery(), "
-          + Sql.TIMELINE
-          + ", case when pg_is_in_recovery() then pg_last_wal_replay_lsn()"
-          + " else pg_current_wal_lsn() end,"
-          + " exists (select from pg_stat_wal_receiver where status = 'streaming'"
-          + " and coalesce(greatest(written_lsn, pg_last_wal_receive_lsn())"
-          + " >= pg_last_wal_replay_lsn(), true))";
+  private static final String VIEW = viewQuery("written_lsn");
+
+  private static final int FIRST_VERSION_WITH_WRITTEN_LSN = 13;
+  private static final String OLDER_VIEW = viewQuery("received_lsn");
+
+  private static final String SENDERS =
+      "select application_name, host(client_addr), sync_state from pg_stat_replication order by 1";
 
   /** Null from a server in recovery: an attempt to write there would log an error each time. */
   private static final String COMMIT =
@@ -55,6 +67,17 @@ final class ServerProbe implements AutoCloseable {
     this.queries = new KeptConnection(endpoint, login);
   }
 
+  private static String viewQuery(String received) {
+    return "select pg_is_in_recovery(), "
+        + TIMELINE
+        + ", "
+        + POSITION
+        + ", exists (select from pg_stat_wal_receiver"
+        + " where coalesce(status, 'streaming') = 'streaming' and coalesce(greatest("
+        + received
+        + ", pg_last_wal_receive_lsn()) >= pg_last_wal_replay_lsn(), true))";
+  }
+
   ServerView view(Duration limit) {
     try {
       return views.executeWithRetry(limit, ServerProbe::readView);
@@ -68,14 +91,16 @@ final class ServerProbe implements AutoCloseable {
   }
 
   private static ServerView readView(Connection connection) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(VIEW);
+    boolean isOlder =
+        connection.getMetaData().getDatabaseMajorVersion() < FIRST_VERSION_WITH_WRITTEN_LSN;
+    try (PreparedStatement statement = connection.prepareStatement(isOlder ? OLDER_VIEW : VIEW);
         ResultSet row = statement.executeQuery()) {
       row.next();
       String lsn = row.getString(3);
       return new ServerView(
           Reach.ANSWERED,
           Optional.of(row.getBoolean(1) ? Role.REPLICA : Role.PRIMARY),
-          Optional.of(row.getInt(2)),
+          Optional.ofNullable(row.getObject(2, Integer.class)),
           Optional.ofNullable(lsn).map(Lsn::parse),
           row.getBoolean(4));
     }
@@ -121,6 +146,43 @@ final class ServerProbe implements AutoCloseable {
    */
   Optional<List<String>> streaming(Duration limit) {
     return column(String.class, limit, STREAMING);
+  }
+
+  /**
+   * A standby as its upstream server knows it.
+   *
+   * @param address empty for a connection through a Unix socket
+   */
+  record Standby(String applicationName, Optional<String> address) {}
+
+  /**
+   * The standbys for which commits wait, or may wait in a quorum; empty when the server does not
+   * answer, or hides that from a user without privileges.
+   */
+  Optional<List<Standby>> synchronousStandbys(Duration limit) {
+    try {
+      return queries.executeWithRetry(limit, ServerProbe::readSynchronous);
+    } catch (SQLException | TimeoutException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<List<Standby>> readSynchronous(Connection connection)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(SENDERS);
+        ResultSet rows = statement.executeQuery()) {
+      List<Standby> standbys = new ArrayList<>();
+      while (rows.next()) {
+        String state = rows.getString(3);
+        if (state == null) {
+          return Optional.empty();
+        }
+        if (state.equals("sync") || state.equals("quorum")) {
+          standbys.add(new Standby(rows.getString(1), Optional.ofNullable(rows.getString(2))));
+        }
+      }
+      return Optional.of(standbys);
+    }
   }
 
   Optional<Rows> rows(String writer, Duration limit) {

@@ -18,15 +18,19 @@ import dev.ordeal.containers.sessions.JdbcSessions;
 import dev.ordeal.containers.sessions.WorkloadTables;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.Access;
+import dev.ordeal.environment.Baseline;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.ObservedStart;
 import dev.ordeal.environment.Operations;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.SteadyStart;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
@@ -42,6 +46,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +75,8 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private volatile Instant preparedAt = Instant.EPOCH;
 
   private volatile boolean abandoned;
+  private volatile Optional<ObservedStart.Result> firstState = Optional.empty();
+  private volatile List<String> latestNotes = List.of();
 
   private record Running<C>(C containers, Links links, StoreProbes store) {}
 
@@ -100,6 +107,11 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   /** Spawns tasks that run from the start of the members until they are steady. */
   protected void assistStart(TaskGroup tasks) {}
 
+  /** How long the health checks of a user's proxies take to follow a change. */
+  protected Duration routeCheckTime() {
+    return ObservedStart.routeCheckTime(plan);
+  }
+
   /** Called once, after the first start of the members. */
   protected abstract Logins readLogins();
 
@@ -127,7 +139,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   @Override
   public void start() {
     creating.lock();
-    try {
+    try (var _ = Waiting.begin("the environment to start")) {
       if (running != null) {
         throw new IllegalStateException("an environment can be started only once");
       }
@@ -146,17 +158,21 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   }
 
   private void startAll() {
+    Waiting.during("the links to start", this::startLinks);
+    Waiting.during("the containers to be created", this::createMembers);
+    Wait wait = within(startLimit);
+    Waiting.during("the members to start", () -> startMembers(wait, false));
+    clients = createClients();
+    awaitStart(wait);
+  }
+
+  private void startLinks() {
     startInfrastructure();
     within(startLimit)
         .until(
             () -> toxiproxyLinks().api().answers(CALL_LIMIT),
             "timed out waiting for Toxiproxy to start; see its log");
     toxiproxyLinks().open(LINK_LIMIT);
-    createMembers();
-    Wait wait = within(startLimit);
-    startMembers(wait, false);
-    clients = createClients();
-    awaitStart(wait);
   }
 
   private EnvironmentClients createClients() {
@@ -208,7 +224,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   @Override
   public final void recycle() {
     creating.lock();
-    try {
+    try (var _ = Waiting.begin("a new cluster for the next trial")) {
       Wait wait = within(startLimit);
       endTrial();
       clearMembers();
@@ -225,8 +241,10 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   /** Keeps the members running. */
   @Override
   public void prepareNextTrial() {
-    endTrial();
-    awaitSteady(startLimit);
+    try (var _ = Waiting.begin("the cluster to be ready for the next trial")) {
+      endTrial();
+      awaitSteady(startLimit);
+    }
   }
 
   private void endTrial() {
@@ -255,9 +273,31 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   }
 
   private void awaitSteady(Wait wait) {
-    new SteadyStart(plan, world, probes(), this::createTables, false).await(wait);
+    if (ObservedStart.isNeeded(plan)) {
+      var servers = new DirectServers(plan, containers().addresses(), clients());
+      ObservedStart.Result result =
+          new ObservedStart(this, world, servers, routeCheckTime(), baseline()).await(wait);
+      firstState = firstState.or(() -> Optional.of(result));
+      latestNotes = result.notes();
+    } else {
+      new SteadyStart(plan, world, probes(), this::createTables, false).await(wait);
+    }
     // Query the names now, since an agent may be down when its name is needed.
     plan.nodes().forEach(clients().names()::of);
+  }
+
+  @Override
+  public final Optional<Baseline> baseline() {
+    return firstState.map(ObservedStart.Result::state);
+  }
+
+  @Override
+  public final List<String> notes() {
+    List<String> first = firstState.map(ObservedStart.Result::notes).orElse(List.of());
+    return Stream.of(clients().probes().notes(), first, latestNotes)
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
   }
 
   private Lsn createTables(Duration limit) {
@@ -283,7 +323,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     try {
       start.run();
     } catch (EnvironmentFailed e) {
-      throw abandoned ? e : containers().explained(e);
+      throw abandoned || e instanceof UnsupportedProject ? e : containers().explained(e);
     }
   }
 
@@ -331,12 +371,16 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     } catch (IOException e) {
       throw new EnvironmentFailed("could not create folder " + folder + ": " + e, e);
     }
-    writeLogs(folder, since);
+    Waiting.during("the logs to be saved", () -> writeLogs(folder, since));
   }
 
   @Override
   public final void close() {
     abandoned = true;
+    Waiting.during("the environment to be removed", this::remove);
+  }
+
+  private void remove() {
     boolean locked = awaitCreating();
     try {
       EnvironmentClients open = clients;

@@ -35,6 +35,10 @@ public final class WorkloadTables {
               .formatted(Sql.WRITTEN_TIMELINE)
           + "truncate append, register, probe;";
 
+  /** Clients may log in as another user, whom a connection pooler may replace again. */
+  private static final String GRANTS =
+      "grant usage on schema SCHEMA to public; grant all on all tables in schema SCHEMA to public";
+
   /** The driver's property for the schema in which the tables are. */
   public static final String SCHEMA = "currentSchema";
 
@@ -52,13 +56,26 @@ public final class WorkloadTables {
       connection.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
       String schema = login.properties().get(SCHEMA);
       if (schema != null) {
-        statement.execute("create schema if not exists " + schema);
+        createSchema(statement, schema);
       }
       statement.execute(DEFINITIONS);
+      if (schema != null) {
+        statement.execute(GRANTS.replace("SCHEMA", schema));
+      }
       try (ResultSet row = statement.executeQuery("select pg_current_wal_insert_lsn()")) {
         row.next();
         return Lsn.parse(row.getString(1));
       }
     }
+  }
+
+  /** {@code if not exists} would need the right to create it even if it exists. */
+  private static void createSchema(Statement statement, String schema) throws SQLException {
+    try (ResultSet row = statement.executeQuery("select current_schema()")) {
+      if (row.next() && schema.equals(row.getString(1))) {
+        return;
+      }
+    }
+    statement.execute("create schema " + schema);
   }
 }

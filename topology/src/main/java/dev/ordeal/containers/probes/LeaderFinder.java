@@ -1,0 +1,127 @@
+package dev.ordeal.containers.probes;
+
+import dev.ordeal.containers.configuration.AgentKeys;
+import dev.ordeal.containers.probes.ReportedLeader.Reports;
+import dev.ordeal.containers.probes.ReportedLeader.Result;
+import dev.ordeal.environment.Probes;
+import dev.ordeal.environment.Probes.LeaderKey;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.LeaderSource;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.Mailbox;
+import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the leader through the best source that has ever named one. The store of a copy may require
+ * a login or TLS, or answer without any key because the agents use another of its APIs.
+ */
+final class LeaderFinder {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration POLL_LIMIT = Duration.ofMillis(500);
+
+  private final World world;
+  private final List<NodeName> nodes;
+  private final List<NodeName> withAgents;
+  private final Probes probes;
+  private final StoreProbes store;
+  private final Optional<AgentKeys> keys;
+  private final AgentNames names;
+  private final ReportedLeader reported = new ReportedLeader();
+  private volatile LeaderSource source;
+  private volatile boolean fixed;
+
+  LeaderFinder(
+      World world,
+      EnvironmentPlan plan,
+      Probes probes,
+      StoreProbes store,
+      Optional<AgentKeys> keys,
+      AgentNames names) {
+    this.world = world;
+    this.nodes = plan.nodes();
+    this.withAgents =
+        nodes.stream()
+            .filter(node -> ServicePorts.isServed(plan, node, ServicePorts.REST))
+            .toList();
+    this.probes = probes;
+    this.store = store;
+    this.keys = keys;
+    this.names = names;
+    this.source = plan.compose().isEmpty() ? LeaderSource.STORE : LeaderSource.SERVERS;
+  }
+
+  LeaderSource source() {
+    return source;
+  }
+
+  /** Tries the better sources a last time. The cluster must have a leader. */
+  void fixSource(Duration limit) {
+    improveSource(limit);
+    fixed = true;
+  }
+
+  private void improveSource(Duration limit) {
+    if (fixed || source == LeaderSource.STORE) {
+      return;
+    }
+    if (key(limit).flatMap(StoreProbes.Entry::value).flatMap(names::node).isPresent()) {
+      source = LeaderSource.STORE;
+    } else if (source == LeaderSource.SERVERS
+        && !Reports.ofAgents(probes, withAgents, limit).claims().isEmpty()) {
+      source = LeaderSource.AGENTS;
+    }
+  }
+
+  Result find(Duration limit) {
+    improveSource(limit);
+    return switch (source) {
+      case STORE ->
+          key(limit)
+              .map(key -> Result.of(key.value().map(names::nodeOrName)))
+              .orElse(Result.unknown(List.of()));
+      case AGENTS -> reported.next(Reports.ofAgents(probes, withAgents, limit));
+      case SERVERS -> reported.next(Reports.ofServers(probes, nodes, limit));
+    };
+  }
+
+  private Optional<StoreProbes.Entry> key(Duration limit) {
+    return keys.flatMap(all -> store.get(all.leader(), limit));
+  }
+
+  /**
+   * Reports the leader and its changes; a polled leader as if the key had changed.
+   *
+   * @return ends the watch
+   */
+  Runnable watch(Mailbox<LeaderKey> changes) {
+    if (source == LeaderSource.STORE) {
+      return store.watch(
+          keys.orElseThrow().leader(),
+          key -> changes.put(new LeaderKey(key.value().map(names::nodeOrName), key.revision())));
+    }
+    TaskGroup group = world.group("reported leader");
+    group.spawn(
+        "poll",
+        () -> {
+          var leader = new PolledLeader();
+          while (true) {
+            Result result = find(POLL_LIMIT);
+            if (result.known()) {
+              leader.seen(result.leader()).forEach(changes::put);
+            }
+            world.sleep(POLL_INTERVAL);
+          }
+        });
+    return group::kill;
+  }
+
+  /** Forgets the leader of a cluster that is about to be replaced. */
+  void reset() {
+    reported.reset();
+  }
+}
