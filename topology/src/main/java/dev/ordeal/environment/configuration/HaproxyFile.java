@@ -2,26 +2,27 @@ package dev.ordeal.environment.configuration;
 
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The sections of a {@code haproxy.cfg} with their lines, and the {@code defaults} that each
- * inherits.
+ * The sections of a {@code haproxy.cfg} as HAProxy reads them: variables are expanded, only the
+ * conditional blocks in force remain, and each proxy knows the {@code defaults} that it inherits.
  */
 public final class HaproxyFile {
-  private static final Set<String> KINDS =
+  private static final Set<String> PROXIES = Set.of("defaults", "listen", "frontend", "backend");
+  private static final Set<String> OTHER_KINDS =
       Set.of(
           "global",
-          "defaults",
-          "listen",
-          "frontend",
-          "backend",
           "peers",
           "resolvers",
           "userlist",
@@ -36,11 +37,38 @@ public final class HaproxyFile {
           "crt-store",
           "traces",
           "acme");
-
-  private HaproxyFile() {}
+  private static final Pattern TIME = Pattern.compile("(\\d{1,12})(us|ms|s|m|h|d)?");
 
   /** A word of a line, without quotes and escapes. */
-  public record Word(Position position, String text) {}
+  public record Word(Position position, String text) {
+    /** The word as a time: milliseconds, unless it has a unit. */
+    public Optional<Duration> duration() {
+      Matcher parts = TIME.matcher(text);
+      if (!parts.matches()) {
+        return Optional.empty();
+      }
+      long number = Long.parseLong(parts.group(1));
+      return Optional.of(
+          switch (parts.group(2) == null ? "ms" : parts.group(2)) {
+            case "us" -> Duration.ofMillis(Math.ceilDiv(number, 1000));
+            case "s" -> Duration.ofSeconds(number);
+            case "m" -> Duration.ofMinutes(number);
+            case "h" -> Duration.ofHours(number);
+            case "d" -> Duration.ofDays(number);
+            default -> Duration.ofMillis(number);
+          });
+    }
+
+    /** The word written so that HAProxy reads the same text and expands nothing in it. */
+    public String quoted() {
+      return HaproxyWords.quoted(text);
+    }
+
+    /** The word as a whole number that is not negative. */
+    public Optional<Integer> number() {
+      return text.matches("\\d{1,9}") ? Optional.of(Integer.parseInt(text)) : Optional.empty();
+    }
+  }
 
   /** A line that is not empty. */
   public record Line(List<Word> words) {
@@ -48,13 +76,23 @@ public final class HaproxyFile {
       words = List.copyOf(words);
     }
 
-    Position position() {
+    /** A line that stands for one at {@code position}. */
+    static Line of(Position position, String... words) {
+      return new Line(Stream.of(words).map(text -> new Word(position, text)).toList());
+    }
+
+    public Position position() {
       return words.getFirst().position();
+    }
+
+    /** The word at {@code index}, if the line is long enough. */
+    public Optional<Word> word(int index) {
+      return index < words.size() ? Optional.of(words.get(index)) : Optional.empty();
     }
 
     /** The word at {@code index}; empty if the line is shorter. */
     public String text(int index) {
-      return index < words.size() ? words.get(index).text() : "";
+      return word(index).map(Word::text).orElse("");
     }
 
     /** Whether the line begins with {@code keywords}. */
@@ -68,7 +106,7 @@ public final class HaproxyFile {
     }
 
     /** The word after {@code option}, which is searched from {@code index}. */
-    Optional<Word> after(String option, int index) {
+    public Optional<Word> after(String option, int index) {
       for (int i = index; i + 1 < words.size(); i++) {
         if (text(i).equals(option)) {
           return Optional.of(words.get(i + 1));
@@ -78,7 +116,7 @@ public final class HaproxyFile {
     }
 
     /** Whether the line has {@code option} at {@code index} or later. */
-    boolean has(String option, int index) {
+    public boolean has(String option, int index) {
       return words.stream().skip(index).anyMatch(word -> word.text().equals(option));
     }
   }
@@ -86,125 +124,176 @@ public final class HaproxyFile {
   /**
    * A section.
    *
-   * @param lines those that it inherits, then its own: the last of several wins
+   * @param header the line that begins it
+   * @param own its other lines
+   * @param defaults the section from which it inherits
    */
-  public record Section(Position position, String kind, String name, List<Line> lines) {
+  public record Section(Line header, List<Line> own, Optional<Section> defaults) {
+    public Position position() {
+      return header.position();
+    }
+
+    /** The first word of the header, such as {@code listen}. */
+    public String kind() {
+      return header.text(0);
+    }
+
+    /** Empty for {@code global} and for anonymous {@code defaults}. */
+    public String name() {
+      return header.text(1).equals("from") ? "" : header.text(1);
+    }
+
+    /** The lines that it inherits, then its own: the last of several wins. */
+    public List<Line> lines() {
+      return Stream.concat(defaults.stream().flatMap(each -> each.lines().stream()), own.stream())
+          .toList();
+    }
+
     /** The last line that begins with {@code keywords}. */
     public Optional<Line> last(String... keywords) {
-      return lines.reversed().stream().filter(line -> line.is(keywords)).findFirst();
+      return lines().reversed().stream().filter(line -> line.is(keywords)).findFirst();
     }
 
     /** Whether {@code option NAME} is in force, unless a later {@code no option NAME} ends it. */
-    boolean hasOption(String name) {
-      return lines.reversed().stream()
+    public boolean hasOption(String name) {
+      return lines().reversed().stream()
           .filter(line -> line.is("option", name) || line.is("no", "option", name))
           .findFirst()
           .filter(line -> line.is("option"))
           .isPresent();
     }
 
-    /** The lines that name servers. */
+    /** The value of {@code timeout NAME}. */
+    public Optional<Word> timeout(String name) {
+      return last("timeout", name).flatMap(line -> line.word(2));
+    }
+
+    /** The lines that name servers; {@link HaproxyServer#of} interprets them. */
     public List<Line> servers() {
-      return lines.stream()
-          .filter(line -> line.is("server") || line.is("server-template"))
-          .toList();
+      return own.stream().filter(line -> line.is("server") || line.is("server-template")).toList();
+    }
+
+    /** Whether it is a {@code defaults}, {@code listen}, {@code frontend} or {@code backend}. */
+    public boolean isProxy() {
+      return PROXIES.contains(kind());
+    }
+
+    /** False for lines before the first section, which HAProxy refuses. */
+    boolean isKnown() {
+      return isProxy() || OTHER_KINDS.contains(kind());
     }
   }
 
+  private final Map<String, String> variables;
+  private final Problems problems;
+  private final List<Section> sections = new ArrayList<>();
+
+  private HaproxyFile(Map<String, String> variables, Problems problems) {
+    this.variables = new HashMap<>(variables);
+    this.problems = problems;
+  }
+
   /**
-   * The sections in the order of the file.
+   * The sections in the order of the file, for a process without environment variables.
    *
    * @param file the name of the file in problems
    */
   public static List<Section> read(String file, String text, Problems problems) {
-    List<Section> sections = new ArrayList<>();
-    Map<String, Section> namedDefaults = new HashMap<>();
-    List<Line> defaults = List.of();
+    return read(List.of(file), _ -> Optional.of(text), Map.of(), problems);
+  }
+
+  /**
+   * The sections of several files, as HAProxy reads those of its {@code -f} options.
+   *
+   * @param texts the text of a file; empty if it cannot be read, which is noted as a problem
+   * @param variables the environment of the process; {@code HAPROXY_STARTUP_VERSION} decides
+   *     conditions on the version
+   */
+  public static List<Section> read(
+      List<String> files,
+      Function<String, Optional<String>> texts,
+      Map<String, String> variables,
+      Problems problems) {
+    var reader = new HaproxyFile(variables, problems);
+    for (String file : files) {
+      texts
+          .apply(file)
+          .ifPresentOrElse(
+              text -> reader.add(file, text),
+              () -> problems.add(new Position(file, 1, 1), "could not read the file", ""));
+    }
+    return List.copyOf(reader.sections);
+  }
+
+  private void add(String file, String text) {
+    var conditions = new HaproxyConditions(variables, problems);
     int number = 0;
     for (String written : text.lines().toList()) {
-      number++;
-      List<Word> words = words(file, number, written, problems);
-      if (words.isEmpty()) {
-        continue;
-      }
-      var line = new Line(words);
-      if (KINDS.contains(line.text(0))) {
-        String kind = line.text(0);
-        String name = line.text(1).equals("from") ? "" : line.text(1);
-        List<Line> inherited =
-            line.after("from", 1)
-                .map(Word::text)
-                .map(namedDefaults::get)
-                .map(Section::lines)
-                .orElse(kind.equals("defaults") ? List.of() : defaults);
-        boolean inherits = List.of("defaults", "listen", "frontend", "backend").contains(kind);
-        var section =
-            new Section(
-                line.position(),
-                kind,
-                name,
-                new ArrayList<>(inherits ? inherited : List.<Line>of()));
-        sections.add(section);
-        if (kind.equals("defaults")) {
-          defaults = section.lines();
-          namedDefaults.put(name, section);
+      var start = new Position(file, ++number, 1);
+      List<Word> words = HaproxyWords.split(start, written, name -> value(name, start), problems);
+      if (!words.isEmpty() && !words.getFirst().text().isEmpty()) {
+        var line = new Line(words);
+        if (conditions.admit(line)) {
+          add(line);
         }
-      } else if (!sections.isEmpty()) {
-        sections.getLast().lines().add(line);
       }
     }
-    return sections;
+    conditions.end();
   }
 
-  /** The words of one line: blanks separate them, unless quoted or escaped; {@code #} ends it. */
-  private static List<Word> words(String file, int number, String line, Problems problems) {
-    List<Word> words = new ArrayList<>();
-    var word = new StringBuilder();
-    int start = -1;
-    int quoteStart = 0;
-    char quote = 0;
-    for (int i = 0; i < line.length(); i++) {
-      char letter = line.charAt(i);
-      boolean separates = quote == 0 && Character.isWhitespace(letter);
-      if (quote == 0 && letter == '#') {
-        break;
-      }
-      if (separates) {
-        if (start >= 0) {
-          words.add(new Word(new Position(file, number, start + 1), word.toString()));
-          word.setLength(0);
-          start = -1;
-        }
-        continue;
-      }
-      start = start < 0 ? i : start;
-      if (letter == '\\' && quote != '\'' && i + 1 < line.length()) {
-        word.append(line.charAt(++i));
-      } else if (quote == 0 && (letter == '"' || letter == '\'')) {
-        quote = letter;
-        quoteStart = i;
-      } else if (letter == quote) {
-        quote = 0;
-      } else {
-        word.append(letter);
-      }
-    }
-    if (quote != 0) {
-      problems.add(
-          new Position(file, number, quoteStart + 1),
-          "unterminated quoted string",
-          "add the closing quote");
-    }
-    if (start >= 0) {
-      words.add(new Word(new Position(file, number, start + 1), word.toString()));
-    }
-    return words;
+  private Optional<String> value(String variable, Position line) {
+    return switch (variable) {
+      case ".LINE" -> Optional.of(Integer.toString(line.line()));
+      case ".FILE" -> Optional.of("haproxy.cfg");
+      case ".SECTION" -> sections.reversed().stream().findFirst().map(Section::name);
+      default -> Optional.ofNullable(variables.get(variable));
+    };
   }
 
-  /** The sections that can have servers. */
-  static Stream<Section> withServers(List<Section> sections) {
-    return sections.stream()
-        .filter(section -> section.kind().equals("listen") || section.kind().equals("backend"))
-        .filter(section -> !section.servers().isEmpty());
+  private void add(Line line) {
+    if (PROXIES.contains(line.text(0))) {
+      sections.add(new Section(line, new ArrayList<>(), defaults(line)));
+    } else if (OTHER_KINDS.contains(line.text(0)) || sections.isEmpty()) {
+      sections.add(new Section(line, new ArrayList<>(), Optional.empty()));
+    } else {
+      sections.getLast().own().add(line);
+      if (sections.getLast().kind().equals("global")) {
+        changeVariables(line);
+      }
+    }
+  }
+
+  /** A proxy inherits from the latest {@code defaults}, unless it names one. */
+  private Optional<Section> defaults(Line header) {
+    Stream<Section> earlier =
+        sections.reversed().stream().filter(section -> section.kind().equals("defaults"));
+    Optional<Word> from = header.after("from", 1);
+    if (from.isEmpty()) {
+      return header.is("defaults") ? Optional.empty() : earlier.findFirst();
+    }
+    return earlier
+        .filter(section -> section.name().equals(from.get().text()))
+        .findFirst()
+        .or(() ->
+            problems.none(
+                from.get().position(),
+                "there is no `defaults` section named `" + from.get().text() + "`",
+                "declare it before this line"));
+  }
+
+  private void changeVariables(Line line) {
+    List<String> names = line.words().stream().skip(1).map(Word::text).toList();
+    switch (line.text(0)) {
+      case "setenv" -> variables.put(line.text(1), line.text(2));
+      case "presetenv" -> variables.putIfAbsent(line.text(1), line.text(2));
+      case "unsetenv" -> names.forEach(variables::remove);
+      case "resetenv" -> variables.keySet().retainAll(names);
+      default -> {}
+    }
+  }
+
+  /** The sections that have servers. */
+  public static Stream<Section> withServers(List<Section> sections) {
+    return sections.stream().filter(section -> section.isProxy() && !section.servers().isEmpty());
   }
 }

@@ -27,6 +27,17 @@ public final class LocatedYaml {
    * @param file the name of the file in problems
    */
   public static Optional<LocatedNode> read(String file, String text, Problems problems) {
+    return read(file, text, false, problems);
+  }
+
+  /** The same for a file of a program that takes the last of duplicate keys. */
+  public static Optional<LocatedNode> readWithDuplicateKeys(
+      String file, String text, Problems problems) {
+    return read(file, text, true, problems);
+  }
+
+  private static Optional<LocatedNode> read(
+      String file, String text, boolean allowsDuplicates, Problems problems) {
     Position start = new Position(file, 1, 1);
     if (text.length() > LARGEST_FILE_IN_CHARACTERS) {
       return problems.none(
@@ -41,7 +52,7 @@ public final class LocatedYaml {
         return problems.none(start, "the file is empty", "");
       }
       events.next();
-      Optional<LocatedNode> root = new NodeReader(file, events, problems).read();
+      Optional<LocatedNode> root = new NodeReader(file, events, allowsDuplicates, problems).read();
       events.next();
       if (!events.checkEvent(Event.ID.StreamEnd)) {
         return problems.none(

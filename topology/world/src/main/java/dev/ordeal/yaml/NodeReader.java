@@ -25,14 +25,16 @@ final class NodeReader {
 
   private final String file;
   private final BoundedParser events;
+  private final boolean allowsDuplicates;
   private final Problems problems;
   private final Map<Anchor, LocatedNode> anchors = new HashMap<>();
   private int expandedNodes;
   private boolean complete = true;
 
-  NodeReader(String file, BoundedParser events, Problems problems) {
+  NodeReader(String file, BoundedParser events, boolean allowsDuplicates, Problems problems) {
     this.file = file;
     this.events = events;
+    this.allowsDuplicates = allowsDuplicates;
     this.problems = problems;
   }
 
@@ -93,6 +95,8 @@ final class NodeReader {
             "if this is a template, render it first");
       } else if (word.text().equals("<<") && !word.quoted()) {
         merge(value, merged);
+      } else if (allowsDuplicates) {
+        own.put(word.text(), new LocatedNode.Entry(word, value));
       } else {
         LocatedNode.Entry before = own.putIfAbsent(word.text(), new LocatedNode.Entry(word, value));
         if (before != null) {
