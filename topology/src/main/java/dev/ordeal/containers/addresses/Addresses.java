@@ -4,6 +4,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /** Where the members of an environment and its links listen. */
 public interface Addresses {
@@ -39,4 +40,9 @@ public interface Addresses {
 
   /** The member whose container has {@code address}. */
   Optional<String> memberAt(String address);
+
+  /** Present if the member serves the purpose with TLS. */
+  default Optional<SSLContext> tls(NodeName member, int purpose) {
+    return Optional.empty();
+  }
 }

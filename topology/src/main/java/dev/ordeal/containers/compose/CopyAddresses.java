@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -38,6 +40,7 @@ final class CopyAddresses implements Addresses {
   private final SortedMap<String, String> toxiproxy = new TreeMap<>();
 
   private final Map<Link, Endpoint> links = new LinkedHashMap<>();
+  private final Map<Map.Entry<NodeName, Integer>, SSLContext> tls = new ConcurrentHashMap<>();
 
   /**
    * @param model the project in Compose's normalized form
@@ -160,6 +163,16 @@ final class CopyAddresses implements Addresses {
           name + " has no port for the service that normally uses port " + purpose);
     }
     return new Endpoint(of(name), port);
+  }
+
+  /** Records that a member serves a purpose only with TLS. */
+  void requireTls(NodeName member, int purpose, SSLContext context) {
+    tls.put(Map.entry(member, purpose), context);
+  }
+
+  @Override
+  public Optional<SSLContext> tls(NodeName member, int purpose) {
+    return Optional.ofNullable(tls.get(Map.entry(member, purpose)));
   }
 
   @Override

@@ -166,6 +166,10 @@ final class CopyContainers implements ContainerSet {
     return container(name);
   }
 
+  PasswordMask mask() {
+    return mask;
+  }
+
   SharedProcesses processes(NodeName node) {
     return new SharedProcesses(member(node), container(new NodeName(node + "-processes")));
   }

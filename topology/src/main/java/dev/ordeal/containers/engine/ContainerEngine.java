@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.ExecCreateCmdResponse;
 import com.github.dockerjava.api.command.ExecStartCmd;
+import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
@@ -120,6 +121,15 @@ public final class ContainerEngine {
         .getVolumes()
         .forEach(volume -> found.add(volume.getName()));
     return found;
+  }
+
+  /** Kills and removes a container with its anonymous volumes. Idempotent. */
+  public void remove(String container) {
+    try {
+      client.removeContainerCmd(container).withForce(true).withRemoveVolumes(true).exec();
+    } catch (NotFoundException | ConflictException e) {
+      // Gone, or being removed by the reaper.
+    }
   }
 
   /**

@@ -32,6 +32,13 @@ public record DataVolume(ContainerEngine engine, String name) {
     return create(engine, name, megabytes, "", labels);
   }
 
+  /** An ordinary volume on the engine's disk, without a limit. */
+  public static DataVolume createOnDisk(
+      ContainerEngine engine, String name, Map<String, String> labels) {
+    engine.client().createVolumeCmd().withName(name).withDriver("local").withLabels(labels).exec();
+    return new DataVolume(engine, name);
+  }
+
   private static DataVolume create(
       ContainerEngine engine,
       String name,
@@ -59,6 +66,11 @@ public record DataVolume(ContainerEngine engine, String name) {
         .withLabels(labels)
         .withDriverOpts(Map.of("type", "tmpfs", "device", "tmpfs", "o", options))
         .exec();
+  }
+
+  /** Its path on the engine's machine. */
+  public String folder() {
+    return engine.client().inspectVolumeCmd(name).exec().getMountpoint();
   }
 
   /** Idempotent. */

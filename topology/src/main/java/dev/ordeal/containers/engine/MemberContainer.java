@@ -7,6 +7,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
+import com.github.dockerjava.api.model.RestartPolicy;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.Locale;
@@ -86,6 +87,34 @@ public final class MemberContainer {
   /** Sends SIGKILL to all its processes; does nothing when it is not running. */
   public void kill() {
     network.lock().leave(this::killLocked);
+  }
+
+  /**
+   * As if its first process crashed. The engine takes a kill for the user's wish to stop it, so its
+   * restart policy is applied here.
+   */
+  public void crash() {
+    var before = client().inspectContainerCmd(id()).exec();
+    kill();
+    Integer restarts = before.getRestartCount();
+    RestartPolicy policy = before.getHostConfig().getRestartPolicy();
+    if (policy != null && restartsAfterCrash(policy, restarts == null ? 0 : restarts)) {
+      start();
+    }
+  }
+
+  static boolean restartsAfterCrash(RestartPolicy policy, int restarts) {
+    Integer most = policy.getMaximumRetryCount();
+    return switch (String.valueOf(policy.getName())) {
+      case "always", "unless-stopped" -> true;
+      case "on-failure" -> most == null || most == 0 || restarts < most;
+      default -> false;
+    };
+  }
+
+  /** When it was last started; a restart changes this text. */
+  public String startedAt() {
+    return String.valueOf(client().inspectContainerCmd(id()).exec().getState().getStartedAt());
   }
 
   private void killLocked() {
@@ -186,11 +215,7 @@ public final class MemberContainer {
       return;
     }
     leave();
-    try {
-      client().removeContainerCmd(id()).withForce(true).withRemoveVolumes(true).exec();
-    } catch (NotFoundException | ConflictException e) {
-      // Gone, or being removed by the reaper.
-    }
+    engine.remove(id());
   }
 
   /** Disconnects it from its network. Idempotent. */

@@ -31,19 +31,20 @@ final class Killing {
       case Component.Agent _ -> {
         Processes processes = context.processes(host);
         String pid = processes.agent();
+        InjectedFault.Check gone = goneFromNow(processes, pid);
         processes.signal("KILL", pid);
-        yield InjectedFault.lasting(
-            context.world(), fault, "SIGKILL", () -> gone(processes, pid), processes::startAgent);
+        yield InjectedFault.lasting(context.world(), fault, "SIGKILL", gone, processes::startAgent);
       }
       case Component.Server _ -> {
         Processes processes = context.processes(host);
         String pid = processes.server();
+        InjectedFault.Check gone = goneFromNow(processes, pid);
         processes.signalServer("KILL");
         yield InjectedFault.momentary(
             context.world(),
             fault,
             "SIGKILL to the postmaster and all its children",
-            () -> gone(processes, pid),
+            gone,
             "the agent starts the server");
       }
       case Component.Postmaster _ ->
@@ -52,25 +53,23 @@ final class Killing {
       case Component.Guardian _ -> {
         Processes processes = context.processes(host);
         String pid = processes.guardian();
+        InjectedFault.Check gone = goneFromNow(processes, pid);
         processes.signal("KILL", pid);
         yield InjectedFault.momentary(
-            context.world(),
-            fault,
-            "SIGKILL",
-            () -> gone(processes, pid),
-            "the agent replaces the guardian");
+            context.world(), fault, "SIGKILL", gone, "the agent replaces the guardian");
       }
       case Component.Backend _ -> {
         Processes processes = context.processes(host);
         String pid =
             SuperuserSession.query(context, host, CLIENT_BACKEND)
                 .orElseThrow(() -> new NoFaultTarget("no client backend runs on " + host));
+        InjectedFault.Check gone = goneFromNow(processes, pid);
         processes.signal("KILL", pid);
         yield InjectedFault.momentary(
             context.world(),
             fault,
             "SIGKILL to a client backend",
-            () -> gone(processes, pid),
+            gone,
             "the server recovers from the crash");
       }
     };
@@ -86,6 +85,15 @@ final class Killing {
   static Optional<String> exited(MemberContainer container) {
     return effectIf(
         container.status().equals("exited"), "the container of " + container.name() + " has ended");
+  }
+
+  /** A container that is restarted numbers its processes from 1 again. */
+  private static InjectedFault.Check goneFromNow(Processes processes, String pid) {
+    String startedAt = processes.node().startedAt();
+    return () ->
+        processes.node().startedAt().equals(startedAt)
+            ? gone(processes, pid)
+            : Optional.of("the container of " + processes.node().name() + " was restarted");
   }
 
   static Optional<String> gone(Processes processes, String pid) {
