@@ -1,0 +1,111 @@
+package dev.ordeal.containers.inspection;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.exception.NotModifiedException;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.ExecAnswer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A container that shares the processes and the network of a service and runs {@code inspect.pl}.
+ * It ends with the service's container, and is started again when it is needed.
+ */
+final class InspectionHelper {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final String SCRIPT = script();
+
+  private final ContainerEngine engine;
+  private final String id;
+
+  /**
+   * Creates it.
+   *
+   * @param container the service's
+   * @param image has Perl, as every image of Debian
+   */
+  InspectionHelper(
+      ContainerEngine engine, String container, String image, Map<String, String> labels) {
+    this.engine = engine;
+    HostConfig host =
+        HostConfig.newHostConfig()
+            .withPidMode("container:" + container)
+            .withNetworkMode("container:" + container)
+            // To read the environments, files and sockets of other users' processes.
+            .withCapAdd(Capability.SYS_PTRACE, Capability.SYS_CHROOT)
+            .withSecurityOpts(List.of("label=disable"));
+    this.id =
+        client()
+            .createContainerCmd(image)
+            .withEntrypoint("sleep", "infinity")
+            .withLabels(labels)
+            .withHostConfig(host)
+            .exec()
+            .getId();
+  }
+
+  private static String script() {
+    try (InputStream in = InspectionHelper.class.getResourceAsStream("inspect.pl")) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * @throws DockerException if the service's container does not run
+   */
+  ExecAnswer run(List<String> arguments) {
+    String[] command = command(arguments);
+    try {
+      return engine.exec(id, "root", LIMIT, command);
+    } catch (ConflictException notRunning) {
+      start();
+      return engine.exec(id, "root", LIMIT, command);
+    }
+  }
+
+  /** As {@link #run}, but does not wait for the end. */
+  void runDetached(List<String> arguments) {
+    start();
+    engine.execDetached(id, "root", command(arguments));
+  }
+
+  private static String[] command(List<String> arguments) {
+    List<String> words = new ArrayList<>(List.of("perl", "-e", SCRIPT, "--"));
+    words.addAll(arguments);
+    return words.toArray(String[]::new);
+  }
+
+  private void start() {
+    try {
+      client().startContainerCmd(id).exec();
+    } catch (NotModifiedException e) {
+      // Another thread has started it.
+    }
+  }
+
+  void remove() {
+    try {
+      client().removeContainerCmd(id).withForce(true).exec();
+    } catch (NotFoundException | ConflictException e) {
+      // Removed with the copy.
+    }
+  }
+
+  private DockerClient client() {
+    return engine.client();
+  }
+}
