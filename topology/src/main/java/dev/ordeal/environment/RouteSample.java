@@ -55,7 +55,9 @@ record RouteSample(
       for (int i = 0; i < nodes && failure.isEmpty() && readFailure.isEmpty(); i++) {
         try {
           open.add(sessions.open(new Entry.Replicas(), LIMIT));
-          Optional.of(open.getLast().readLatest(WRITER, LIMIT).node())
+          open.getLast().readLatest(WRITER, LIMIT);
+          open.getLast()
+              .servedBy()
               .filter(NodeName::isValid)
               .ifPresent(node -> readers.add(new NodeName(node)));
         } catch (SessionFailure e) {

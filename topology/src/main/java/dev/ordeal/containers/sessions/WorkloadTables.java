@@ -33,6 +33,7 @@ public final class WorkloadTables {
         end $$;
       """
               .formatted(Sql.WRITTEN_TIMELINE)
+          + Sql.SERVER_VIEW
           + "truncate append, register, probe;";
 
   /** Clients may log in as another user, whom a connection pooler may replace again. */
