@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.TimelineClaim;
@@ -89,7 +90,11 @@ final class ActionExecutor {
       case Action.TakeLeaderKey() -> took(seen, takes(seen, decision.promotes()));
       case Action.MoveLeaderKey() -> took(seen, dcs.moveLeaderKey(me, lease(seen)));
       case Action.ReleaseLeaderKey() -> {
-        work.releaseKey(me);
+        if (seen.server().isDown() && agentState.role.current() == MemberRole.PRIMARY) {
+          work.giveUp(me, seen.settings().paused());
+        } else {
+          work.releaseKey(me);
+        }
         yield wake(true);
       }
       case Action.CreateInitialize(String value) -> wake(dcs.createInitialize(me, value));

@@ -58,6 +58,18 @@ final class ServerJobs {
     parts.log().info("Leader key released");
   }
 
+  /** Releases the key of a primary whose server is down. Maintenance mode runs no callback. */
+  void giveUp(String me, boolean paused) {
+    listener.demoted().run();
+    try {
+      releaseKey(me);
+    } finally {
+      if (!paused) {
+        parts.postgres().callback("on_role_change", MemberRole.DEMOTED);
+      }
+    }
+  }
+
   void copy(Member source, Optional<Upstream> upstream, boolean baseBackup) {
     agentState.lastComparison = Optional.empty();
     stopReplica();

@@ -41,7 +41,7 @@ final class CrashedPrimaryTest {
   }
 
   @Test
-  void the_demotion_callback_runs_when_the_key_is_released() {
+  void the_role_changes_before_the_key_is_released_and_the_callback_runs_afterwards() {
     List<String> done = new ArrayList<>();
     SimulatedWorld.run(
         1,
@@ -49,6 +49,7 @@ final class CrashedPrimaryTest {
         world -> {
           AtomicReference<StoreView> store = new AtomicReference<>(ledBy("node1"));
           AtomicReference<Server> server = new AtomicReference<>(PRIMARY);
+          AtomicReference<Agent> agent = new AtomicReference<>();
           Dcs dcs =
               Ports.port(
                   Dcs.class,
@@ -59,7 +60,8 @@ final class CrashedPrimaryTest {
                         case "leaseLeft" -> Optional.empty();
                         case "releaseLeaderKey" -> {
                           store.set(ledBy("node2"));
-                          yield done.add(method);
+                          yield done.add(
+                              method + " as " + agent.get().requests().snapshot().role().text());
                         }
                         default -> true;
                       });
@@ -81,13 +83,14 @@ final class CrashedPrimaryTest {
                         default -> false;
                       });
           TaskGroup group = world.group("agent");
-          new Agent(Ports.parts(world, Configured.READER, dcs, postgres), group).start();
+          agent.set(new Agent(Ports.parts(world, Configured.READER, dcs, postgres), group));
+          agent.get().start();
           world.sleep(SOME_TIME);
           assertThat(done).isEmpty();
           server.set(Blank.down(PRIMARY));
           world.sleep(SOME_TIME);
           group.kill();
         });
-    assertThat(done).containsExactly("releaseLeaderKey", "on_role_change demoted");
+    assertThat(done).containsExactly("releaseLeaderKey as demoted", "on_role_change demoted");
   }
 }

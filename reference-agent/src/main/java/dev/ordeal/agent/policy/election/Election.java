@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,9 @@ import java.util.Optional;
  * that the winner is eligible and that no reachable member is a better candidate.
  */
 public final class Election {
+  /** As long as Patroni sleeps after it has released the key. */
+  private static final Duration HEAD_START = Duration.ofSeconds(2);
+
   private Election() {}
 
   /** Why this node is not a candidate; empty if it is one. */
@@ -24,6 +28,7 @@ public final class Election {
     return preconditions(seen)
         .or(() -> synchronous(seen))
         .or(() -> request(seen))
+        .or(() -> afterCrash(seen))
         .or(() -> position(seen))
         .or(() -> others(seen))
         .or(() -> TakeoverDelay.objection(seen))
@@ -104,16 +109,39 @@ public final class Election {
           "manual failover: waiting for " + candidate.orElse("") + " to acquire the leader key");
     }
     boolean wasLeader = request.get().leader().filter(seen.me()::equals).isPresent();
-    boolean anotherIsEligible =
-        seen.answers().stream()
-            .filter(answer -> Eligibility.isEligible(seen, answer))
-            .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
-            .anyMatch(answer -> seen.store().sync().exists() || isCaughtUp(seen, answer));
-    return wasLeader && anotherIsEligible
+    return wasLeader && anotherCanWin(seen)
         ? Optional.of(
             "manual failover: not joining the leader race, because this node was the leader and"
                 + " another node is eligible")
         : Optional.empty();
+  }
+
+  /**
+   * With {@code primary_start_timeout} 0 a crashed primary is to be replaced, but its server may be
+   * back as a replica before another node has acquired the key.
+   */
+  private static Optional<String> afterCrash(Observation seen) {
+    boolean yields =
+        seen.settings().failover().primaryStartTimeout().isZero()
+            && seen.memory().lastLeader().name().filter(seen.me()::equals).isPresent()
+            && !isCandidate(seen)
+            && anotherCanWin(seen)
+            && TakeoverDelay.after(seen)
+                .filter(vacancy -> seen.now().isBefore(vacancy.until().plus(HEAD_START)))
+                .isPresent();
+    return yields
+        ? Optional.of(
+            "delaying the leader race: this node was the leader, and primary_start_timeout 0 lets"
+                + " another eligible node go first")
+        : Optional.empty();
+  }
+
+  /** Whether another node can acquire the key without waiting for this one, the former leader. */
+  private static boolean anotherCanWin(Observation seen) {
+    return seen.answers().stream()
+        .filter(answer -> Eligibility.isEligible(seen, answer))
+        .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
+        .anyMatch(answer -> seen.store().sync().exists() || isCaughtUp(seen, answer));
   }
 
   private static boolean isCaughtUp(Observation seen, PeerAnswer answer) {

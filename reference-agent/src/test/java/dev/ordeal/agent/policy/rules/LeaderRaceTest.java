@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import static dev.ordeal.agent.policy.Decisions.decides;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.MemoryUpdate;
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.Settings;
 import dev.ordeal.agent.policy.model.Action;
@@ -12,6 +13,7 @@ import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Lsn;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +50,36 @@ class LeaderRaceTest {
             .remembers(AgentMemory.NONE)
             .answers("node2", false, 1001);
     assertThat(seen.decision().reason()).contains("may accept writes for another");
+  }
+
+  /** node1 has released the key after a crash, and its server is back as a replica. */
+  private static Seen afterCrash(long positionOfNode2) {
+    return Seen.leader()
+        .remembers(MemoryUpdate.after(Seen.leader().now()))
+        .settings(Settings.failingOverAtOnce())
+        .replicaServer()
+        .noLeader()
+        .answers("node2", false, positionOfNode2);
+  }
+
+  @Test
+  void a_primary_that_is_replaced_at_once_lets_an_eligible_node_go_first_for_two_seconds() {
+    Seen seen = afterCrash(1000);
+    decides(seen, "leader-race");
+    assertThat(seen.decision().reason()).contains("lets another eligible node go first");
+
+    Duration headStart = Duration.ofSeconds(2);
+    AgentMemory memory = MemoryUpdate.after(seen.later(headStart.negated()).now());
+    decides(
+        afterCrash(1000).remembers(memory),
+        "leader-race",
+        new Action.TakeLeaderKey(),
+        new Action.Promote());
+  }
+
+  @Test
+  void a_primary_that_is_replaced_at_once_does_not_wait_for_a_node_that_waits_for_it() {
+    decides(afterCrash(999), "leader-race", new Action.TakeLeaderKey(), new Action.Promote());
   }
 
   @Test
