@@ -3,6 +3,7 @@ package dev.ordeal.environment;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.world.Moment;
+import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.time.Duration;
@@ -102,7 +103,10 @@ public final class InjectedFault implements AppliedFault {
     try {
       return check.run();
     } catch (IOException | RuntimeException e) {
-      // A failed check finds no effect; the next one may.
+      // A call to a container can fail, and the next may succeed. In simulation it is a bug.
+      if (e instanceof RuntimeException bug && world instanceof SimulatedWorld) {
+        throw bug;
+      }
       return Optional.empty();
     }
   }
