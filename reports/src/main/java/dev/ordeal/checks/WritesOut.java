@@ -102,6 +102,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     findings.witness(sentence, outage.backAt().stream().toList(), outage.fromNs(), outage.toNs());
     if (Math.min(triedNs, answeredForNs(run, outage)) > atMost.toNanos()) {
       findings.violation(sentence + "; the promise allows " + DurationText.of(atMost));
+      new OutageSettings(run, outage).explain().forEach(findings::violation);
     } else if (!outage.ended()) {
       findings.gap(sentence + "; the full length is unknown");
     }

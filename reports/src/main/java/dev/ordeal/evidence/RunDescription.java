@@ -25,6 +25,8 @@ import java.util.TreeMap;
  * @param machine CPUs, memory, kernel, engine
  * @param environmentFile the absolute path of the environment file, if the environment was a copy
  *     of the user's compose file: only from there is that file found again
+ * @param proxyChecks empty without HAProxy, if its configuration could not be read, and in runs of
+ *     older releases
  */
 public record RunDescription(
     int schema,
@@ -45,7 +47,8 @@ public record RunDescription(
     SortedMap<String, Double> agentTiming,
     SortedMap<String, String> versions,
     SortedMap<String, String> machine,
-    Optional<String> environmentFile) {
+    Optional<String> environmentFile,
+    Optional<ProxyChecks> proxyChecks) {
   public RunDescription {
     nodes = List.copyOf(nodes);
     storeMembers = List.copyOf(storeMembers);
@@ -53,6 +56,53 @@ public record RunDescription(
     agentTiming = new TreeMap<>(agentTiming);
     versions = new TreeMap<>(versions);
     machine = new TreeMap<>(machine);
+  }
+
+  /**
+   * @deprecated use the canonical constructor, which also takes the proxy's checks
+   */
+  @Deprecated
+  public RunDescription(
+      int schema,
+      String scenario,
+      String scenarioFile,
+      String scenarioSha256,
+      String incident,
+      String environment,
+      String agent,
+      String world,
+      long seed,
+      String startedAt,
+      List<String> nodes,
+      List<String> storeMembers,
+      List<String> proxies,
+      int synchronousStandbys,
+      String balance,
+      SortedMap<String, Double> agentTiming,
+      SortedMap<String, String> versions,
+      SortedMap<String, String> machine,
+      Optional<String> environmentFile) {
+    this(
+        schema,
+        scenario,
+        scenarioFile,
+        scenarioSha256,
+        incident,
+        environment,
+        agent,
+        world,
+        seed,
+        startedAt,
+        nodes,
+        storeMembers,
+        proxies,
+        synchronousStandbys,
+        balance,
+        agentTiming,
+        versions,
+        machine,
+        environmentFile,
+        Optional.empty());
   }
 
   /** The description of a run on an environment that Ordeal built itself. */
@@ -94,11 +144,25 @@ public record RunDescription(
         agentTiming,
         versions,
         machine,
+        Optional.empty(),
         Optional.empty());
   }
 
   /** A copy with the given versions. */
   public RunDescription withVersions(SortedMap<String, String> known) {
+    return with(agentTiming, known, proxyChecks);
+  }
+
+  /** A copy with the given settings of the agents and the proxy. */
+  public RunDescription withSettings(
+      SortedMap<String, Double> timing, Optional<ProxyChecks> checks) {
+    return with(timing, versions, checks);
+  }
+
+  private RunDescription with(
+      SortedMap<String, Double> agentTiming,
+      SortedMap<String, String> versions,
+      Optional<ProxyChecks> proxyChecks) {
     return new RunDescription(
         schema,
         scenario,
@@ -116,8 +180,9 @@ public record RunDescription(
         synchronousStandbys,
         balance,
         agentTiming,
-        known,
+        versions,
         machine,
-        environmentFile);
+        environmentFile,
+        proxyChecks);
   }
 }

@@ -1,5 +1,8 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.environment.EffectiveSettings;
+import dev.ordeal.environment.EffectiveSettings.AgentTimes;
+import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -51,10 +54,22 @@ final class RunDescriptions {
             .findFirst()
             .map(proxy -> balance(proxy.balance()))
             .orElse(""),
-        timing(plan),
+        timing(AgentTimes.of(plan.agent())),
         OrdealVersion.asEntry(),
         MACHINE,
-        plan.compose().flatMap(_ -> environmentFile(scenario, file)));
+        plan.compose().flatMap(_ -> environmentFile(scenario, file)),
+        EffectiveSettings.of(plan).proxy());
+  }
+
+  /** {@code run} with the versions and settings that are known once {@code environment} runs. */
+  static RunDescription completed(RunDescription run, Environment environment) {
+    var versions = new TreeMap<>(run.versions());
+    versions.putAll(environment.versions());
+    EffectiveSettings settings = environment.settings();
+    return run.withVersions(versions)
+        .withSettings(
+            settings.agent().map(RunDescriptions::timing).orElse(run.agentTiming()),
+            settings.proxy());
   }
 
   private static Optional<String> environmentFile(Scenario scenario, Path file) {
@@ -72,11 +87,11 @@ final class RunDescriptions {
     };
   }
 
-  private static SortedMap<String, Double> timing(EnvironmentPlan plan) {
+  private static SortedMap<String, Double> timing(AgentTimes times) {
     SortedMap<String, Double> timing = new TreeMap<>();
-    timing.put("ttl", seconds(plan.agent().timeToLive()));
-    timing.put("loop_wait", seconds(plan.agent().loopWait()));
-    timing.put("retry_timeout", seconds(plan.agent().retryTimeout()));
+    timing.put("ttl", seconds(times.timeToLive()));
+    timing.put("loop_wait", seconds(times.loopWait()));
+    timing.put("retry_timeout", seconds(times.retryTimeout()));
     return timing;
   }
 

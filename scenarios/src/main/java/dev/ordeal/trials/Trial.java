@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** One run of one scenario, from the first event to the verdicts. */
@@ -97,7 +96,7 @@ public final class Trial {
   /** Runs the scenario. Afterwards the environment is no longer needed. */
   void record(ScenarioEngine.Preparation preparation) {
     try (writer) {
-      engine.run(withVersions(preparation));
+      engine.run(describing(preparation));
     }
   }
 
@@ -117,15 +116,13 @@ public final class Trial {
     return new Result(folder, evidence, judgement, scenario.promises());
   }
 
-  /** Adds the versions of the environment, known once it runs, to the description of the run. */
-  private ScenarioEngine.Preparation withVersions(ScenarioEngine.Preparation preparation) {
+  /** Completes the description of the run once the environment runs. */
+  private ScenarioEngine.Preparation describing(ScenarioEngine.Preparation preparation) {
     return new ScenarioEngine.Preparation() {
       @Override
       public void prepare(Environment ready) {
         preparation.prepare(ready);
-        var versions = new TreeMap<>(description.versions());
-        versions.putAll(environment.versions());
-        writer.describe(description.withVersions(versions));
+        writer.describe(RunDescriptions.completed(description, environment));
       }
 
       @Override

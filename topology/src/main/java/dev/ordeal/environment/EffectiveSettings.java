@@ -1,5 +1,6 @@
 package dev.ordeal.environment;
 
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.ProxyChecks;
@@ -14,16 +15,19 @@ import java.util.Optional;
  */
 public record EffectiveSettings(Optional<AgentTimes> agent, Optional<ProxyChecks> proxy) {
   /** Patroni's {@code ttl}, {@code loop_wait} and {@code retry_timeout}. */
-  public record AgentTimes(Duration timeToLive, Duration loopWait, Duration retryTimeout) {}
+  public record AgentTimes(Duration timeToLive, Duration loopWait, Duration retryTimeout) {
+    public static AgentTimes of(AgentPlan agent) {
+      return new AgentTimes(agent.timeToLive(), agent.loopWait(), agent.retryTimeout());
+    }
+  }
 
   /** The settings that {@code plan} prescribes. A Compose project has its own, so none for it. */
   public static EffectiveSettings of(EnvironmentPlan plan) {
     if (plan.compose().isPresent()) {
       return new EffectiveSettings(Optional.empty(), Optional.empty());
     }
-    var agent = plan.agent();
     return new EffectiveSettings(
-        Optional.of(new AgentTimes(agent.timeToLive(), agent.loopWait(), agent.retryTimeout())),
+        Optional.of(AgentTimes.of(plan.agent())),
         plan.route().proxies().stream().findFirst().map(EffectiveSettings::checks));
   }
 

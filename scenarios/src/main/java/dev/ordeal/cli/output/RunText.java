@@ -1,6 +1,7 @@
 package dev.ordeal.cli.output;
 
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.terminal.ExitCode;
@@ -43,6 +44,13 @@ public record RunText(Scenario read, Scenario effective, String world) {
    */
   public List<String> end(Judgement judgement, Path folder, String command) {
     List<String> lines = new ArrayList<>(replacedTimes());
+    if (judgement.surprises().stream().anyMatch(RunText::isLongOutage)) {
+      lines.add(
+          "To set your own bound, change `writes-out` in a copy of %s, then run the copy or: %s"
+              .formatted(
+                  TerminalText.line(read.position().file()),
+                  ShellCommand.of("judge", folder.toString(), "--scenario", "COPY")));
+    }
     lines.add("Open the timeline and logs: " + ShellCommand.of("show", folder.toString()));
     if (judgement.outcome() != Outcome.PASS) {
       lines.add("Repeat: " + command);
@@ -57,6 +65,10 @@ public record RunText(Scenario read, Scenario effective, String world) {
       }
     }
     return lines;
+  }
+
+  private static boolean isLongOutage(Verdict verdict) {
+    return verdict.promise().equals("writes-out") && verdict.outcome() == Outcome.FAIL;
   }
 
   private List<String> replacedTimes() {

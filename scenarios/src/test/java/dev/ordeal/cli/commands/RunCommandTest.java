@@ -100,6 +100,33 @@ class RunCommandTest {
   }
 
   @Test
+  void a_broken_bound_names_the_settings_and_how_to_set_another() throws IOException {
+    String text =
+        """
+        scenario: power loss
+        environment: three-nodes
+        workload: { writes: 50/s }
+        steps:
+          - power-off: leader
+          - wait: 8s
+        promises:
+          writes-out: { at-most: %s }
+        """;
+    Path strict = Files.writeString(folder.resolve("strict.yaml"), text.formatted("1s"));
+    Path own = Files.writeString(folder.resolve("own.yaml"), text.formatted("10s"));
+    var called = simulated("run", strict);
+
+    String runFolder =
+        called.output().lines().findFirst().orElseThrow().replaceFirst(".*folder: ", "");
+    assertThat(called.exitCode()).isEqualTo(ExitCode.BROKEN.number());
+    assertThat(called.output())
+        .contains("the leader key expires `ttl` (5 s) after its last renewal")
+        .contains(ShellCommand.of("judge", runFolder, "--scenario", "COPY"));
+    assertThat(Called.with("judge", runFolder, "--scenario", own.toString()).exitCode())
+        .isEqualTo(ExitCode.HELD.number());
+  }
+
+  @Test
   void several_scenarios_are_judged_in_one_table_and_others_skipped_with_the_reason()
       throws IOException {
     Path quiet = scenario("quiet.yaml", "three-nodes", "wait: 1s");

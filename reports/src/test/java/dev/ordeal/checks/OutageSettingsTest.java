@@ -1,0 +1,104 @@
+package dev.ordeal.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.ProxyChecks;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class OutageSettingsTest {
+  private static final ProxyChecks USUAL = new ProxyChecks(3, 3, 3, 2, 3, true);
+
+  /** Detection 28 s, election 0.1 s, promotion 0.9 s, routing 5 s, and then the client phase. */
+  private static EvidenceBuilder failover(long clientMs) {
+    long back = 44_000 + clientMs;
+    return withoutProxy(back)
+        .routed("node2", 0, 44_000, false)
+        .routed("node2", 44_000, back + 1_000, true);
+  }
+
+  private static EvidenceBuilder withoutProxy(long backMs) {
+    return new EvidenceBuilder()
+        .leader(1, "node1")
+        .fault(10_000, backMs, 1, "power-off", "node1")
+        .leader(38_000, "")
+        .leader(38_100, "node2")
+        .commits("node2", 0, 39_000, CommitResult.READ_ONLY, 1)
+        .commits("node2", 39_000, backMs + 1_000, CommitResult.COMMITTED, 2)
+        .appends("node1", 0, 10_000, 50, 1)
+        .failing(10_000, backMs, 50, ClientOutcome.INDEFINITE)
+        .appends("node2", backMs, backMs + 1_000, 50, 2)
+        .ended(backMs + 1_000);
+  }
+
+  private static EvidenceBuilder with(EvidenceBuilder run, ProxyChecks checks) {
+    return run.run(each -> each.withSettings(each.agentTiming(), Optional.of(checks)));
+  }
+
+  private static String explanation(EvidenceBuilder run) {
+    return new WritesOut(Duration.ofSeconds(30)).judge(run.build()).words();
+  }
+
+  @Test
+  void the_longest_phases_come_first_with_their_settings() {
+    assertThat(explanation(with(failover(50), USUAL)))
+        .containsSubsequence(
+            "the promise allows 30 s. The detection phase took 28",
+            "the leader key expires `ttl` (30 s) after its last renewal. The routing phase took"
+                + " 4.998 s",
+            "HAProxy marks the new primary up after `inter` (3 s) × `rise` (2).")
+        .doesNotContain("loop_wait", "promotion", "`fall`");
+  }
+
+  @Test
+  void a_promise_that_held_gets_no_advice() {
+    var verdict = new WritesOut(Duration.ofSeconds(40)).judge(with(failover(50), USUAL).build());
+    assertThat(verdict.words()).doesNotContain("`ttl`");
+  }
+
+  @Test
+  void intervals_that_differ_from_inter_are_named() {
+    assertThat(explanation(with(failover(50), new ProxyChecks(3, 1, 5, 3, 3, true))))
+        .contains("after `downinter` (5 s) + `fastinter` (1 s) × (`rise` (3) − 1)");
+  }
+
+  @Test
+  void sessions_that_the_proxy_keeps_explain_a_long_client_phase() {
+    assertThat(explanation(with(failover(60_000), new ProxyChecks(3, 3, 3, 2, 3, false))))
+        .contains("`inter` (3 s) × `fall` (3), and without `on-marked-down shutdown-sessions`")
+        .doesNotContain("longer than the settings explain");
+  }
+
+  @Test
+  void a_setting_is_not_blamed_for_more_than_it_can_cause() {
+    var run =
+        failover(50)
+            .run(each -> each.withSettings(new TreeMap<>(Map.of("ttl", 5.0)), Optional.empty()));
+    assertThat(explanation(run))
+        .contains("longer than the settings explain (the leader key expires `ttl` (5 s)");
+  }
+
+  @Test
+  void settings_that_the_run_did_not_record_are_not_named() {
+    assertThat(explanation(failover(50))).contains("The routing phase").doesNotContain("HAProxy");
+  }
+
+  @Test
+  void times_that_a_step_changed_are_not_named() {
+    var run = failover(50).fault(2_000, 2_100, 2, "reconfigure", "node1");
+    assertThat(explanation(run)).contains("The detection phase").doesNotContain("`ttl`");
+  }
+
+  @Test
+  void the_settings_of_unobserved_phases_are_named_without_a_time() {
+    assertThat(explanation(with(withoutProxy(44_050), USUAL)))
+        .contains("Not every phase was observed; these settings apply: HAProxy marks the new")
+        .doesNotContain("The routing phase");
+  }
+}
