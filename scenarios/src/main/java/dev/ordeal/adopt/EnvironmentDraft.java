@@ -1,289 +1,170 @@
 package dev.ordeal.adopt;
 
-import static dev.ordeal.adopt.EnvironmentText.quoted;
-
-import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.adopt.Adoption.Line;
+import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.environment.observed.ObservedProject.Timing;
 import dev.ordeal.yaml.Problems;
-import dev.ordeal.yaml.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
-/** Writes the environment file for a recognised project. */
-final class EnvironmentDraft {
-  private static final int PGPOOL_PORT = 5432;
-
-  private final ComposeProject project;
-  private final ComposeProject.Model model;
+/**
+ * Writes what the files of a Compose project state about its cluster; needs no engine. No run
+ * depends on the result, since a draft is replaced by what is observed before it is started.
+ */
+public final class EnvironmentDraft {
   private final List<ComposeService> services;
-  private final Members members;
-  private final Path folder;
-  private final ComposeService node;
-  private final ComposeService proxy;
-  private final boolean patroni;
-  private final PatroniSettings settings;
-  private final SequencedMap<String, String> found = new LinkedHashMap<>();
-  private final List<String> unknown = new ArrayList<>();
+  private final List<ComposeService> nodes;
+  private final EnvironmentText text;
+  private final List<Line> summary = new ArrayList<>();
+
+  private EnvironmentDraft(ComposeProject project, List<ComposeService> services, Path folder) {
+    this.services = services;
+    nodes = ofKind(ServiceKind.NODES);
+    text = new EnvironmentText(project, folder, names(ofKind(List.of(ServiceKind.values()))));
+  }
 
   /**
-   * @param members with a node and a proxy at least
+   * The draft; empty, with the problems noted, if no copy of the project can be judged.
+   *
+   * @param model the project in Compose's normalized form
+   * @param folder that of the environment file
    */
-  EnvironmentDraft(
-      ComposeProject project,
-      ComposeProject.Model model,
-      List<ComposeService> services,
-      Members members,
-      Path folder) {
-    this.project = project;
-    this.model = model;
-    this.services = services;
-    this.members = members;
-    this.folder = folder;
-    node = members.nodes().getFirst();
-    proxy = members.proxies().getFirst();
-    patroni = ServiceKind.of(node) == ServiceKind.PATRONI_NODE;
-    settings = PatroniSettings.of(node);
+  public static Optional<Adoption> of(
+      ComposeProject project, JsonNode model, Path folder, Problems problems) {
+    int before = problems.size();
+    var draft =
+        new EnvironmentDraft(
+            project, ComposeService.all(new AllowedProject(model).model()), folder);
+    var places = ComposePlaces.in(project);
+    new ProjectRules(draft.services, places, problems).checkNodeCount();
+    // These rules concern settings that the copy omits.
+    var rules = new ProjectRules(ComposeService.all(model), places, problems);
+    rules.checkNetworks();
+    draft.patroni().ifPresent(rules::checkStore);
+    return problems.size() == before ? Optional.of(draft.adoption()) : Optional.empty();
   }
 
-  Adoption adoption(ComposePlaces places) {
-    var text = new StringBuilder();
-    HaproxySettings ports = proxyPorts();
-    String agent = agent();
-    String store = store();
-    String proxyText = proxy(ports);
-    compose(text, ports);
-    text.append("nodes: [").append(joined(members.nodes())).append("]\n");
-    text.append(store).append(proxyText).append(replication()).append(agent);
-    reportOtherServices();
-    List<String> warnings = new ArrayList<>(WritableConfiguration.warnings(members, places));
-    model.warnings().forEach(warning -> warnings.add("Compose warning: " + warning));
-    return new Adoption(text.toString(), found, unknown, warnings);
+  /** The text of a draft that only names the project. */
+  public static String empty(ComposeProject project, Path folder) {
+    var text = new EnvironmentText(project, folder, List.of());
+    text.compose("draft", true);
+    return text.text("");
   }
 
-  private String joined(List<ComposeService> some) {
-    return String.join(", ", members.namesOf(some));
+  private List<ComposeService> ofKind(List<ServiceKind> kinds) {
+    return services.stream()
+        .filter(service -> ServiceKind.of(service).filter(kinds::contains).isPresent())
+        .toList();
   }
 
-  private void compose(StringBuilder text, HaproxySettings ports) {
-    text.append("compose:\n");
-    key(text, 1, "file", quoted(EnvironmentText.path(folder, project.file())));
-    if (!project.profiles().isEmpty()) {
-      key(
-          text,
-          1,
-          "profiles",
-          project.profiles().stream()
-              .map(EnvironmentText::quoted)
-              .collect(Collectors.joining(", ", "[", "]")));
-    }
-    project
-        .variables()
-        .ifPresent(file -> key(text, 1, "variables", quoted(EnvironmentText.path(folder, file))));
-    services(text);
-    ports(text, ports);
-    if (patroni) {
-      settings.keys().ifPresent(keys -> key(text, 1, "keys", quoted(keys)));
-      if (settings.keys().isEmpty()) {
-        unknown.add("Patroni's scope; the leader is read from the REST API instead of the store");
-      }
-    }
-    logins(text);
+  private static List<String> names(List<ComposeService> services) {
+    return services.stream().map(ComposeService::name).toList();
   }
 
-  private static void key(StringBuilder text, int level, String key, String value) {
-    text.append("  ".repeat(level)).append(key).append(": ").append(value).append('\n');
+  private Optional<PatroniSettings> patroni() {
+    return ofKind(List.of(ServiceKind.PATRONI)).stream().findFirst().flatMap(PatroniSettings::of);
   }
 
-  /** Only members that have another name than their service. */
-  private void services(StringBuilder text) {
-    String others =
-        members.judged().stream()
-            .filter(service -> !members.nameOf(service).equals(service.name()))
-            .map(service -> members.nameOf(service) + ": " + quoted(service.name()))
-            .collect(Collectors.joining(", "));
+  private Adoption adoption() {
+    text.compose("draft", true);
+    text.put("nodes", members("nodes", nodes));
+    List<String> store = members("store", ofKind(ServiceKind.STORES));
+    text.put("store", store.isEmpty() ? Map.of() : Map.of("members", store));
+    List<String> proxies = members("proxies", ofKind(ServiceKind.PROXIES));
+    text.put("route", proxies.isEmpty() ? Map.of() : Map.of("through", proxies));
+    replication();
+    agent();
+    List<ComposeService> others =
+        services.stream().filter(service -> ServiceKind.of(service).isEmpty()).toList();
     if (!others.isEmpty()) {
-      key(text, 1, "services", "{ " + others + " }");
+      summary.add(
+          new Line("others", String.join(", ", names(others)) + ": the files state no role"));
     }
+    summary.add(
+        new Line(
+            "draft",
+            "only the files were read; `adopt --start` or a run observes roles, ports, logins and"
+                + " where clients connect"));
+    return new Adoption(
+        text.text(
+            """
+            A draft: only what the project's files state. Each run first observes a copy and uses
+            the result instead, except for `compose.logins` and `disk`. `ordeal adopt --start`
+            saves that result here.
+            """),
+        summary);
   }
 
-  private void ports(StringBuilder text, HaproxySettings proxyPorts) {
-    SequencedMap<String, String> ports = new LinkedHashMap<>();
-    Optional<Integer> postgresql =
-        patroni
-            ? settings.postgresqlPort()
-            : node.variable("PGPORT", "POSTGRESQL_PORT_NUMBER")
-                .filter(port -> port.matches("\\d{1,5}"))
-                .map(Integer::parseInt);
-    unlessUsual(ports, "postgresql", postgresql, ServicePorts.POSTGRESQL);
-    if (patroni) {
-      unlessUsual(ports, "rest-api", settings.restPort(), ServicePorts.REST);
+  /** The names of {@code members}, which are also added to the summary. */
+  private List<String> members(String subject, List<ComposeService> members) {
+    if (!members.isEmpty()) {
+      Map<String, String> byProduct =
+          members.stream()
+              .collect(
+                  Collectors.groupingBy(
+                      member -> ServiceKind.of(member).orElseThrow().product,
+                      LinkedHashMap::new,
+                      Collectors.mapping(
+                          member -> text.name(member.name()), Collectors.joining(", "))));
+      summary.add(
+          new Line(
+              subject,
+              byProduct.entrySet().stream()
+                  .map(group -> group.getValue() + " (" + group.getKey() + ")")
+                  .collect(Collectors.joining(", "))));
     }
-    unlessUsual(ports, "writes", proxyPorts.writes(), ServicePorts.PROXY_PRIMARY);
-    if (proxyPorts.reads().isEmpty()) {
-      ports.put("reads", "none");
-    }
-    unlessUsual(ports, "reads", proxyPorts.reads(), ServicePorts.PROXY_REPLICAS);
-    proxyPorts.statistics().ifPresent(port -> ports.put("statistics", Integer.toString(port)));
-    if (!ports.isEmpty()) {
-      key(
-          text,
-          1,
-          "ports",
-          ports.entrySet().stream()
-              .map(port -> port.getKey() + ": " + port.getValue())
-              .collect(Collectors.joining(", ", "{ ", " }")));
-    }
+    return text.names(names(members));
   }
 
-  private static void unlessUsual(
-      Map<String, String> ports, String name, Optional<Integer> port, int usual) {
-    port.filter(number -> number != usual)
-        .ifPresent(number -> ports.put(name, Integer.toString(number)));
-  }
-
-  private void logins(StringBuilder text) {
-    text.append("  logins:\n");
-    Optional<Login> superuser = Login.superuser(node, settings.settings(), folder);
-    if (superuser.isEmpty()) {
-      unknown.add(
-          "the superuser's password; set it in `compose.logins.superuser` (now: postgres with an"
-              + " empty password)");
-    }
-    Login known = superuser.orElse(new Login("postgres", "''"));
-    login(text, "superuser", known);
-    found.put("login", known.user() + ", password: " + known.password());
-    if (patroni) {
-      Login.restApi(node, settings.settings(), folder)
-          .ifPresent(login -> login(text, "rest-api", login));
-    }
-  }
-
-  private void login(StringBuilder text, String whose, Login login) {
-    key(
-        text,
-        2,
-        whose,
-        "{ user: %s, password: %s }".formatted(quoted(login.user()), flow(login.password())));
-  }
-
-  /** Braces would begin a mapping within one. */
-  private static String flow(String password) {
-    return password.startsWith("${") ? "'" + password + "'" : password;
-  }
-
-  private HaproxySettings proxyPorts() {
-    if (ServiceKind.of(proxy) == ServiceKind.PGPOOL) {
-      int port =
-          proxy
-              .variable("PGPOOL_PORT_NUMBER", "PGPOOL_PORT")
-              .filter(text -> text.matches("\\d{1,5}"))
-              .map(Integer::parseInt)
-              .or(() -> proxy.ports().stream().findFirst())
-              .orElse(PGPOOL_PORT);
-      return new HaproxySettings(
-          Optional.of(port), Optional.empty(), Optional.empty(), Optional.empty());
-    }
-    Optional<HaproxySettings> written =
-        proxy.configuration(ServiceKind.HAPROXY_FILE).stream()
-            .flatMap(file -> TextFile.read(file, new Problems()).stream())
-            .map(HaproxySettings::of)
-            .filter(ports -> ports.writes().isPresent())
+  private void replication() {
+    Optional<String> ofBitnami =
+        nodes.stream()
+            .flatMap(node -> node.variable("POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS").stream())
+            .filter(count -> count.matches("[1-9]"))
             .findFirst();
-    return written.orElseGet(this::usualPorts);
+    Optional<PatroniSettings> patroni = patroni();
+    patroni
+        .flatMap(PatroniSettings::replicationMode)
+        .or(() -> ofBitnami.map(_ -> "synchronous"))
+        .ifPresent(mode -> {
+          Map<String, Object> keys = new LinkedHashMap<>(Map.of("mode", mode));
+          patroni
+              .map(PatroniSettings::standbys)
+              .or(() -> ofBitnami)
+              .filter(count -> count.matches("[2-9]") && !mode.equals("asynchronous"))
+              .ifPresent(count -> keys.put("standbys", Integer.valueOf(count)));
+          text.put("replication", keys);
+          summary.add(new Line("replication", mode));
+        });
   }
 
-  /** Those of the configuration that Patroni's template for confd makes. */
-  private HaproxySettings usualPorts() {
-    unknown.add(
-        "the HAProxy configuration, which is generated in the container; assuming ports %d, %d and %d, as in Patroni's template"
-            .formatted(
-                ServicePorts.PROXY_PRIMARY,
-                ServicePorts.PROXY_REPLICAS,
-                ServicePorts.PROXY_STATISTICS));
-    return new HaproxySettings(
-        Optional.of(ServicePorts.PROXY_PRIMARY),
-        Optional.of(ServicePorts.PROXY_REPLICAS),
-        Optional.of(ServicePorts.PROXY_STATISTICS),
-        Optional.empty());
-  }
-
-  private String proxy(HaproxySettings ports) {
-    found.put(
-        "proxy",
-        "%s: writes %d%s%s"
-            .formatted(
-                members.nameOf(proxy),
-                ports.writes().orElse(ServicePorts.PROXY_PRIMARY),
-                ports.reads().map(port -> ", reads " + port).orElse(", no read port"),
-                ports.statistics().map(port -> ", statistics " + port).orElse("")));
-    String balance =
-        switch (ports.balance().orElse("")) {
-          case "leastconn" -> ", balance: least-connections";
-          case "source" -> ", balance: source";
-          default -> "";
-        };
-    return "proxy: { name: " + members.nameOf(proxy) + balance + " }\n";
-  }
-
-  private String store() {
-    if (!members.store().isEmpty()) {
-      found.put("store", joined(members.store()));
-      return "store: { members: [" + joined(members.store()) + "] }\n";
+  private void agent() {
+    if (nodes.isEmpty()) {
+      return;
     }
-    if (patroni) {
-      unknown.add("the store, because it is not etcd; faults cannot target its members");
-    }
-    return "store: { members: 0 }\n";
-  }
-
-  private String replication() {
-    String mode = patroni ? settings.replicationMode() : "asynchronous";
-    if (mode.equals("asynchronous")) {
-      return "";
-    }
-    String standbys =
-        settings
-            .dynamic("synchronous_node_count")
-            .filter(count -> count.matches("[2-9]|\\d\\d"))
-            .map(count -> ", standbys: " + count)
-            .orElse("");
-    return "replication: { mode: " + mode + standbys + " }\n";
-  }
-
-  private String agent() {
-    String nodes = joined(members.nodes());
-    if (!patroni) {
-      found.put("nodes", nodes + ", under an agent other than Patroni (observed through SQL only)");
-      return "agent: { kind: other }\n";
-    }
-    if (settings.isHidden()) {
-      unknown.add(
-          "the Patroni configuration, which is inside the image; assuming Patroni's defaults");
-    }
-    int ttl = settings.seconds("ttl", 30);
-    int loop = settings.seconds("loop_wait", 10);
-    int retry = settings.seconds("retry_timeout", 10);
-    found.put("nodes", "%s, under Patroni (ttl %d s)".formatted(nodes, ttl));
-    return "agent: { kind: patroni, ttl: %ds, loop-wait: %ds, retry-timeout: %ds }\n"
-        .formatted(ttl, loop, retry);
-  }
-
-  private void reportOtherServices() {
-    List<ComposeService> judged = members.judged();
-    String others =
-        services.stream()
-            .filter(service -> !judged.contains(service))
-            .map(ComposeService::name)
-            .collect(Collectors.joining(", "));
-    if (!others.isEmpty()) {
-      found.put("others", others + " (not targeted by faults)");
-    }
+    boolean isPatroni = !ofKind(List.of(ServiceKind.PATRONI)).isEmpty();
+    Map<String, Object> keys = new LinkedHashMap<>(Map.of("kind", isPatroni ? "patroni" : "other"));
+    patroni()
+        .flatMap(PatroniSettings::timing)
+        .ifPresent(written -> {
+          Timing effective = PatroniSettings.adjusted(written);
+          keys.putAll(ObservedEnvironment.times(effective));
+          summary.add(
+              new Line(
+                  "agent",
+                  ObservedSummary.times(effective)
+                      + (effective.equals(written)
+                          ? ""
+                          : ", as Patroni adjusts " + ObservedSummary.times(written))));
+        });
+    text.put("agent", keys);
   }
 }

@@ -1,97 +1,94 @@
 package dev.ordeal.adopt;
 
 import dev.ordeal.environment.configuration.PatroniModes;
-import java.nio.file.Path;
+import dev.ordeal.environment.configuration.PatroniTimes;
+import dev.ordeal.environment.configuration.PatroniYaml;
+import dev.ordeal.environment.observed.ObservedProject.Timing;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.TextFile;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * What a node's variables and its {@code patroni.yml} say, variables first, as Patroni reads them.
- * Spilo's own variables count too.
- */
-record PatroniSettings(ComposeService node, Settings settings, Settings dynamic) {
+/** The configuration that the Compose file passes to Patroni, as a variable or as a file. */
+record PatroniSettings(ComposeService node, LocatedNode root) {
   /** The variable that takes the place of the file. */
   static final String CONFIGURATION = "PATRONI_CONFIGURATION";
 
-  private static final Pattern PORT = Pattern.compile(":(\\d{1,5})\\s*$");
+  private static final String DYNAMIC = "bootstrap.dcs.";
 
-  static PatroniSettings of(ComposeService node) {
-    Settings settings =
-        node.variable(CONFIGURATION)
-            .map(Settings::of)
-            .orElseGet(() ->
-                file(node)
-                    .map(Settings::in)
-                    .orElse(new Settings(Optional.empty(), Optional.empty())));
-    Settings dynamic = node.variable("SPILO_CONFIGURATION").map(Settings::of).orElse(settings);
-    return new PatroniSettings(node, settings, dynamic);
+  /** Empty if the configuration is in the image, or is generated in the container. */
+  static Optional<PatroniSettings> of(ComposeService node) {
+    var ignored = new Problems();
+    Optional<String> file =
+        node.arguments("patroni(\\.py)?").flatMap(arguments -> arguments.stream().findFirst());
+    Optional<String> text =
+        file.isPresent()
+            ? file.flatMap(node::mounted).flatMap(path -> TextFile.read(path, ignored))
+            : node.variable(CONFIGURATION);
+    return text.flatMap(yaml -> PatroniYaml.read(node.name(), yaml, ignored))
+        .map(root -> new PatroniSettings(node, root));
   }
 
-  /** The file that the command names, else one with the name of the service in it, else any. */
-  private static Optional<Path> file(ComposeService node) {
-    List<Path> files = node.configuration(ServiceKind.PATRONI_FILE);
-    return node.files().stream()
-        .filter(file -> node.command().contains(file.target()))
-        .filter(file -> file.target().matches(".*\\.ya?ml"))
-        .map(ComposeService.MountedFile::source)
-        .findFirst()
-        .or(() -> files.stream().filter(file -> file.toString().contains(node.name())).findFirst())
-        .or(() -> files.stream().findFirst());
+  /** The times with which the cluster begins; empty if one of them is not a number. */
+  Optional<Timing> timing() {
+    List<Duration> times =
+        Stream.of(dynamic("ttl", "30"), dynamic("loop_wait", "10"), dynamic("retry_timeout", "10"))
+            .filter(text -> text.matches("\\d{1,6}"))
+            .map(text -> Duration.ofSeconds(Integer.parseInt(text)))
+            .toList();
+    return times.size() == 3
+        ? Optional.of(new Timing(times.get(0), times.get(1), times.get(2)))
+        : Optional.empty();
   }
 
-  /** Whether nothing on this machine tells the times and modes of the agent. */
-  boolean isHidden() {
-    return settings.root().isEmpty() && dynamic.root().isEmpty();
+  /** The times that Patroni uses in place of {@code written}. */
+  static Timing adjusted(Timing written) {
+    PatroniTimes times =
+        PatroniTimes.adjusted(
+            written.timeToLive().toSeconds(),
+            written.loopWait().toSeconds(),
+            written.retryTimeout().toSeconds());
+    return new Timing(
+        Duration.ofSeconds(times.ttl()),
+        Duration.ofSeconds(times.loopWait()),
+        Duration.ofSeconds(times.retryTimeout()));
   }
 
-  /** The prefix of its keys in the store. */
-  Optional<String> keys() {
-    String namespace =
-        node.variable("PATRONI_NAMESPACE", "NAMESPACE")
-            .or(() -> settings.get("namespace"))
-            .orElse("/service");
-    return node.variable("PATRONI_SCOPE", "SCOPE")
-        .or(() -> settings.get("scope"))
-        .map(scope -> "/" + namespace.replaceAll("^/|/$", "") + "/" + scope + "/");
+  /** The replication mode in the words of environment files; empty for a placeholder. */
+  Optional<String> replicationMode() {
+    boolean strict = PatroniModes.isTrue(dynamic("synchronous_mode_strict", "off"));
+    return Optional.of(dynamic("synchronous_mode", "off"))
+        .filter(mode -> mode.matches("(?i)on|off|true|false|yes|no|[01]|quorum"))
+        .map(mode -> PatroniModes.replication(mode, strict));
   }
 
-  Optional<Integer> postgresqlPort() {
-    return port("PATRONI_POSTGRESQL_LISTEN", "PGPORT", "postgresql.listen");
+  String standbys() {
+    return dynamic("synchronous_node_count", "1");
   }
 
-  Optional<Integer> restPort() {
-    return port("PATRONI_RESTAPI_LISTEN", "APIPORT", "restapi.listen");
+  private String dynamic(String key, String patronisDefault) {
+    return PatroniYaml.text(root, DYNAMIC + key).orElse(patronisDefault);
   }
 
-  private Optional<Integer> port(String address, String number, String key) {
-    return node.variable(address)
-        .or(() -> node.variable(number).map(port -> ":" + port))
-        .or(() -> settings.get(key))
-        .map(PORT::matcher)
-        .filter(Matcher::find)
-        .map(port -> Integer.parseInt(port.group(1)));
-  }
-
-  /** A value of the dynamic configuration with which the cluster begins. */
-  Optional<String> dynamic(String key) {
-    return dynamic.get("bootstrap.dcs." + key);
-  }
-
-  /** A number of seconds in the dynamic configuration. */
-  int seconds(String key, int usual) {
-    return dynamic(key)
-        .filter(text -> text.matches("\\d{1,6}"))
-        .map(Integer::parseInt)
-        .filter(seconds -> seconds > 0)
-        .orElse(usual);
-  }
-
-  /** The replication mode in the words of environment files. */
-  String replicationMode() {
-    return PatroniModes.replication(
-        dynamic("synchronous_mode").orElse("off"),
-        dynamic("synchronous_mode_strict").filter(PatroniModes::isTrue).isPresent());
+  /** The hosts of its store, without ports; none if variables may replace them. */
+  List<String> storeHosts() {
+    if (node.json().path("environment").propertyNames().stream()
+        .anyMatch(name -> name.matches("PATRONI_(ETCD|CONSUL|ZOOKEEPER|RAFT).*"))) {
+      return List.of();
+    }
+    return Stream.of("etcd3", "etcd", "consul", "zookeeper")
+        .flatMap(store -> Stream.of(store + ".host", store + ".hosts", store + ".url"))
+        .flatMap(key -> root.at(key).stream())
+        .flatMap(value ->
+            value instanceof LocatedNode.Sequence list ? list.items().stream() : Stream.of(value))
+        .map(value -> value instanceof LocatedNode.Scalar scalar ? scalar.text() : "?")
+        .flatMap(Pattern.compile("\\s*,\\s*")::splitAsStream)
+        .map(address -> address.replaceFirst("^\\w+://", "").replaceFirst("^.*@", ""))
+        .map(address -> address.replaceFirst("[:/].*", ""))
+        .toList();
   }
 }

@@ -3,102 +3,66 @@ package dev.ordeal.adopt;
 import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.yaml.Problems;
 import java.util.List;
-import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
+import java.util.Locale;
 
-/** Refuses projects of which no copy can be judged. */
-record ProjectRules(JsonNode model, ComposePlaces places, Problems problems) {
-  private static final List<String> NETWORKS_OF_THE_MACHINE =
-      List.of("macvlan", "ipvlan", "host", "overlay");
+/** Rejects a project only if its files leave no doubt that no copy of it can be judged. */
+record ProjectRules(List<ComposeService> services, ComposePlaces places, Problems problems) {
+  private static final String PROFILE = "use --profile if that belongs to a Compose profile";
 
-  /** Notes every reason against a copy of the project. */
-  void check(List<ComposeService> services, Members members) {
-    checkNodes(services, members);
-    if (members.proxies().isEmpty()) {
-      problems.add(
-          places.of("services"),
-          "no proxy service found, so clients cannot reach the primary",
-          "add a service with HAProxy or Pgpool-II in front of the nodes");
-    }
-    members.judged().forEach(this::checkNetwork);
-    members.judged().forEach(this::checkReplicas);
-  }
-
-  private void checkNodes(List<ComposeService> services, Members members) {
-    if (members.nodes().size() == 1) {
-      ComposeService only = members.nodes().getFirst();
-      problems.add(
-          places.of("services", only.name()),
-          "`" + only.name() + "` is the only PostgreSQL node, so no failover is possible",
-          "add a replica");
-    }
-    if (!members.nodes().isEmpty()) {
-      return;
-    }
-    List<ComposeService> plain =
+  void checkNodeCount() {
+    List<ComposeService> possible =
         services.stream()
-            .filter(service -> ServiceKind.of(service) == ServiceKind.PLAIN_SERVER)
+            .filter(
+                service -> ServiceKind.of(service).map(ServiceKind.NODES::contains).orElse(true))
             .toList();
-    if (plain.isEmpty()) {
+    if (possible.isEmpty()) {
       problems.add(
           places.of("services"),
-          "no service runs PostgreSQL under Patroni, Spilo, repmgr, pg_auto_failover or Stolon",
-          "use `--profile` if the nodes belong to a Compose profile");
-    } else {
+          "no service runs PostgreSQL",
+          "use --profile if the nodes belong to a Compose profile");
+    } else if (possible.size() == 1) {
+      String only = possible.getFirst().name();
       problems.add(
-          places.of("services", plain.getFirst().name()),
-          "PostgreSQL runs without a high-availability agent, so no failover is possible: "
-              + plain.stream().map(ComposeService::name).collect(Collectors.joining(", ")),
-          "run the nodes under Patroni, repmgr or pg_auto_failover");
+          places.of("services", only),
+          "`" + only + "` is the only service that can run PostgreSQL, so no failover is possible",
+          "add a replica, or " + PROFILE);
     }
   }
 
-  private void checkNetwork(ComposeService service) {
-    String mode = service.json().path("network_mode").asString("");
-    if (!mode.isEmpty() && !mode.equals("bridge")) {
-      problems.add(
-          places.of("services", service.name(), "network_mode"),
-          "`network_mode: %s` of `%s` is not supported: Ordeal's copy of the project needs its own addresses"
-              .formatted(mode, service.name()),
-          "attach the service to a network of the project");
-      return;
-    }
-    service
-        .json()
-        .path("networks")
-        .properties()
-        .forEach(used -> checkAddress(service, used.getKey(), used.getValue()));
-  }
-
-  private void checkAddress(ComposeService service, String name, JsonNode used) {
-    if (used.path("ipv4_address").asString("").isEmpty()) {
-      return;
-    }
-    JsonNode network = model.path("networks").path(name);
-    boolean external = network.path("external").asBoolean(false);
-    if (external || NETWORKS_OF_THE_MACHINE.contains(network.path("driver").asString(""))) {
-      problems.add(
-          places.of("services", service.name(), "networks", name, "ipv4_address"),
-          "cannot use the address %s in Ordeal's copy of the project: the network `%s` is %s"
-              .formatted(
-                  used.path("ipv4_address").asString(),
-                  name,
-                  external ? "external" : "a host network"),
-          "use a network of the project with its own subnet");
+  void checkNetworks() {
+    for (ComposeService service : services) {
+      String mode = service.json().path("network_mode").asString("");
+      if (mode.matches("host|none")
+          && ServiceKind.of(service).filter(ServiceKind.NODES::contains).isPresent()) {
+        problems.add(
+            places.of("services", service.name(), "network_mode"),
+            "`network_mode: %s` of `%s` is not supported: a node needs an address of its own"
+                .formatted(mode, service.name()),
+            "connect the service to a network of the project instead");
+      }
     }
   }
 
-  private void checkReplicas(ComposeService service) {
-    int replicas =
-        Math.max(
-            service.json().path("scale").asInt(1),
-            service.json().path("deploy").path("replicas").asInt(1));
-    if (replicas > 1) {
+  void checkStore(PatroniSettings settings) {
+    List<String> hosts = settings.storeHosts();
+    if (!hosts.isEmpty() && hosts.stream().allMatch(this::isOutside)) {
+      String node = settings.node().name();
       problems.add(
-          places.of("services", service.name()),
-          "`%s` is scaled to %d containers, which faults cannot target separately"
-              .formatted(service.name(), replicas),
-          "define one service for each container");
+          places.of("services", node),
+          "the store of `%s` (%s) is not a service of the project, and a copy cannot reach other hosts"
+              .formatted(node, String.join(", ", hosts)),
+          "add the store's Compose file as a further FILE, or " + PROFILE);
     }
+  }
+
+  /** Compose also resolves longer names, such as {@code project-store-1}. */
+  private boolean isOutside(String host) {
+    String name = host.toLowerCase(Locale.ROOT);
+    // An address or a placeholder may stand for any service.
+    return name.matches("[a-z][a-z0-9._-]*")
+        && !name.equals("localhost")
+        && services.stream()
+            .flatMap(ComposeService::hostNames)
+            .noneMatch(known -> name.contains(known.toLowerCase(Locale.ROOT)));
   }
 }

@@ -1,4 +1,4 @@
-/** Turns a user's compose file into an environment: which service is what, and how to log in. */
+/** Writes the environment file of a Compose project: as it was observed, or as a draft. */
 @NullMarked
 package dev.ordeal.adopt;
 

@@ -3,12 +3,18 @@ package dev.ordeal.junit;
 import dev.ordeal.containers.BesideEngine;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.trials.KeptEnvironment;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.StoredPage;
 import dev.ordeal.trials.Trial;
+import dev.ordeal.yaml.Located;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,10 +49,19 @@ record RunBesideEngine(
     }
     var run = new RunFolder(folder);
     Evidence evidence = run.read();
-    Judgement judgement = Judgement.of(scenario, evidence);
+    Scenario judged = Drafts.isDraft(scenario.plan()) ? onObserved(folder, evidence) : scenario;
+    Judgement judgement = Judgement.of(judged, evidence);
     // The page names the run folder.
-    StoredPage.write(run, scenario, evidence, judgement);
-    return new Trial.Result(folder, evidence, judgement, scenario.promises());
+    StoredPage.write(run, judged, evidence, judgement);
+    return new Trial.Result(folder, evidence, judgement, judged.promises());
+  }
+
+  /** The scenario on what was observed in place of a draft, which the run folder keeps. */
+  private Scenario onObserved(Path folder, Evidence evidence) {
+    String kept = KeptEnvironment.file(folder.toAbsolutePath(), evidence.run()).toString();
+    var problems = new Problems();
+    return ScenarioReader.read(file, new Located<>(new Position(kept, 1, 1), kept), problems)
+        .orElseThrow(() -> new EnvironmentFailed(problems.inOrder().getFirst().toString()));
   }
 
   private List<String> arguments(Path runs) {

@@ -2,6 +2,7 @@ package dev.ordeal.junit;
 
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.ordeal.adopt.Adoption;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.containers.BesideEngine;
@@ -9,12 +10,15 @@ import dev.ordeal.containers.ImageSetup;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.WaitReporter;
+import dev.ordeal.environment.plan.Drafts;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.EnvironmentPool;
+import dev.ordeal.trials.ProjectSurvey;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.StartNotes;
@@ -124,7 +128,8 @@ public final class ScenarioTests implements AutoCloseable {
    * The same tests on another environment than the scenarios' own, such as a Compose environment. A
    * scenario that cannot run there is skipped.
    *
-   * @param file an environment file; {@code ./ordeal adopt} writes one for a compose file
+   * @param file an environment file; {@code ./ordeal adopt} writes one for a Compose project. A
+   *     draft is observed once, before the first test.
    */
   public ScenarioTests on(Path file) {
     return new ScenarioTests(
@@ -205,7 +210,8 @@ public final class ScenarioTests implements AutoCloseable {
   private void runAndCompare(Path file) {
     var problems = new Problems();
     Optional<Scenario> scenario =
-        read(file, problems).flatMap(read -> AgentChoice.under(agent, read, problems));
+        Drafts.observing(this::observe, () -> read(file, problems))
+            .flatMap(read -> AgentChoice.under(agent, read, problems));
     if (scenario.isEmpty()
         && environment.isPresent()
         && ScenarioReader.read(file, new Problems()).isPresent()) {
@@ -244,6 +250,19 @@ public final class ScenarioTests implements AutoCloseable {
               + folder
               + "\n"
               + howToRepeat(file));
+    }
+  }
+
+  /** A draft stays as it is if no copy is going to be started from this process. */
+  private Optional<String> observe(Path file, String text, EnvironmentPlan draft) {
+    if (inSimulation || besideEngine.isNeeded()) {
+      return Optional.empty();
+    }
+    ImageSetup.ifNeeded();
+    try (var survey = new ProjectSurvey(file, text, draft, world)) {
+      Adoption observed = survey.observe();
+      observed.summary().forEach(line -> System.err.println("ordeal: " + line));
+      return Optional.of(observed.text());
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.trials;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.world.World;
@@ -57,7 +58,8 @@ public final class TrialSeries implements AutoCloseable {
   /**
    * Runs the trial of {@code set} with {@code seed}.
    *
-   * @throws EnvironmentFailed when no container can be reached from here
+   * @throws EnvironmentFailed when no container can be reached from here, or a user's project
+   *     cannot be judged
    */
   public FinishedTrial run(TrialSet set, long seed, List<Consumer<Event>> listeners) {
     Path folder = runs.resolve(set.folder(seed));
@@ -78,6 +80,9 @@ public final class TrialSeries implements AutoCloseable {
                       set.delays().get().delays()))
               : runInContainers(set, seed, folder, listeners);
       return new FinishedTrial(set, seed, folder, Optional.of(result.judgement()), "");
+    } catch (UnsupportedProject refusal) {
+      // No other trial of the project could run either.
+      throw refusal;
     } catch (RuntimeException | VirtualMachineError failure) {
       // The state of the environment is unknown after a failure.
       pool.close();

@@ -49,8 +49,7 @@ class CompositionTest {
           "PatroniKeys",
           // `adopt` recognizes the kind of store in the user's Compose file.
           "ServiceKind",
-          "Members",
-          "EnvironmentDraft",
+          "PatroniSettings",
           // The name of jetcd's logger.
           "AgentLogging",
           // The member name etcd3 in sample evidence.

@@ -61,7 +61,7 @@ class AdoptIT {
         "pg-auto-failover",
         "repmgr"
       })
-  void the_environment_file_is_written_beside_the_compose_file(String project) throws IOException {
+  void the_draft_is_written_beside_the_compose_file(String project) throws IOException {
     Path composeFile = copied(project);
 
     Called adopted = Called.with("adopt", composeFile.toString());
@@ -69,8 +69,7 @@ class AdoptIT {
     assertThat(adopted.error()).isEmpty();
     assertThat(adopted.exitCode()).isZero();
     Path environment = folder.resolve("environment.yaml");
-    assertThat(environment)
-        .hasSameTextualContentAs(PROJECTS.resolve(project + "/environment.yaml"));
+    assertThat(environment).hasSameTextualContentAs(PROJECTS.resolve(project + "/draft.yaml"));
     assertThat(adopted.output().lines().toList().getLast())
         .endsWith("ordeal run primary-loses-power --environment " + environment);
     Called again = Called.with("adopt", composeFile.toString());
@@ -159,6 +158,51 @@ class AdoptIT {
         .singleElement()
         .asString()
         .contains("`PATRONI_CONFIGURATION` has no value `other`");
+  }
+
+  @Test
+  void a_folder_stands_for_the_files_that_compose_reads_there() throws IOException {
+    Files.writeString(folder.resolve("compose.yaml"), "services: { a: { image: spilo } }");
+    Files.writeString(
+        folder.resolve("compose.override.yaml"),
+        "services: { b: { image: spilo, privileged: true, user: '${UNSET_USER}' } }");
+
+    Called adopted = Called.with("adopt", folder.toString());
+
+    assertThat(folder.resolve("environment.yaml"))
+        .content()
+        .contains("file: [compose.yaml, compose.override.yaml]", "nodes: [a, b]");
+    assertThat(adopted.output())
+        .containsPattern("note .*compose.override.yaml:1:32: `privileged` of service b is not")
+        .containsPattern("warning +Compose warning: .*UNSET_USER");
+  }
+
+  @Test
+  void several_files_and_files_with_variables_are_merged_in_their_order() throws IOException {
+    Called adopted =
+        Called.with(
+            "adopt",
+            written("base.yml", "services: { a: { image: '${A}' } }"),
+            written("more.yml", "services: { b: { image: '${B}' } }"),
+            "--env-file=" + written("one.env", "A=spilo\nB=other"),
+            "--env-file=" + written("two.env", "B=spilo"));
+
+    assertThat(adopted.error()).isEmpty();
+    assertThat(folder.resolve("environment.yaml"))
+        .content()
+        .contains("file: [base.yml, more.yml]", "variables: [one.env, two.env]", "nodes: [a, b]");
+  }
+
+  private String written(String name, String text) throws IOException {
+    return Files.writeString(folder.resolve(name), text).toString();
+  }
+
+  @Test
+  void a_folder_without_a_compose_file_is_refused() {
+    Called refused = Called.with("adopt", folder.toString());
+
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
+    assertThat(refused.error()).contains("could not find a Compose file").hasLineCount(1);
   }
 
   @Test

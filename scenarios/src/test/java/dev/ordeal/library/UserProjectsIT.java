@@ -1,20 +1,29 @@
 package dev.ordeal.library;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.ordeal.cli.Called;
 import dev.ordeal.junit.AllureReports;
 import dev.ordeal.junit.ScenarioTests;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.function.Predicate;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -27,7 +36,8 @@ class UserProjectsIT {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final Path RESOURCES = HOME.resolve("scenarios/src/test/resources");
   private static final Path SCENARIOS = RESOURCES.resolve("user-projects");
-  private static final Predicate<Path> SWITCHOVER = file -> file.endsWith("switchover.yaml");
+  private static final String ENVIRONMENT = "environment.yaml";
+  private static final String PASSWORD = "test-(superuser|replicator|monitor|rendered|unused)";
 
   private final ScenarioTests scenarios =
       new ScenarioTests(
@@ -42,18 +52,167 @@ class UserProjectsIT {
     assertThat(new ProcessBuilder(script).inheritIO().start().waitFor()).isZero();
   }
 
-  /** A switchover does not wait for Patroni's lease of 30 s. */
-  @TestFactory
-  Stream<DynamicTest> switchover_in_the_project_that_patroni_ships() {
-    return on("patroni-demo").inFolder(SCENARIOS, SWITCHOVER).map(UserProjectsIT::notSkipped);
+  /** HAProxy has its own names for the servers and a login for its page; no password is given. */
+  @Test
+  void a_project_is_observed_and_judged_without_an_edit(@TempDir Path folder) throws IOException {
+    Path project = new ProjectVariant("unchanged").writeInto(folder);
+
+    Called adopted = adopt(project);
+
+    assertThat(adopted.output())
+        .containsPattern("node +db[12]: primary")
+        .containsPattern("writes +at lb:6432")
+        .contains("ttl 20 s, loop_wait 1 s, retry_timeout 3 s", "healthy after");
+    assertThat(project.resolve(ENVIRONMENT))
+        .content()
+        .contains(
+            "writes: 6432, reads: 6433, statistics: 8404",
+            "keys: /service/orders/",
+            "nodes: [db1, db2]",
+            "store: { members: [dcs] }",
+            "proxy: { name: lb");
+    survivesSwitchover(project);
   }
 
+  static Stream<Arguments> variants() {
+    return Stream.of(
+        arguments(
+            new ProjectVariant("etcd's API v2")
+                .patroni("etcd3:", "etcd:")
+                .compose("command: [", "command: [--enable-v2=true, "),
+            "store: { members: [dcs] }"),
+        arguments(new ProjectVariant("no proxy").compose("  lb:", "  # lb:"), "route: direct"),
+        arguments(
+            new ProjectVariant("a second proxy in the override file")
+                .file(
+                    "compose.override.yaml",
+                    "services: { lb2: { extends: { file: compose.yaml, service: lb } } }"),
+            "route: { through: [lb, lb2], writes: [lb, lb2], reads: [lb, lb2] }"),
+        arguments(
+            new ProjectVariant("configuration from a template in a writable folder")
+                .patroni("test-superuser", "SECRET")
+                .patroni("0.0.0.0:8008", "0.0.0.0:API")
+                .file(
+                    "ha/start",
+                    "sed 's/SECRET/test-rendered/; s/API/8100/' /etc/ha/patroni.yml >/tmp/p.yml\n"
+                        + "exec patroni /tmp/p.yml\n")
+                .compose("patroni, /etc/ha/patroni.yml", "sh, /etc/ha/start")
+                .compose("/etc/ha:ro", "/etc/ha")
+                .compose(":8008", ":8100")
+                .haproxy("port 8008", "port 8100"),
+            "rest-api: 8100"),
+        arguments(
+            new ProjectVariant("a password that Patroni ignores")
+                .compose(
+                    "      PATRONI_NAME",
+                    "      POSTGRES_PASSWORD: test-unused\n      PATRONI_NAME"),
+            "nodes: [db1, db2]"),
+        arguments(
+            new ProjectVariant("synchronous, with times that Patroni adjusts")
+                .patroni("retry_timeout: 3", "retry_timeout: 15\n    synchronous_mode: on"),
+            "mode: synchronous, standbys: 1"),
+        arguments(
+            new ProjectVariant("bystanders that look like nodes or need the host")
+                .compose(
+                    "services:\n",
+                    """
+                    services:
+                      patroni-tools: { <<: *node, entrypoint: [sleep, infinity] }
+                      metrics: { image: ordeal/base:local, command: [sleep, infinity], pid: host }
+                    """),
+            "nodes: [db1, db2]"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("variants")
+  @Tag("full")
+  void a_variant_is_observed_and_judged(ProjectVariant variant, String line, @TempDir Path folder)
+      throws IOException {
+    Path project = variant.writeInto(folder);
+
+    adopt(project);
+
+    assertThat(project.resolve(ENVIRONMENT)).content().contains(line);
+    survivesSwitchover(project);
+  }
+
+  static Stream<Arguments> unsupported() {
+    return Stream.of(
+        arguments(
+            new ProjectVariant("no port for writes").haproxy("GET /primary", "GET /replica"),
+            "primary"),
+        arguments(new ProjectVariant("a store outside").patroni("dcs:2379", "far:2379"), "far"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("unsupported")
+  @Tag("full")
+  void a_project_that_cannot_be_judged_gets_one_line(
+      ProjectVariant variant, String reason, @TempDir Path folder) throws IOException {
+    Path project = variant.writeInto(folder);
+
+    Called refused = Called.with("adopt", project.toString(), "--start");
+
+    assertThat(refused.exitCode()).as(refused.error()).isEqualTo(2);
+    assertThat(refused.error().lines().filter(line -> !line.contains("waiting for")))
+        .singleElement()
+        .asString()
+        .contains(reason);
+    assertThat(project.resolve(ENVIRONMENT)).doesNotExist();
+  }
+
+  @Test
+  @Tag("full")
+  void a_draft_is_observed_before_it_is_run(@TempDir Path folder) throws IOException {
+    Path project = new ProjectVariant("unchanged").writeInto(folder);
+    assertThat(Called.with("adopt", project.toString()).exitCode()).isZero();
+    String draft = Files.readString(project.resolve(ENVIRONMENT));
+
+    Path run = survivesSwitchover(project);
+
+    assertThat(project.resolve(ENVIRONMENT)).hasContent(draft);
+    assertThat(run.resolve("environments").resolve(ENVIRONMENT))
+        .content()
+        .contains("writes: 6432")
+        .doesNotContain("draft");
+  }
+
+  private static Called adopt(Path project) {
+    Called adopted = Called.with("adopt", project.toString(), "--start");
+    assertThat(adopted.exitCode()).as(adopted.error()).isZero();
+    assertThat(adopted.toString()).doesNotContainPattern(PASSWORD);
+    return adopted;
+  }
+
+  /** Returns the run folder. A switchover does not wait for Patroni's lease. */
+  private static Path survivesSwitchover(Path project) throws IOException {
+    Path runs = project.resolveSibling("runs");
+    Called run =
+        Called.with(
+            "run",
+            SCENARIOS.resolve("switchover.yaml").toString(),
+            "--environment=" + project.resolve(ENVIRONMENT),
+            "--seed=1",
+            "--runs=" + runs);
+    assertThat(run.exitCode()).as(run.output() + run.error()).isZero();
+    assertThat(project.resolve(ENVIRONMENT)).content().doesNotContainPattern(PASSWORD);
+    try (var files = Files.walk(runs)) {
+      List<Path> all = files.filter(Files::isRegularFile).toList();
+      assertThat(all)
+          .allSatisfy(file -> assertThat(file).content(ISO_8859_1).doesNotContainPattern(PASSWORD));
+      return all.stream()
+          .filter(file -> file.endsWith("run.json"))
+          .findFirst()
+          .orElseThrow()
+          .resolveSibling("");
+    }
+  }
+
+  /** Its environment file is of the first released format, which has all logins and ports. */
   @TestFactory
   @Tag("full")
-  Stream<DynamicTest> failures_in_the_project_that_patroni_ships() {
-    return on("patroni-demo")
-        .inFolder(SCENARIOS, SWITCHOVER.negate())
-        .map(UserProjectsIT::notSkipped);
+  Stream<DynamicTest> the_project_that_patroni_ships() {
+    return on("patroni-demo").inFolder(SCENARIOS).map(UserProjectsIT::notSkipped);
   }
 
   @TestFactory

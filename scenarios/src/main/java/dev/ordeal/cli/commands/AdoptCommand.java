@@ -1,29 +1,28 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.adopt.Adoption;
+import dev.ordeal.adopt.Adoption.Line;
+import dev.ordeal.adopt.EnvironmentDraft;
 import dev.ordeal.cli.options.InputErrors;
-import dev.ordeal.cli.options.Seeds;
-import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.compose.CopyRequirements;
-import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.compose.AllowedProject;
+import dev.ordeal.environment.compose.ComposeFailed;
+import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.terminal.ExitCode;
-import dev.ordeal.terminal.SignalHandler;
-import dev.ordeal.terminal.TerminalText;
-import dev.ordeal.trials.JavaErrors;
 import dev.ordeal.trials.ShellCommand;
-import dev.ordeal.world.DurationText;
-import dev.ordeal.world.Moment;
-import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,16 +32,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "adopt",
     description = {
-      "Generates an environment file from your own Compose file.",
-      "Reports the role detected for each service, what could not be detected, and which settings"
-          + " are ignored. Scenarios run on a copy of your Compose project, never on the project"
-          + " itself."
+      "Writes an environment file for your own Compose project.",
+      "With --start it observes a running copy of the project; otherwise it reads only the files"
+          + " and writes a draft. Scenarios run on a copy, never on the project itself."
     })
 public final class AdoptCommand extends Subcommand {
+  private static final String USUAL_NAME = "environment.yaml";
   private static final String FIRST_SCENARIO = "primary-loses-power";
 
-  @Parameters(paramLabel = "FILE", description = "Compose file.")
-  private Path file = Path.of("");
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "Compose files, as with -f. A folder (default: the current one) or its default file"
+              + " stands for the files that `docker compose up` reads there.")
+  private List<Path> files = List.of(Path.of("."));
 
   @Option(
       names = "--profile",
@@ -53,8 +56,10 @@ public final class AdoptCommand extends Subcommand {
   @Option(
       names = "--env-file",
       paramLabel = "FILE",
-      description = "File with variables for Compose (default: .env next to the Compose file).")
-  private @Nullable Path variables;
+      description =
+          "File with variables for Compose (default: .env next to the Compose file). Can be"
+              + " repeated.")
+  private List<Path> variables = List.of();
 
   @Option(
       names = "--into",
@@ -68,78 +73,131 @@ public final class AdoptCommand extends Subcommand {
 
   @Option(
       names = "--start",
-      description = "Also starts a copy to check that it works, then removes it.")
+      description =
+          "Starts a copy, records what it observes, and removes it. Completes an existing draft.")
   private boolean start;
 
   @Override
   ExitCode run() throws IOException {
-    Path target = into == null ? file.resolveSibling("environment.yaml") : into;
-    if (variables != null && !Files.isRegularFile(variables)) {
-      throw invalidInput("--env-file: " + variables + ": there is no such file; check the path");
-    }
-    if (Files.exists(target) && !(force && Files.isRegularFile(target))) {
-      throw invalidInput(
-          target
-              + ": the file already exists; use --force to overwrite it, or --into to choose"
-              + " another file");
-    }
-    Path folder = target.toAbsolutePath().normalize().getParent();
-    if (folder == null || !Files.isDirectory(folder)) {
-      throw invalidInput("--into: the folder for " + target + " does not exist; create it first");
-    }
+    Path target = target();
+    ComposeProject project = project(absolute(files));
+    Path folder = target.toAbsolutePath().normalize().resolveSibling("");
     var problems = new Problems();
-    var project =
-        new ComposeProject(
-            file.toAbsolutePath().normalize(),
-            profiles,
-            Optional.ofNullable(variables).map(path -> path.toAbsolutePath().normalize()));
-    Optional<Adoption> adoption = Adoption.of(project, file.toString(), folder, problems);
+    Optional<String> ownDraft = draftToComplete(target, project);
+    ComposeProject.Model model = model(project);
+    Optional<Adoption> adoption =
+        start
+            ? observed(target, ownDraft.orElse(EnvironmentDraft.empty(project, folder)), problems)
+            : EnvironmentDraft.of(project, model.root(), folder, problems);
     // What is written must be readable: the number of members has limits, for example.
-    Optional<EnvironmentPlan> plan =
-        adoption.flatMap(found ->
-            EnvironmentReader.read(
-                EnvironmentReader.nameOf(target), target.toString(), found.text(), problems));
-    List<String> notes = problems.notes();
-    if (start && problems.isEmpty()) {
-      CopyRequirements.check(plan.stream().toList(), problems);
+    adoption
+        .flatMap(found -> read(target, found.text(), problems))
+        .filter(_ -> start)
+        .ifPresent(plan -> CopyRequirements.check(List.of(plan), problems));
+    InputErrors.addAll(problems, errors);
+    requireValidInput();
+    Files.writeString(target, adoption.orElseThrow().text());
+    List<Line> lines = new ArrayList<>();
+    lines.add(
+        new Line(
+            "project",
+            project.files().stream().map(Path::toString).collect(Collectors.joining(", "))));
+    lines.addAll(adoption.orElseThrow().summary());
+    if (!start) {
+      new AllowedProject(model.root()).report(ComposePlaces.in(project)).forEach(problems::note);
     }
-    if (adoption.isEmpty() || plan.isEmpty() || !problems.isEmpty()) {
-      InputErrors.addAll(problems, errors);
-      throw invalidInput();
-    }
-    Files.writeString(target, adoption.get().text());
+    problems.notes().forEach(note -> lines.add(new Line("note", note)));
+    model.warnings().forEach(text -> lines.add(new Line("warning", "Compose warning: " + text)));
+    lines.add(new Line("wrote", target.toString()));
     PrintWriter out = out();
-    adoption.get().found().forEach((part, text) -> print(out, part, text));
-    adoption.get().unknown().forEach(text -> print(out, "not found", text));
-    notes.forEach(text -> print(out, "note", TerminalText.note(text)));
-    adoption.get().warnings().forEach(text -> print(out, "warning", TerminalText.note(text)));
-    print(out, "wrote", target.toString());
-    if (start) {
-      startCopy(plan.get(), out);
-    }
+    Surveys.print(lines, out);
     out.println();
     out.println(ShellCommand.of("run", FIRST_SCENARIO, "--environment", target.toString()));
     out.flush();
     return ExitCode.HELD;
   }
 
-  /** If the copy does not start, the command fails with the reason, and the file stays. */
-  private static void startCopy(EnvironmentPlan plan, PrintWriter out) {
-    World world = JavaErrors.ofThisProcess().world(Seeds.random());
-    Environment copy = Environments.of(plan, world);
-    try (copy;
-        var _ = SignalHandler.removing(copy::close)) {
-      Moment from = world.monotonic();
-      copy.start();
-      print(
-          out,
-          "started",
-          "a copy, which was healthy after " + DurationText.seconds(world.monotonic().since(from)));
+  /** The environment file; checks all paths of the command line. */
+  private Path target() {
+    for (Path file : files) {
+      if (!Files.isRegularFile(file) && !(Files.isDirectory(file) && files.size() == 1)) {
+        errors.add(file + ":1:1: file not found; give the path of a Compose file");
+      }
+    }
+    for (Path file : variables) {
+      if (!Files.isRegularFile(file)) {
+        errors.add("--env-file: " + file + ": there is no such file; check the path");
+      }
+    }
+    requireValidInput();
+    Path first = files.getFirst();
+    Path target =
+        into != null
+            ? into
+            : Files.isDirectory(first)
+                ? first.resolve(USUAL_NAME).normalize()
+                : first.resolveSibling(USUAL_NAME);
+    if (!Files.isDirectory(target.toAbsolutePath().normalize().resolveSibling(""))) {
+      throw invalidInput("--into: the folder for " + target + " does not exist; create it first");
+    }
+    return target;
+  }
+
+  private ComposeProject project(List<Path> given) {
+    try {
+      return ComposeProject.asComposeUp(given, profiles, absolute(variables));
+    } catch (ComposeFailed refusal) {
+      throw invalidInput(files.getFirst() + ": " + refusal.getMessage());
     }
   }
 
-  private static void print(PrintWriter out, String part, String text) {
-    out.println("%-10s %s".formatted(part, TerminalText.line(text)));
-    out.flush();
+  private static List<Path> absolute(List<Path> paths) {
+    return paths.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+  }
+
+  private ComposeProject.Model model(ComposeProject project) {
+    try {
+      return project.read();
+    } catch (ComposeFailed refusal) {
+      throw invalidInput(ComposePlaces.in(project).of(refusal) + ": " + refusal.getMessage());
+    }
+  }
+
+  /**
+   * The text of {@code target} if it is a draft of this project, which {@code --start} completes.
+   * Any other file is overwritten only with {@code --force}.
+   */
+  private Optional<String> draftToComplete(Path target, ComposeProject project) {
+    Optional<String> draft =
+        Optional.of(target)
+            .filter(file -> start && Files.isRegularFile(file))
+            .flatMap(file -> TextFile.read(file, new Problems()))
+            .filter(text -> isDraftOf(project, target, text));
+    if (draft.isEmpty() && Files.exists(target) && !(force && Files.isRegularFile(target))) {
+      throw invalidInput(
+          target
+              + ": the file already exists; use --force to overwrite it, or --into to choose"
+              + " another file");
+    }
+    return draft;
+  }
+
+  private boolean isDraftOf(ComposeProject project, Path target, String text) {
+    return read(target, text, new Problems())
+        .flatMap(EnvironmentPlan::compose)
+        .filter(compose -> compose.draft() && compose.project().equals(project))
+        .isPresent();
+  }
+
+  private static Optional<Adoption> observed(Path target, String draft, Problems problems) {
+    var found = new Problems();
+    Optional<EnvironmentPlan> plan = read(target, draft, found);
+    problems.addAll(found);
+    return plan.map(each -> Surveys.observe(target, draft, each));
+  }
+
+  private static Optional<EnvironmentPlan> read(Path target, String text, Problems problems) {
+    return EnvironmentReader.read(
+        EnvironmentReader.nameOf(target), target.toString(), text, problems);
   }
 }

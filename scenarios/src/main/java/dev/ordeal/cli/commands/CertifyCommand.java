@@ -104,6 +104,11 @@ public final class CertifyCommand extends Subcommand {
   private final SequencedSet<String> notes = new LinkedHashSet<>();
 
   @Override
+  boolean startsContainers() {
+    return environmentOptions.usesContainers();
+  }
+
+  @Override
   ExitCode run() {
     var problems = new Problems();
     Optional<ChosenEnvironment> chosen = environmentOptions.chosenEnvironment(problems);

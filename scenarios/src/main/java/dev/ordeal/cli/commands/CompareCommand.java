@@ -39,6 +39,11 @@ public final class CompareCommand extends Subcommand {
   @Mixin private ResultFiles resultFiles = new ResultFiles();
 
   @Override
+  boolean startsContainers() {
+    return options.usesContainers();
+  }
+
+  @Override
   ExitCode run() {
     List<TrialSet> sets = options.sets(DEFAULT_AGENTS, errors);
     InputErrors.checkPositive("--block", block, errors);

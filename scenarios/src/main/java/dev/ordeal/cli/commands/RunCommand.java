@@ -86,6 +86,11 @@ public final class RunCommand extends Subcommand {
   @Mixin private ResultFiles resultFiles = new ResultFiles();
 
   @Override
+  boolean startsContainers() {
+    return environmentOptions.usesContainers();
+  }
+
+  @Override
   ExitCode run() {
     return more.isEmpty() ? runOne() : runAll();
   }

@@ -1,6 +1,9 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -20,10 +23,19 @@ abstract class Subcommand implements Callable<Integer> {
 
   abstract ExitCode run() throws IOException;
 
+  /** Whether the environments that it reads are started in containers. */
+  boolean startsContainers() {
+    return false;
+  }
+
   @Override
   public final Integer call() throws IOException {
     try {
-      return run().number();
+      return (startsContainers() ? Drafts.observing(Surveys.ofDrafts(err()), this::run) : run())
+          .number();
+    } catch (UnsupportedProject e) {
+      err().println(TerminalText.note(String.valueOf(e.getMessage())));
+      return ExitCode.BAD_INPUT.number();
     } catch (InvalidInput e) {
       errors.forEach(err()::println);
       return ExitCode.BAD_INPUT.number();

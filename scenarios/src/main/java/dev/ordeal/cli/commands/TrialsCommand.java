@@ -24,6 +24,11 @@ public final class TrialsCommand extends Subcommand {
   @Mixin private ResultFiles resultFiles = new ResultFiles();
 
   @Override
+  boolean startsContainers() {
+    return options.usesContainers();
+  }
+
+  @Override
   ExitCode run() {
     List<TrialSet> sets = options.sets(List.of(), errors);
     errors.addAll(resultFiles.problems());

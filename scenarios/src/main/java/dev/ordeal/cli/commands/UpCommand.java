@@ -56,6 +56,11 @@ public final class UpCommand extends Subcommand {
   private @Nullable Long seed;
 
   @Override
+  boolean startsContainers() {
+    return !spare;
+  }
+
+  @Override
   ExitCode run() {
     var problems = new Problems();
     // Interactive use includes every fault, so {@code skew} too.

@@ -2,6 +2,7 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.cli.options.LibraryNames;
+import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.terminal.ExitCode;
@@ -66,6 +67,11 @@ public final class ValidateCommand extends Subcommand {
   private static Optional<String> environment(Path file, Problems problems) {
     return EnvironmentReader.read(file, problems)
         .map(plan ->
-            plan.nodes().size() + " nodes, " + plan.store().members().size() + " store members");
+            Drafts.isDraft(plan)
+                ? "a draft; `ordeal adopt --start` or a run observes the project"
+                : plan.nodes().size()
+                    + " nodes, "
+                    + plan.store().members().size()
+                    + " store members");
   }
 }

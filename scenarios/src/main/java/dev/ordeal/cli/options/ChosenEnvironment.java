@@ -1,5 +1,6 @@
 package dev.ordeal.cli.options;
 
+import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
@@ -28,7 +29,11 @@ public record ChosenEnvironment(String given, Located<String> reference, Environ
         library.file(given).map(file -> file.toAbsolutePath().normalize().toString()).orElse(given);
     // Each scenario reads it again, and has the same notes.
     var found = new Problems();
-    Optional<EnvironmentPlan> chosen = plan(given, position, found);
+    // A draft is observed only once a scenario is read, so that other errors are found before.
+    Optional<EnvironmentPlan> chosen =
+        isPath(given)
+            ? EnvironmentReader.read(Path.of(given), found)
+            : plan(given, position, found);
     problems.addAll(found);
     return chosen.map(
         plan -> new ChosenEnvironment(given, new Located<>(position, reference), plan));
@@ -36,8 +41,12 @@ public record ChosenEnvironment(String given, Located<String> reference, Environ
 
   /** The plan of the environment with this name or path, relative to the working directory. */
   public static Optional<EnvironmentPlan> plan(String given, Position position, Problems problems) {
-    return given.endsWith(".yaml") || given.endsWith(".yml") || given.contains("/")
-        ? EnvironmentReader.read(Path.of(given), problems)
+    return isPath(given)
+        ? Drafts.read(Path.of(given), problems)
         : EnvironmentLibrary.beside(Path.of("").toAbsolutePath()).find(given, position, problems);
+  }
+
+  private static boolean isPath(String given) {
+    return given.endsWith(".yaml") || given.endsWith(".yml") || given.contains("/");
   }
 }

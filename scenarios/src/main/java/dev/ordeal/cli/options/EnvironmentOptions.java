@@ -52,6 +52,10 @@ public final class EnvironmentOptions {
     return world;
   }
 
+  public boolean usesContainers() {
+    return world.equals(TrialOptions.CONTAINERS);
+  }
+
   /** Whether the world is the simulation; adds an error if there is no such world. */
   public boolean isSimulated(List<String> errors) {
     return TrialOptions.isSimulated(world, errors);

@@ -306,6 +306,10 @@ public final class TrialOptions {
     return skipped;
   }
 
+  public boolean usesContainers() {
+    return worlds.contains(CONTAINERS);
+  }
+
   /** Whether a trial reuses the previous trial's cluster. */
   public boolean isSameCluster() {
     return cluster.isSame();

@@ -83,7 +83,7 @@ public final class EnvironmentLibrary {
   public Optional<EnvironmentPlan> find(String name, Position position, Problems problems) {
     Optional<Path> file = file(name);
     if (file.isPresent()) {
-      return EnvironmentReader.read(file.get(), problems);
+      return Drafts.read(file.get(), problems);
     }
     if (SHIPPED.contains(name)) {
       return EnvironmentReader.read(name, name + ".yaml", shipped(name), problems);
@@ -106,9 +106,12 @@ public final class EnvironmentLibrary {
 
   /**
    * The same, with the settings of the configuration files that it names in place of their names.
+   * For a draft, the text that was observed.
    */
   public Optional<String> sourceWithSettings(String name) {
-    return source(name)
+    return file(name)
+        .flatMap(Drafts::observedText)
+        .or(() -> source(name))
         .map(text -> ConfigurationFiles.expanded(file(name).orElse(Path.of(name)), text));
   }
 

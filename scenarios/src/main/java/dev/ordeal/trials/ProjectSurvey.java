@@ -1,0 +1,56 @@
+package dev.ordeal.trials;
+
+import dev.ordeal.adopt.Adoption;
+import dev.ordeal.adopt.ObservedEnvironment;
+import dev.ordeal.containers.discovery.Survey;
+import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.world.World;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedYaml;
+import dev.ordeal.yaml.Problems;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Observes a copy of the project of a draft, for the environment file that replaces the draft.
+ * Closing removes the copy; a signal handler may do that while {@link #observe} runs.
+ */
+public final class ProjectSurvey implements AutoCloseable {
+  private final Path file;
+  private final ComposeProject project;
+  private final Optional<LocatedNode> written;
+  private final Survey survey;
+
+  /**
+   * @param file the place of the draft
+   * @param text that of the draft, which need not be saved
+   * @param draft what {@code text} declares
+   */
+  public ProjectSurvey(Path file, String text, EnvironmentPlan draft, World world) {
+    ComposePlan compose = draft.compose().orElseThrow();
+    this.file = file;
+    project = compose.project();
+    written = LocatedYaml.read(file.toString(), text, new Problems());
+    survey =
+        new Survey(
+            new Survey.Request(project, Optional.of(compose.logins()), draft.diskMegabytes()),
+            world);
+  }
+
+  /**
+   * Starts the copy and observes it.
+   *
+   * @throws dev.ordeal.environment.UnsupportedProject when the project cannot be judged
+   */
+  public Adoption observe() {
+    return ObservedEnvironment.of(
+        survey.observe(), project, file.toAbsolutePath().resolveSibling(""), written);
+  }
+
+  @Override
+  public void close() {
+    survey.close();
+  }
+}

@@ -1,0 +1,10 @@
+# A draft: only what the project's files state. Each run first observes a copy and uses
+# the result instead, except for `compose.logins` and `disk`. `ordeal adopt --start`
+# saves that result here.
+compose:
+  file: docker-compose.yml
+  draft: true
+nodes: [patroni1, patroni2, patroni3]
+store: { members: [etcd1, etcd2, etcd3] }
+route: { through: [haproxy] }
+agent: { kind: patroni }
