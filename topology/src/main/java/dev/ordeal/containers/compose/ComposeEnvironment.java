@@ -6,21 +6,22 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.engine.ProcessStates;
 import dev.ordeal.containers.faults.NetworkPlug;
+import dev.ordeal.containers.inspection.Inspector;
 import dev.ordeal.containers.probes.AgentNames;
-import dev.ordeal.containers.probes.ContainerProbes;
+import dev.ordeal.containers.probes.AgentTimesProbe;
+import dev.ordeal.containers.probes.HttpService;
+import dev.ordeal.containers.probes.ProxyProbe;
 import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
 import dev.ordeal.containers.runtime.Logins;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.containers.sessions.SingleStatement;
-import dev.ordeal.containers.sessions.WorkloadTables;
 import dev.ordeal.environment.Access;
+import dev.ordeal.environment.EffectiveSettings;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.ComposePlan;
-import dev.ordeal.environment.plan.ComposePlan.DatabaseLogin;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.names.Role;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of a user's Compose project: the same services, images and configuration under a name of
@@ -48,13 +49,15 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
   /** Users' agents often have long timeouts, and their images may initialize databases. */
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
+  private static final Duration INSPECTION_LIMIT = Duration.ofMinutes(1);
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(2);
 
-  /** The workload's tables get a schema of their own; TLS is used if the server requires it. */
-  private static final Map<String, String> CONNECTIONS =
-      Map.of(WorkloadTables.SCHEMA, "ordeal", "sslmode", "allow");
-
   private final ComposePlan compose;
+
+  private @Nullable Inspector inspector;
+
+  /** Set by the first start of the members. */
+  private volatile @Nullable DiscoveredCopy discovered;
 
   /**
    * @param plan names a Compose file
@@ -73,6 +76,25 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
     return new CopyContainers(engine, plan, ContainerNames.unique(name), this::checkAbandoned);
   }
 
+  /** Then checks that the environment file names every node. */
+  @Override
+  public void start() {
+    super.start();
+    new CopyDiscovery(plan, world, containers(), inspector())
+        .checkNodes(
+            new Wait(world, world.monotonic().plus(INSPECTION_LIMIT), this::checkAbandoned));
+    // The helpers' processes would be in the services during the run.
+    inspector().close();
+  }
+
+  private synchronized Inspector inspector() {
+    if (inspector == null) {
+      inspector =
+          new Inspector(ContainerEngine.connect(), containers().id(), plan.images().toxiproxy());
+    }
+    return inspector;
+  }
+
   @Override
   protected void startInfrastructure() {
     containers().startFoundation(START_LIMIT);
@@ -87,6 +109,22 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
   @Override
   protected void startMembers(Wait wait, boolean recycled) {
     containers().startMembers(wait.deadline().since(world.monotonic()));
+    if (!recycled) {
+      discovered = discover(wait);
+    }
+  }
+
+  private DiscoveredCopy discover(Wait wait) {
+    var discovery = new CopyDiscovery(plan, world, containers(), inspector());
+    discovery.awaitServer(wait);
+    // A route may open only when the replicas are there.
+    TaskGroup tasks = world.group("discovery");
+    try {
+      discovery.logins().superuser().ifPresent(login -> requestCheckpoints(tasks, login));
+      return discovery.awaitRoute(wait);
+    } finally {
+      tasks.kill();
+    }
   }
 
   @Override
@@ -94,28 +132,25 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
     containers().removeMembers();
   }
 
-  /** A base backup waits minutes for a spread checkpoint, unless a fast one is requested. */
   @Override
   protected void assistStart(TaskGroup tasks) {
-    ContainerProbes probes = clients().probes();
-    clients()
-        .logins()
-        .superuser()
-        .ifPresent(superuser ->
-            tasks.spawn(
-                "checkpoint",
-                () -> {
-                  while (true) {
-                    plan.nodes().stream()
-                        .filter(node ->
-                            probes
-                                .server(node, CHECKPOINT_INTERVAL)
-                                .role()
-                                .equals(Optional.of(Role.PRIMARY)))
-                        .forEach(node -> tryQuery(node, superuser, "checkpoint"));
-                    world.sleep(CHECKPOINT_INTERVAL);
-                  }
-                }));
+    discovered().logins().superuser().ifPresent(login -> requestCheckpoints(tasks, login));
+  }
+
+  /** A base backup waits minutes for a spread checkpoint, unless a fast one is requested. */
+  private void requestCheckpoints(TaskGroup tasks, Login superuser) {
+    tasks.spawn(
+        "checkpoint",
+        () -> {
+          while (true) {
+            for (NodeName node : plan.nodes()) {
+              tryQuery(node, superuser, "select pg_is_in_recovery()")
+                  .filter("f"::equals)
+                  .ifPresent(_ -> tryQuery(node, superuser, "checkpoint"));
+            }
+            world.sleep(CHECKPOINT_INTERVAL);
+          }
+        });
   }
 
   /**
@@ -134,34 +169,70 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
 
   @Override
   protected Logins readLogins() {
-    DatabaseLogin clients = compose.logins().clients();
-    Function<DatabaseLogin, Login> login =
-        each -> new Login(clients.database(), each.user(), each.password(), CONNECTIONS);
-    Login workload = login.apply(clients);
-    Optional<Login> superuser = compose.logins().superuser().map(login);
-    return new Logins(workload, superuser.orElse(workload), superuser, compose.logins().restApi());
+    return discovered().logins();
   }
 
+  private DiscoveredCopy discovered() {
+    DiscoveredCopy known = discovered;
+    if (known == null) {
+      throw new IllegalStateException("the environment is not running");
+    }
+    return known;
+  }
+
+  /** None while the copy is starting. */
   @Override
   protected List<Access.Login> users() {
-    String stored = "of the environment file";
-    ComposePlan.Logins logins = compose.logins();
+    if (discovered == null) {
+      return List.of();
+    }
+    ComposePlan.Logins given = compose.logins();
+    Logins logins = discovered().logins();
     List<Access.Login> users = new ArrayList<>();
-    users.add(new Access.Login(logins.clients().user(), "PostgreSQL", stored));
+    users.add(new Access.Login(logins.workload().user(), "PostgreSQL", source(given.workload())));
     logins
         .superuser()
-        .ifPresent(
-            each -> users.add(new Access.Login(each.user(), "PostgreSQL, superuser", stored)));
+        .ifPresent(each ->
+            users.add(
+                new Access.Login(each.user(), "PostgreSQL, superuser", source(given.superuser()))));
     logins
         .restApi()
-        .ifPresent(
-            each -> users.add(new Access.Login(each.user(), "REST API, for changes", stored)));
+        .ifPresent(each ->
+            users.add(
+                new Access.Login(each.user(), "REST API, for changes", source(given.restApi()))));
     return users;
+  }
+
+  private static String source(Optional<?> given) {
+    return given.isPresent() ? "of the environment file" : "of your project";
   }
 
   @Override
   protected Optional<String> keyPrefix() {
-    return compose.keyPrefix().filter(_ -> !plan.store().members().isEmpty());
+    return discovered().keyPrefix().filter(_ -> !plan.store().members().isEmpty());
+  }
+
+  @Override
+  protected Map<NodeName, ProxyProbe> proxyProbes() {
+    return discovered().proxies();
+  }
+
+  @Override
+  protected Duration routeCheckTime() {
+    return discovered().checkTime().orElseGet(super::routeCheckTime);
+  }
+
+  /** The agents' times are asked for anew, since a scenario may have changed them. */
+  @Override
+  public EffectiveSettings settings() {
+    DiscoveredCopy known = discovered();
+    return new EffectiveSettings(
+        plan.nodes().stream()
+            .flatMap(node ->
+                HttpService.of(plan, containers().addresses(), node, ServicePorts.REST).stream())
+            .flatMap(api -> new AgentTimesProbe(api, known.runsPatroni()).read().stream())
+            .findFirst(),
+        known.checks());
   }
 
   @Override

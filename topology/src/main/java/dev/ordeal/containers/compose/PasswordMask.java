@@ -1,7 +1,7 @@
 package dev.ordeal.containers.compose;
 
+import dev.ordeal.containers.inspection.FoundLogins;
 import dev.ordeal.environment.compose.ComposeFiles;
-import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.compose.ComposeProject.Model;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.yaml.Problems;
@@ -57,7 +57,8 @@ final class PasswordMask {
   private final Set<String> names =
       new HashSet<>(Set.of("postgres", "patroni", "password", "replication", "replicator"));
 
-  private final List<String> known;
+  /** The longest first, since one may contain another. */
+  private volatile List<String> known = List.of();
 
   /**
    * @param model the project in Compose's normalized form
@@ -71,8 +72,18 @@ final class PasswordMask {
       learnSecret(Model.plain(secret.path("content").asString("")));
     }
     model.path("configs").forEach(each -> learn(Model.plain(each.path("content").asString(""))));
-    var project = new ComposeProject(compose.file(), compose.profiles(), compose.variables());
-    ComposeFiles.of(project, model).forEach(file -> read(file).ifPresent(this::learn));
+    ComposeFiles.of(compose.project(), model).forEach(file -> read(file).ifPresent(this::learn));
+    add(List.of(), List.of());
+  }
+
+  /** Hides the passwords that were found in the running services too. */
+  void add(FoundLogins found) {
+    add(found.passwords(), found.names());
+  }
+
+  private synchronized void add(List<String> morePasswords, List<String> moreNames) {
+    passwords.addAll(morePasswords);
+    names.addAll(moreNames);
     known =
         passwords.stream()
             .filter(password -> password.length() >= SHORTEST && !names.contains(password))
@@ -81,7 +92,7 @@ final class PasswordMask {
   }
 
   private void learnLogins(ComposePlan.Logins logins) {
-    Stream.concat(Stream.of(logins.clients()), logins.superuser().stream())
+    Stream.concat(logins.workload().stream(), logins.superuser().stream())
         .forEach(login -> {
           passwords.add(login.password());
           names.addAll(List.of(login.user(), login.database()));

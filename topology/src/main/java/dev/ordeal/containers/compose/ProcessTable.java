@@ -1,9 +1,9 @@
 package dev.ordeal.containers.compose;
 
+import dev.ordeal.containers.inspection.CommandLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The processes of one namespace, and which of them are the server and the agent. */
 record ProcessTable(List<Entry> entries) {
@@ -20,44 +20,16 @@ record ProcessTable(List<Entry> entries) {
       done
       """;
 
-  /** Programs that decide about a failover. */
-  private static final Set<String> AGENTS =
-      Set.of("patroni", "patroni.py", "pg_autoctl", "repmgrd", "stolon-keeper");
-
-  private static final Set<String> SERVERS = Set.of("postgres", "postmaster");
-
-  /** Options with which the server's program does not run a server. */
-  private static final Set<String> NO_SERVER =
-      Set.of("--single", "--boot", "--check", "--describe-config", "--version", "-V", "-C");
-
   /**
    * @param state the letter that {@code ps} shows; Z for a process that has ended
    */
   record Entry(String pid, String parent, String state, List<String> arguments) {
-    private String program() {
-      return baseName(arguments.getFirst());
-    }
-
     private boolean isServer() {
-      return SERVERS.contains(program()) && arguments.stream().noneMatch(NO_SERVER::contains);
+      return new CommandLine(arguments).isServer();
     }
 
-    /** A script is the first argument of its interpreter; a module follows {@code -m}. */
     private boolean isAgent() {
-      if (AGENTS.contains(program())) {
-        return true;
-      }
-      return program().startsWith("python")
-          && arguments.stream()
-              .skip(1)
-              .filter(argument -> !argument.startsWith("-"))
-              .findFirst()
-              .filter(script -> AGENTS.contains(baseName(script)))
-              .isPresent();
-    }
-
-    private static String baseName(String path) {
-      return path.substring(path.lastIndexOf('/') + 1);
+      return new CommandLine(arguments).isAgent();
     }
   }
 

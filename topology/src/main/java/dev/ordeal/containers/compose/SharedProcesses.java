@@ -61,7 +61,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
   @Override
   public void signal(String name, String pid) throws IOException {
     if (name.equals("KILL") && pid.equals(FIRST)) {
-      node.kill();
+      node.crash();
     } else {
       kill(name, List.of(pid));
     }
@@ -74,7 +74,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
       throw new IOException("PostgreSQL is not running in " + node.name());
     }
     if (name.equals("KILL") && tree.getFirst().equals(FIRST)) {
-      node.kill();
+      node.crash();
       return;
     }
     kill(name, tree);

@@ -2,6 +2,7 @@ package dev.ordeal.containers.operations;
 
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.faults.AgentReplacing;
+import dev.ordeal.containers.inspection.Credentials;
 import dev.ordeal.containers.probes.HttpService;
 import dev.ordeal.environment.AgentOperations;
 import dev.ordeal.environment.FaultUnavailable;
@@ -16,12 +17,13 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -38,11 +40,9 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
   private final AgentReplacing agentReplacing;
   private final Function<NodeName, String> agentName;
   private final Optional<String> authorization;
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(2))
-          .build();
+
+  /** By the TLS settings of the agents, which may differ. */
+  private final Map<Optional<SSLContext>, HttpClient> clients = new ConcurrentHashMap<>();
 
   /**
    * @param leader the holder of the leader key, which gets the requests that any agent can answer
@@ -64,12 +64,16 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
     this.addresses = addresses;
     this.leader = leader;
     this.agentName = agentName;
-    this.authorization = login.map(RestOperations::basic);
+    this.authorization = login.map(each -> new Credentials(each.user(), each.password()).basic());
   }
 
-  private static String basic(ApiLogin login) {
-    byte[] credentials = (login.user() + ":" + login.password()).getBytes(StandardCharsets.UTF_8);
-    return "Basic " + Base64.getEncoder().encodeToString(credentials);
+  private static HttpClient client(Optional<SSLContext> tls) {
+    HttpClient.Builder client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(2));
+    tls.ifPresent(client::sslContext);
+    return client.build();
   }
 
   /** Replaces the agent and waits until the new one answers. */
@@ -125,7 +129,9 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
     authorization.ifPresent(value -> httpRequest.header("Authorization", value));
     try {
       HttpResponse<String> answer =
-          http.send(httpRequest.build(), HttpResponse.BodyHandlers.ofString());
+          clients
+              .computeIfAbsent(api.get().tls(), RestOperations::client)
+              .send(httpRequest.build(), HttpResponse.BodyHandlers.ofString());
       return new Answer(answer.statusCode(), answer.body());
     } catch (IOException e) {
       return new Answer(0, "no response from the REST API of " + request.node() + ": " + e);
@@ -137,6 +143,6 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
 
   @Override
   public void close() {
-    http.shutdownNow();
+    clients.values().forEach(HttpClient::shutdownNow);
   }
 }

@@ -55,6 +55,7 @@ public final class ContainerProbes implements Probes, AutoCloseable {
   /**
    * @param keys empty if the agents' keys in the store are unknown
    * @param login can read the servers' statistics and write to the workload's tables
+   * @param discovered the probes of the proxies of a copy
    */
   public ContainerProbes(
       World world,
@@ -63,7 +64,8 @@ public final class ContainerProbes implements Probes, AutoCloseable {
       StoreProbes store,
       Optional<AgentKeys> keys,
       AgentNames names,
-      Login login) {
+      Login login,
+      Map<NodeName, ProxyProbe> discovered) {
     this.world = world;
     this.plan = plan;
     this.store = store;
@@ -78,7 +80,7 @@ public final class ContainerProbes implements Probes, AutoCloseable {
           .ifPresent(api -> agents.put(node, new AgentProbe(api)));
     }
     for (NodeName proxy : plan.proxyNames()) {
-      proxies.put(proxy, ProxyProbe.of(world, plan, addresses, proxy, names, login));
+      proxies.put(proxy, discovered.getOrDefault(proxy, ProxyProbe.of(plan, addresses, proxy)));
     }
   }
 
@@ -174,7 +176,6 @@ public final class ContainerProbes implements Probes, AutoCloseable {
     Optional<List<NodeName>> synchronous = synchronousStandbys(leader, share);
     Optional<ReplicationTree> tree =
         leader.filter(servers::containsKey).flatMap(node -> replication(node, share));
-    leader.ifPresent(node -> proxies.values().forEach(proxy -> proxy.learn(node, share)));
     return new ClusterView(
         leader,
         synchronous.orElse(List.of()),

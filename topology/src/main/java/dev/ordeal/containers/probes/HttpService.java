@@ -2,6 +2,7 @@ package dev.ordeal.containers.probes;
 
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.inspection.Credentials;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -14,12 +15,36 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * An HTTP service of a member, at the container's own address and without any HTTP proxy of this
  * machine. The JDK's newer HTTP client would cost several times as much CPU time.
  */
-public record HttpService(Endpoint endpoint, ConnectionSecurity security) {
+public final class HttpService {
+  private final Endpoint endpoint;
+  private final ConnectionSecurity security;
+  private final Optional<SSLContext> tls;
+
+  /** One for all requests, or the JDK would not reuse connections. */
+  private final Optional<SSLSocketFactory> sockets;
+
+  public HttpService(Endpoint endpoint, ConnectionSecurity security) {
+    this(endpoint, security, Optional.empty());
+  }
+
+  /**
+   * @param tls present for a service of a copy that uses HTTPS
+   */
+  public HttpService(Endpoint endpoint, ConnectionSecurity security, Optional<SSLContext> tls) {
+    this.endpoint = endpoint;
+    this.security = security;
+    this.tls = tls;
+    this.sockets = tls.map(SSLContext::getSocketFactory);
+  }
+
   /** The status and body of a response, which may be an error. */
   record Response(int status, String body) {}
 
@@ -31,15 +56,26 @@ public record HttpService(Endpoint endpoint, ConnectionSecurity security) {
   public static Optional<HttpService> of(
       EnvironmentPlan plan, Addresses addresses, NodeName member, int port) {
     return ServicePorts.isServed(plan, member, port)
-        ? Optional.of(new HttpService(addresses.of(member, port), plan.security()))
+        ? Optional.of(
+            new HttpService(
+                addresses.of(member, port), plan.security(), addresses.tls(member, port)))
         : Optional.empty();
+  }
+
+  public Endpoint endpoint() {
+    return endpoint;
+  }
+
+  public Optional<SSLContext> tls() {
+    return tls;
   }
 
   /**
    * @param path with the leading slash, and the query
    */
   public URI uri(String path) {
-    return URI.create(security.url(endpoint.toString()) + path);
+    String root = tls.isPresent() ? "https://" + endpoint : security.url(endpoint.toString());
+    return URI.create(root + path);
   }
 
   /**
@@ -52,8 +88,10 @@ public record HttpService(Endpoint endpoint, ConnectionSecurity security) {
   }
 
   /** As {@link #get}, but closes the connection: for a server that allows few of them. */
-  Response getAndClose(String path, Duration limit) throws IOException {
+  Response getAndClose(String path, Optional<Credentials> login, Duration limit)
+      throws IOException {
     HttpURLConnection connection = connection(path, limit);
+    login.ifPresent(each -> connection.setRequestProperty("Authorization", each.basic()));
     connection.setRequestProperty("Connection", "close");
     try {
       return read(connection);
@@ -64,6 +102,12 @@ public record HttpService(Endpoint endpoint, ConnectionSecurity security) {
 
   private HttpURLConnection connection(String path, Duration limit) throws IOException {
     var connection = (HttpURLConnection) uri(path).toURL().openConnection(Proxy.NO_PROXY);
+    // A redirect could lead outside the environment.
+    connection.setInstanceFollowRedirects(false);
+    if (connection instanceof HttpsURLConnection https && sockets.isPresent()) {
+      https.setSSLSocketFactory(sockets.get());
+      https.setHostnameVerifier((_, _) -> true);
+    }
     int millis = (int) Math.max(1, limit.toMillis());
     connection.setConnectTimeout(millis);
     connection.setReadTimeout(millis);

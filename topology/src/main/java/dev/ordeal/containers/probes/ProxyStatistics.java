@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 
 /** Parses HAProxy's statistics, which the runtime socket and the statistics page return as CSV. */
 final class ProxyStatistics {
   /** The status of a server without a health check, to which HAProxy always routes. */
   private static final String UNCHECKED = "no check";
+
+  private static final List<String> TOTALS = List.of("FRONTEND", "BACKEND");
 
   private ProxyStatistics() {}
 
@@ -34,45 +34,80 @@ final class ProxyStatistics {
     }
   }
 
-  /** As {@link #lines(String, Function)}, for servers that are named after their nodes. */
+  /**
+   * A server of a backend.
+   *
+   * @param address without the port; empty if HAProxy does not show it
+   * @param backup whether it gets clients only while no other server is up
+   */
+  record Server(
+      String backend,
+      String name,
+      String address,
+      boolean up,
+      boolean backup,
+      int sessions,
+      long totalSessions) {}
+
+  /** The lines of servers that are named after their nodes. */
   static List<ProxyLine> lines(String csv) {
-    return lines(csv, name -> Optional.of(name).filter(NodeName::isValid).map(NodeName::new));
+    return servers(csv).stream()
+        .filter(server -> NodeName.isValid(server.name()))
+        .map(server ->
+            new ProxyLine(
+                server.backend(),
+                new NodeName(server.name()),
+                server.up(),
+                server.sessions(),
+                server.totalSessions()))
+        .toList();
   }
 
   /**
-   * The lines of servers, without the totals of frontends and backends.
+   * The servers, without the totals of frontends and backends.
    *
-   * @param node the node behind a server's name, if there is one
    * @throws IllegalArgumentException when a column is missing or a line is incomplete
    */
-  static List<ProxyLine> lines(String csv, Function<String, Optional<NodeName>> node) {
+  static List<Server> servers(String csv) {
     List<String> rows = csv.lines().filter(row -> !row.isBlank()).toList();
     if (rows.isEmpty()) {
       throw new IllegalArgumentException("no header in HAProxy's statistics");
     }
-    List<String> header = List.of(rows.getFirst().replaceFirst("^# ", "").split(",", -1));
+    List<String> header = cells(rows.getFirst().replaceFirst("^# ", ""));
     int backend = column(header, "pxname");
-    int server = column(header, "svname");
+    int name = column(header, "svname");
     int status = column(header, "status");
     int sessions = column(header, "scur");
     int total = column(header, "stot");
-    List<ProxyLine> lines = new ArrayList<>();
+    List<Server> servers = new ArrayList<>();
     for (String row : rows.subList(1, rows.size())) {
-      String[] cells = row.split(",", -1);
-      if (cells.length <= Collections.max(List.of(backend, server, status, sessions, total))) {
-        throw new IllegalArgumentException("incomplete line in HAProxy's statistics:  " + row);
+      List<String> cells = cells(row);
+      if (cells.size() <= Collections.max(List.of(backend, name, status, sessions, total))) {
+        throw new IllegalArgumentException("incomplete line in HAProxy's statistics: " + row);
       }
-      node.apply(cells[server])
-          .ifPresent(name ->
-              lines.add(
-                  new ProxyLine(
-                      cells[backend],
-                      name,
-                      cells[status].startsWith("UP") || cells[status].equals(UNCHECKED),
-                      Integer.parseInt(cells[sessions]),
-                      Long.parseLong(cells[total]))));
+      if (!TOTALS.contains(cells.get(name))) {
+        servers.add(
+            new Server(
+                cells.get(backend),
+                cells.get(name),
+                optional(cells, header.indexOf("addr")).replaceFirst(":\\d+$", ""),
+                cells.get(status).startsWith("UP") || cells.get(status).equals(UNCHECKED),
+                optional(cells, header.indexOf("bck")).equals("1"),
+                Integer.parseInt(cells.get(sessions)),
+                Long.parseLong(cells.get(total))));
+      }
     }
-    return List.copyOf(lines);
+    return List.copyOf(servers);
+  }
+
+  /** The text of a failed check is quoted if it contains a comma. */
+  private static List<String> cells(String row) {
+    String plain = row.indexOf('"') < 0 ? row : row.replaceAll("\"[^\"]*\"", "");
+    return List.of(plain.split(",", -1));
+  }
+
+  private static String optional(List<String> cells, int index) {
+    return index >= 0 && index < cells.size() ? cells.get(index) : "";
   }
 
   private static int column(List<String> header, String name) {

@@ -1,20 +1,29 @@
 package dev.ordeal.containers.probes;
 
+import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.environment.Probes.ProxyView;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** Queries HAProxy's runtime socket over TCP, at its container's own address. */
-public record RuntimeSocket(String address) implements ProxyProbe {
+public record RuntimeSocket(Endpoint endpoint) implements ProxyProbe {
   /** The port of the runtime socket, as in the configuration template. */
   private static final int PORT = 9999;
 
+  /** The socket of a proxy that Ordeal has configured. */
+  public RuntimeSocket(String address) {
+    this(new Endpoint(address, PORT));
+  }
+
   @Override
   public ProxyView view(Duration limit) {
-    return ProxyStatistics.view(() -> ProxyStatistics.lines(send("show stat", limit)));
+    return ProxyStatistics.view(() -> ProxyStatistics.lines(statistics(limit)));
+  }
+
+  String statistics(Duration limit) throws IOException {
+    return send("show stat", limit);
   }
 
   /** Sets the counters of sessions to zero; false when the proxy does not answer. */
@@ -30,7 +39,7 @@ public record RuntimeSocket(String address) implements ProxyProbe {
   private String send(String command, Duration limit) throws IOException {
     int millis = (int) Math.max(1, limit.toMillis());
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address, PORT), millis);
+      socket.connect(endpoint.socketAddress(), millis);
       socket.setSoTimeout(millis);
       socket.getOutputStream().write((command + "\n").getBytes(StandardCharsets.US_ASCII));
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);

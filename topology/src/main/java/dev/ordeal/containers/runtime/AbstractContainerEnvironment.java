@@ -13,6 +13,7 @@ import dev.ordeal.containers.links.Links;
 import dev.ordeal.containers.operations.RestOperations;
 import dev.ordeal.containers.probes.AgentNames;
 import dev.ordeal.containers.probes.ContainerProbes;
+import dev.ordeal.containers.probes.ProxyProbe;
 import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.containers.sessions.JdbcSessions;
 import dev.ordeal.containers.sessions.WorkloadTables;
@@ -43,6 +44,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -115,6 +117,11 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   /** Called once, after the first start of the members. */
   protected abstract Logins readLogins();
 
+  /** The probes of a user's proxies; called after {@link #readLogins}. */
+  protected Map<NodeName, ProxyProbe> proxyProbes() {
+    return Map.of();
+  }
+
   /** The users for {@link #access}. */
   protected abstract List<Access.Login> users();
 
@@ -180,7 +187,9 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     Logins logins = readLogins();
     var names = new AgentNames(plan, addresses);
     Optional<AgentKeys> keys = keyPrefix().map(prefix -> new AgentKeys(prefix, names::of));
-    var probes = new ContainerProbes(world, plan, addresses, store(), keys, names, logins.probes());
+    var probes =
+        new ContainerProbes(
+            world, plan, addresses, store(), keys, names, logins.probes(), proxyProbes());
     var context =
         new FaultContext(
             plan,

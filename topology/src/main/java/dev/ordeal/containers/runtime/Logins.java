@@ -1,5 +1,6 @@
 package dev.ordeal.containers.runtime;
 
+import dev.ordeal.containers.inspection.RunningPatroni;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import java.util.Optional;
@@ -10,6 +11,17 @@ import java.util.Optional;
  * @param probes can read the servers' statistics and write to the workload's tables
  * @param superuser empty if it is unknown
  * @param restApi empty if changes through the agents' REST API need no login
+ * @param store how the agents of a copy reach their store; empty if that is unknown
  */
 public record Logins(
-    Login workload, Login probes, Optional<Login> superuser, Optional<ApiLogin> restApi) {}
+    Login workload,
+    Login probes,
+    Optional<Login> superuser,
+    Optional<ApiLogin> restApi,
+    Optional<RunningPatroni.Store> store) {
+  /** For a store that needs no login. */
+  public Logins(
+      Login workload, Login probes, Optional<Login> superuser, Optional<ApiLogin> restApi) {
+    this(workload, probes, superuser, restApi, Optional.empty());
+  }
+}

@@ -80,7 +80,8 @@ class LeaderOfCopyTest {
             store,
             Optional.of(new AgentKeys("/", names::of)),
             names,
-            new Login("postgres", "postgres", ""));
+            new Login("postgres", "postgres", ""),
+            Map.of());
   }
 
   private static <T> T fake(Class<T> type, InvocationHandler handler) {
