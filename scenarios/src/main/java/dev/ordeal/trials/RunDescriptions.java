@@ -50,10 +50,7 @@ final class RunDescriptions {
         plain(plan.store().members()),
         plain(plan.proxyNames()),
         plan.replication().synchronousStandbys(),
-        plan.route().proxies().stream()
-            .findFirst()
-            .map(proxy -> balance(proxy.balance()))
-            .orElse(""),
+        plan.route().balance().map(RunDescriptions::balance).orElse(""),
         timing(AgentTimes.of(plan.agent())),
         OrdealVersion.asEntry(),
         MACHINE,
