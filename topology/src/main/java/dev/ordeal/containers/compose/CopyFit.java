@@ -86,7 +86,7 @@ record CopyFit(InspectedCopy services) {
    * Looks for servers of the cluster in services that are no nodes. Their traffic would bypass the
    * faults, and no sensor would see them.
    *
-   * @throws UnsupportedProject if one has an agent, which could promote it
+   * @throws UnsupportedProject if the cluster could fail over to one
    */
   void checkNodes() {
     List<String> nodes = InspectedCopy.services(plan(), plan().nodes());
@@ -104,12 +104,24 @@ record CopyFit(InspectedCopy services) {
         String message =
             "service %s belongs to the cluster, but is not among the nodes of the environment file"
                 .formatted(other.name());
-        if (other.processes().stream().anyMatch(each -> each.command().isAgent())) {
+        if (mayBePromoted(other)) {
           throw new UnsupportedProject(message + HINT);
         }
         LOG.warning(message + ", so faults and promises leave it out");
       }
     }
+  }
+
+  /** A standby cluster of Patroni has keys of its own, and takes no part in a failover. */
+  private boolean mayBePromoted(RunningService other) {
+    Optional<RunningPatroni> patroni = RunningPatroni.in(other);
+    if (patroni.isEmpty()) {
+      return other.processes().stream().anyMatch(each -> each.command().isAgent());
+    }
+    return patroni.get().text("bootstrap.dcs.standby_cluster.host").isEmpty()
+        && plan().nodes().stream()
+            .flatMap(node -> services.of(node).flatMap(RunningPatroni::in).stream())
+            .anyMatch(node -> node.keyPrefix().equals(patroni.get().keyPrefix()));
   }
 
   /** The system identifier; and Patroni's keys, which a replica has before it has any data. */

@@ -107,7 +107,7 @@ public final class LoginWait {
   }
 
   /** A client or a pause of a script runs in it, or it is a job: neither a server nor idle. */
-  private static boolean mayInitialize(RunningService service) {
+  public static boolean mayInitialize(RunningService service) {
     boolean idle = service.processes().stream().anyMatch(LoginWait::waitsForever);
     return (service.listeners().isEmpty() && !idle)
         || service.processes().stream()

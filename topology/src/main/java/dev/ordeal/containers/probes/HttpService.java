@@ -46,7 +46,7 @@ public final class HttpService {
   }
 
   /** The status and body of a response, which may be an error. */
-  record Response(int status, String body) {}
+  public record Response(int status, String body) {}
 
   /**
    * Empty if {@code member} does not offer the service.
@@ -88,7 +88,7 @@ public final class HttpService {
   }
 
   /** As {@link #get}, but closes the connection: for a server that allows few of them. */
-  Response getAndClose(String path, Optional<Credentials> login, Duration limit)
+  public Response getAndClose(String path, Optional<Credentials> login, Duration limit)
       throws IOException {
     HttpURLConnection connection = connection(path, limit);
     login.ifPresent(each -> connection.setRequestProperty("Authorization", each.basic()));
