@@ -9,6 +9,7 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class EveryNodeStreamsAgainTest {
@@ -136,5 +137,19 @@ class EveryNodeStreamsAgainTest {
             .server("node3", 2_100, 9_000, "REPLICA", 1, false)
             .ended(9_000),
         "kill node3 at 1.000 s failed");
+  }
+
+  @Test
+  void only_a_standby_that_never_streamed_is_exempt() {
+    var check = new EveryNodeStreamsAgain(Duration.ofSeconds(2));
+    Function<Boolean, EvidenceBuilder> streamedBefore =
+        streamed ->
+            Runs.failover()
+                .nodes("node1", "node2", "node3", "node4")
+                .server("node4", 0, 1_000, "REPLICA", 1, streamed)
+                .server("node4", 1_000, 20_000, "REPLICA", 1, false);
+
+    Runs.passes(check, streamedBefore.apply(false));
+    Runs.fails(check, streamedBefore.apply(true), "node4 was still not streaming");
   }
 }

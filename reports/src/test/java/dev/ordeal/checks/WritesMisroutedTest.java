@@ -3,9 +3,11 @@ package dev.ordeal.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Sensor;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WritesMisroutedTest {
@@ -30,6 +32,35 @@ class WritesMisroutedTest {
         NONE, Runs.failover().appends("node2", 12_200, 12_250, 10, 2), "5 writes were served");
     Runs.fails(NONE, Runs.failover().appends("node3", 12_200, 12_250, 10, 2), "node3 served 5");
     Runs.fails(NONE, Runs.failover().appends("node2", 11_000, 11_050, 10, 2), "node2 served 5");
+  }
+
+  private static EvidenceBuilder refusedAsReadOnly(long atMs) {
+    long at = atMs * 1_000_000;
+    return Runs.failover()
+        .add(
+            new Event.ClientOperation(
+                at,
+                0,
+                "p",
+                "s",
+                Event.PRIMARY,
+                OperationKind.APPEND,
+                at,
+                at,
+                ClientOutcome.DEFINITE,
+                "w2",
+                Optional.of(1L),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("25006")));
+  }
+
+  @Test
+  void a_write_sent_to_a_standby_fails_only_before_the_first_fault() {
+    Runs.fails(NONE, refusedAsReadOnly(6_000), "sent 1 writes to standbys before any fault");
+    Runs.passes(new WritesMisrouted(1), refusedAsReadOnly(6_000));
+    Runs.passes(NONE, refusedAsReadOnly(16_000));
   }
 
   @Test

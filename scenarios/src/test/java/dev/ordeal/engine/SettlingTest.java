@@ -2,10 +2,13 @@ package dev.ordeal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.Baseline;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Probes.ClusterView;
+import dev.ordeal.environment.Probes.ProxyLine;
+import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.Probes.ServerView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Reach;
@@ -17,6 +20,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +30,10 @@ class SettlingTest {
   private static final ServerView SILENT =
       new ServerView(Reach.SILENT, Optional.empty(), Optional.empty(), Optional.empty(), false);
 
-  private static StepResult settle(ClusterView view, boolean writesAreExpected) {
+  private Optional<Baseline> baseline = Optional.empty();
+  private ProxyView proxy = new ProxyView(Reach.FAILED, List.of());
+
+  private StepResult settle(ClusterView view, boolean writesAreExpected) {
     return SimulatedWorld.compute(
         1,
         SimulationLimits.USUAL,
@@ -52,13 +59,13 @@ class SettlingTest {
   }
 
   /** An environment in which the cluster is seen as {@code view}, and single servers are silent. */
-  private static Environment environment(EnvironmentPlan plan, ClusterView view) {
+  private Environment environment(EnvironmentPlan plan, ClusterView view) {
     Probes probes =
         answering(
             Probes.class,
             probe -> {
               if (!probe.equals("server")) {
-                return view;
+                return probe.equals("proxy") ? proxy : view;
               }
               // As in containers, there is no probe for a server outside the plan.
               assertThat(plan.nodes()).containsAll(view.leader().stream().toList());
@@ -70,7 +77,7 @@ class SettlingTest {
             switch (port) {
               case "plan" -> plan;
               case "probes" -> probes;
-              case "baseline" -> Optional.empty();
+              case "baseline" -> baseline;
               case "faults" ->
                   answering(
                       Faults.class,
@@ -131,5 +138,35 @@ class SettlingTest {
                 new ClusterView(LEADER, List.of(), false, List.of()),
                 new ClusterView(LEADER, List.of(), true, List.of(), standbySilent)))
         .allSatisfy(view -> assertThat(settle(view, false)).isInstanceOf(StepResult.Unknown.class));
+  }
+
+  @Test
+  void a_users_proxy_does_not_keep_a_healthy_cluster_from_settling() {
+    var healthy =
+        new ClusterView(
+            LEADER, List.of(), true, List.of(new NodeName("node2"), new NodeName("node3")));
+    var onlyWrites =
+        new ProxyView(
+            Reach.ANSWERED, List.of(new ProxyLine("primary", LEADER.orElseThrow(), true, 0, 0)));
+    assertThat(settle(healthy, false)).isInstanceOf(StepResult.Unknown.class);
+    proxy = onlyWrites;
+    assertThat(settle(healthy, false)).asString().contains("does not route reads to node2");
+
+    var reads = new Baseline.Routing("proxy1", "replicas", false, 2);
+    baseline = Optional.of(new Baseline(0, new TreeSet<>(), List.of(reads), Duration.ofMinutes(1)));
+
+    assertThat(settle(healthy, false).isMet()).isTrue();
+    assertThat(settle(healthy, true)).asString().contains("no write was acknowledged");
+  }
+
+  @Test
+  void a_silent_node_may_be_the_leader_of_a_cluster_whose_store_is_unreadable() {
+    var unknown = new ClusterView.Unknown(true, true, LEADER.stream().toList());
+
+    assertThat(
+            settle(new ClusterView(Optional.empty(), List.of(), false, List.of(), unknown), false))
+        .isInstanceOf(StepResult.Unknown.class)
+        .asString()
+        .contains("no node reports to be the leader, and node1 is silent");
   }
 }

@@ -298,9 +298,10 @@ public final class ObservedStart {
       return new Routing(seen.via(), Event.PRIMARY, true, 0);
     }
     int readable = (int) cluster.streaming().stream().filter(plan.agent()::takesReads).count();
-    // Without a proxy, the driver chooses among the replicas at random.
-    int replicas = plan.proxyNames().isEmpty() ? Math.min(1, readable) : readable;
-    return new Routing(seen.via(), Event.REPLICAS, false, replicas);
+    // A driver or Pgpool-II chooses among the servers at random.
+    return plan.readsIncludePrimary()
+        ? new Routing(seen.via(), Event.REPLICAS, seen.primary(), Math.min(1, readable))
+        : new Routing(seen.via(), Event.REPLICAS, false, readable);
   }
 
   /**

@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Plans of copies, as an environment file would describe them. */
-final class ComposePlans {
+public final class ComposePlans {
   private ComposePlans() {}
 
   /** The project of the shape that Patroni ships for demonstrations. */
-  static EnvironmentPlan patroniDemo() {
+  public static EnvironmentPlan patroniDemo() {
     return demo(
         Home.folder()
             .resolve("scenarios/src/test/resources/adopt/patroni-demo/docker-compose.yml"));

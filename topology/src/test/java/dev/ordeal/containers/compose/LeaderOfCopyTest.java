@@ -13,6 +13,9 @@ import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.LeaderSource;
+import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.Sensor;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
@@ -39,7 +42,7 @@ class LeaderOfCopyTest {
 
   private final Map<NodeName, HttpServer> agents = new HashMap<>();
 
-  /** The store answers only for these keys. */
+  /** The store answers only for these keys; an empty value stands for a missing key. */
   private final Map<String, String> keys = new HashMap<>();
 
   /** Bound but not listening: it stands for every service other than the agents. */
@@ -68,9 +71,13 @@ class LeaderOfCopyTest {
     StoreProbes store =
         fake(
             StoreProbes.class,
-            (_, _, arguments) ->
-                Optional.ofNullable(keys.get((String) arguments[0]))
-                    .map(value -> new StoreProbes.Entry(Optional.of(value), 1)));
+            (_, method, arguments) ->
+                method.getName().equals("putThrough")
+                    ? Reach.FAILED
+                    : Optional.ofNullable(keys.get((String) arguments[0]))
+                        .map(value ->
+                            new StoreProbes.Entry(
+                                Optional.of(value).filter(v -> !v.isEmpty()), 1)));
     var names = new AgentNames(plan, addresses);
     probes =
         new ContainerProbes(
@@ -120,6 +127,43 @@ class LeaderOfCopyTest {
     ClusterView cluster = cluster();
     assertThat(cluster.leader()).contains(FIRST);
     assertThat(cluster.unknown().leader()).isFalse();
+  }
+
+  /** As when the agents use version 2 of etcd's API. */
+  @Test
+  void a_store_that_answers_without_any_key_is_not_taken_for_a_cluster_without_a_leader() {
+    keys.put("/leader", "");
+    keys.put("/sync", "");
+
+    ClusterView cluster = cluster();
+
+    assertThat(cluster.leader()).contains(FIRST);
+    assertThat(probes.leaderSource()).isEqualTo(LeaderSource.AGENTS);
+    assertThat(cluster.unknown().synchronousStandbys()).as("no server answers").isTrue();
+  }
+
+  @Test
+  void sensors_that_cannot_see_are_named_and_stay_so() {
+    probes.chooseSensors();
+    keys.put("/leader", "agent-of-patroni2");
+
+    assertThat(cluster().leader()).contains(FIRST);
+    assertThat(probes.canSee(Sensor.AGENT, FIRST)).isTrue();
+    assertThat(probes.canSee(Sensor.STORE, new NodeName("etcd1"))).isFalse();
+    assertThat(probes.notes())
+        .satisfiesExactly(
+            note -> assertThat(note).startsWith("the leader key cannot be read"),
+            note -> assertThat(note).contains("store", "etcd1, etcd2, etcd3"),
+            note -> assertThat(note).startsWith("no statistics can be read from haproxy"));
+  }
+
+  @Test
+  void a_leader_whose_agent_stops_answering_has_not_lost_its_key() {
+    assertThat(cluster().leader()).contains(FIRST);
+    Objects.requireNonNull(agents.get(FIRST)).stop(0);
+
+    assertThat(cluster().unknown().leader()).isTrue();
+    assertThat(cluster().unknown().standbys()).containsExactly(FIRST);
   }
 
   @Test

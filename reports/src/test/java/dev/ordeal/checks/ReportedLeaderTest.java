@@ -1,0 +1,118 @@
+package dev.ordeal.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.LeaderSource;
+import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.Range;
+import dev.ordeal.evidence.Sensor;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Runs whose leader key could not be read. */
+class ReportedLeaderTest {
+  private static final Check WRITES_OUT = new WritesOut(Duration.ofSeconds(5));
+  private static final Check NOT_MISROUTED = new WritesMisrouted(0);
+
+  /** The status of {@code /replica} on a leader, for which {@code /primary} gives 200. */
+  private static final int LEADS = 503;
+
+  private static final int FOLLOWS = 200;
+
+  /**
+   * node1 loses power at 10 s. node2 commits from 13 s on and takes clients' writes from 13.4 s on,
+   * but the polls report it only at 13.9 s.
+   */
+  private static EvidenceBuilder withoutAgents(LeaderSource source) {
+    return new EvidenceBuilder()
+        .nodes("node1", "node2")
+        .phase(0, Phase.WARM_UP)
+        .phase(19_980, Phase.COLLECT)
+        .sensor(0, Sensor.LEADER_KEY, source.target(), 0)
+        .leader(1, "node1")
+        .fault(10_000, 15_000, 1, "power-off", "node1")
+        .leader(13_900, "")
+        .leader(13_900, "node2")
+        .commits("node1", 0, 10_000, CommitResult.COMMITTED, 1)
+        .commits("node1", 10_000, 20_000, CommitResult.REFUSED, 1)
+        .commits("node2", 0, 13_000, CommitResult.READ_ONLY, 1)
+        .commits("node2", 13_000, 20_000, CommitResult.COMMITTED, 2)
+        .appends("node1", 10, 10_000, 10, 1)
+        .failing(10_000, 13_400, 10, ClientOutcome.INDEFINITE)
+        .appends("node2", 13_400, 20_000, 10, 2)
+        .routed("node2", 0, 13_200, false)
+        .routed("node2", 13_200, 20_000, true)
+        .server("node1", 15_000, 20_000, "REPLICA", 2, true)
+        .server("node2", 13_000, 20_000, "PRIMARY", 2, false)
+        .rows(19_990, "node2", "w1", new Range(0, 9_990), new Range(13_400, 19_990))
+        .ended(20_000);
+  }
+
+  private static EvidenceBuilder failover(LeaderSource source) {
+    return source == LeaderSource.SERVERS
+        ? withoutAgents(source)
+        : withoutAgents(source)
+            .replicaStatus("node1", 0, 10_000, LEADS)
+            .replicaStatus("node2", 0, 12_500, FOLLOWS)
+            .replicaStatus("node2", 12_500, 20_000, LEADS);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"AGENTS", "SERVERS"})
+  void a_clean_failover_keeps_the_promises_of_a_power_loss(LeaderSource source) {
+    for (Check check :
+        List.of(
+            WRITES_OUT,
+            new LeadersAtOnce(1),
+            NOT_MISROUTED,
+            new AcknowledgedWritesLost(0, 0),
+            new EveryNodeStreamsAgain(Duration.ofSeconds(2)),
+            new FalseFailovers(0))) {
+      Runs.passes(check, failover(source));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"AGENTS", "SERVERS"})
+  void only_the_phases_after_the_promotion_are_known(LeaderSource source) {
+    for (String phase : List.of("detection", "election", "promotion")) {
+      assertThat(Runs.figure(WRITES_OUT, failover(source), phase)).isNaN();
+    }
+    assertThat(Runs.figure(WRITES_OUT, failover(source), "routing")).isEqualTo(0.198);
+    assertThat(Runs.figure(WRITES_OUT, failover(source), "client")).isEqualTo(0.202);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"AGENTS", "SERVERS"})
+  void writes_on_the_replaced_leader_are_misrouted(LeaderSource source) {
+    Runs.fails(
+        NOT_MISROUTED, failover(source).appends("node1", 17_000, 17_050, 10, 1), "node1 served 5");
+  }
+
+  @Test
+  void writes_on_a_node_whose_agent_denies_to_lead_are_misrouted() {
+    var run = failover(LeaderSource.AGENTS).appends("node2", 12_000, 12_050, 10, 2);
+
+    Runs.fails(NOT_MISROUTED, run, "node2 served 5");
+  }
+
+  @Test
+  void writes_while_no_agent_answers_are_inconclusive() {
+    Runs.cannotSay(NOT_MISROUTED, withoutAgents(LeaderSource.AGENTS), "did not report whether");
+  }
+
+  @Test
+  void a_session_may_have_outlived_the_key_for_longer_than_the_polls_show() {
+    var run =
+        failover(LeaderSource.AGENTS).session(100, "long1", "node1").sessionClosed(14_000, "long1");
+
+    Runs.cannotSay(new OldSessionsClosed(Duration.ofSeconds(1)), run, "unknown when node1 lost");
+    Runs.passes(new OldSessionsClosed(Duration.ofSeconds(5)), run);
+  }
+}
