@@ -92,4 +92,5 @@ sub relay {
 }
 
 my %commands = (snapshot => \&snapshot, read => \&show, resolve => \&resolve, relay => \&relay);
-$commands{shift @ARGV}->(@ARGV);
+my ($command, @arguments) = @ARGV;
+$commands{$command}->(@arguments);
