@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A long-lived session with the node that served it. */
+/**
+ * A long-lived session with the node that served it. A pooler may move a client to another node
+ * without closing its connection; that ends one session here, and begins another.
+ */
 public record LongSession(
     String name, String path, Optional<String> node, long openedNs, Optional<Long> closedNs) {
 
@@ -24,8 +27,18 @@ public record LongSession(
         }
         case Event.SessionClosed c ->
             sessions.computeIfPresent(c.session(), (name, s) -> s.closed(c.atNs()));
-        case Event.ClientOperation op when op.outcome() == ClientOutcome.OK ->
-            sessions.computeIfPresent(op.session(), (name, s) -> s.servedBy(op.servedBy()));
+        case Event.ClientOperation op when op.outcome() == ClientOutcome.OK -> {
+          LongSession session = sessions.get(op.session());
+          if (session != null && session.hasMovedTo(op.servedBy())) {
+            earlier.add(session.closed(op.sentNs()));
+            sessions.put(
+                session.name,
+                new LongSession(
+                    session.name, session.path, op.servedBy(), op.sentNs(), session.closedNs));
+          } else if (session != null) {
+            sessions.put(session.name, session.servedBy(op.servedBy()));
+          }
+        }
         default -> {
           // Other events do not concern sessions.
         }
@@ -35,7 +48,11 @@ public record LongSession(
     return List.copyOf(earlier);
   }
 
-  /** Sets the node unless it is known: a session never moves to another one. */
+  private boolean hasMovedTo(Optional<String> server) {
+    return node.isPresent() && server.isPresent() && !node.equals(server);
+  }
+
+  /** Sets the node unless it is known. */
   private LongSession servedBy(Optional<String> server) {
     return new LongSession(name, path, node.or(() -> server), openedNs, closedNs);
   }

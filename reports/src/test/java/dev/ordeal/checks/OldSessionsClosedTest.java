@@ -2,6 +2,10 @@ package dev.ordeal.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.OperationKind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +28,29 @@ class OldSessionsClosedTest {
   @Test
   void a_session_that_stays_open_fails() {
     Runs.fails(ONE_SECOND, Runs.failover().session(100, "long1", "node1"), "still open");
+  }
+
+  @Test
+  void a_session_that_a_pooler_moves_to_the_new_leader_ends_on_the_old_one() {
+    Runs.passes(ONE_SECOND, movedAt(12_500, "node2"));
+    Runs.fails(ONE_SECOND, movedAt(14_000, "node2"), "served by node1, was closed 2 s after");
+    Runs.fails(ONE_SECOND, movedAt(12_500, "node1"), "still open");
+  }
+
+  private static EvidenceBuilder movedAt(long sentMs, String node) {
+    return Runs.failover()
+        .session(100, "long1", "node1")
+        .operation(
+            sentMs,
+            900,
+            Event.PRIMARY,
+            OperationKind.APPEND,
+            ClientOutcome.OK,
+            "long1",
+            1,
+            node,
+            2,
+            "long1");
   }
 
   @Test

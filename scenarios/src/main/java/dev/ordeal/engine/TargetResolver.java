@@ -173,7 +173,7 @@ final class TargetResolver {
     if (plan.proxyNames().contains(name)) {
       return new Component.Proxy(name);
     }
-    throw new UnresolvedTarget(member + " is not a node, a store member or the proxy");
+    throw new UnresolvedTarget(member + " is not a node, a store member or a proxy");
   }
 
   private List<String> waitFor(Target target, List<String> otherEnd) throws UnresolvedTarget {
@@ -231,7 +231,7 @@ final class TargetResolver {
       case DCS_MAJORITY ->
           names(firstOf(followersFirst().reversed(), plan.store().members().size() / 2 + 1));
       case EVERY_DCS_MEMBER -> names(plan.store().members());
-      case PROXY -> names(plan.proxyNames());
+      case PROXY -> names(plan.route().calledProxy());
       case CLIENTS -> List.of(Link.CLIENTS);
       case EVERYTHING_ELSE -> everythingBut(otherEnd);
     };

@@ -5,18 +5,26 @@ import static dev.ordeal.terminal.TextTable.text;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.Access.Endpoint;
 import dev.ordeal.environment.Access.Login;
+import dev.ordeal.environment.Sessions;
+import dev.ordeal.environment.plan.ClientRoute;
+import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.terminal.TextTable;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Describes how to connect to an environment. */
 final class AccessText {
   private AccessText() {}
 
-  static List<String> of(Access access) {
+  static List<String> of(Access access, EnvironmentPlan plan) {
+    boolean isCopy = plan.compose().isPresent();
     List<String> lines = new ArrayList<>();
     lines.addAll(
         TextTable.plain(
@@ -32,12 +40,42 @@ final class AccessText {
             List.of(
                 text("user", Login::user),
                 text("for", Login::where),
-                text("password", login -> login.password() + " in " + secretsFile()))));
+                text(
+                    "password",
+                    login -> login.password() + (isCopy ? "" : " in " + secretsFile())))));
     lines.add("");
-    psqlCommand(access).ifPresent(lines::add);
-    lines.add("Containers are named " + access.name() + "-node1 and so on:");
-    lines.add("  docker exec -it " + access.name() + "-node1 patronictl list");
+    String container = access.name() + "-" + plan.nodes().getFirst();
+    (isCopy ? psqlCommandOfCopy(access, plan) : psqlCommand(access)).ifPresent(lines::add);
+    lines.add("Containers are named " + container + " and so on" + (isCopy ? "." : ":"));
+    if (!isCopy) {
+      lines.add("  docker exec -it " + container + " patronictl list");
+    }
     return lines;
+  }
+
+  /** A psql command that connects for writes as the clients do; it asks for the password. */
+  private static Optional<String> psqlCommandOfCopy(Access access, EnvironmentPlan plan) {
+    String hosts =
+        access.endpoints().stream()
+            .limit(plan.writeLinks().size())
+            .map(Endpoint::address)
+            .collect(Collectors.joining(","));
+    String database =
+        new Sessions.Entry.Primary()
+            .database(plan)
+            .or(() -> plan.compose().flatMap(ComposePlan::database))
+            .orElse("postgres");
+    String options =
+        plan.route() instanceof ClientRoute.Direct ? "?target_session_attrs=read-write" : "";
+    return access.logins().stream()
+        .findFirst()
+        .map(login ->
+            "  psql 'postgresql://%s@%s/%s%s'"
+                .formatted(encoded(login.user()), hosts, encoded(database), options));
+  }
+
+  private static String encoded(String part) {
+    return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
   /** A psql command for the first client endpoint, ready to be copied. */

@@ -15,6 +15,10 @@ final class LinkRules {
       "links exist from nodes to nodes and the store, between store members, from the proxy to"
           + " nodes, and from clients to the proxy and to nodes";
 
+  private static final String LINKS_OF_COPY =
+      "clients have links only to the nodes and to where they enter the route, and store members"
+          + " only to each other";
+
   private LinkRules() {}
 
   /** Reports ends that are never linked, whichever members match them. */
@@ -63,7 +67,7 @@ final class LinkRules {
                   TargetSyntax.written(links.from()),
                   TargetSyntax.written(links.to()),
                   links.oneWay() ? "" : " or back"),
-          ALL_LINKS);
+          plan.compose().isPresent() ? LINKS_OF_COPY : ALL_LINKS);
     } else if (!links.services().isEmpty()
         && between.stream()
             .noneMatch(link ->

@@ -36,7 +36,7 @@ record PossibleMembers(EnvironmentPlan plan, EarlierFaults before) {
           nodes.size() > 1 ? names(nodes) : List.of();
       case DCS_LEADER, DCS_MAJORITY, EVERY_DCS_MEMBER -> names(store);
       case DCS_FOLLOWER, DCS_MINORITY -> store.size() > 1 ? names(store) : List.of();
-      case PROXY -> names(plan.proxyNames());
+      case PROXY -> names(plan.route().calledProxy());
       case CLIENTS -> List.of(Link.CLIENTS);
       case EVERYTHING_ELSE -> everyMember();
     };

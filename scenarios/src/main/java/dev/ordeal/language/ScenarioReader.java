@@ -188,7 +188,7 @@ public final class ScenarioReader {
         values.get(MISSING_TARGET, false),
         values.get(SENSORS_OFF, List.of()).stream().map(Located::value).toList(),
         steps,
-        promises(values.need(PROMISES), plan.takesReads()),
+        promises(values.need(PROMISES), plan),
         expected(values.get(EXPECTED, new TreeMap<>())));
   }
 
@@ -207,9 +207,11 @@ public final class ScenarioReader {
   }
 
   /** The checks in the order of the file, which is also the order of display. */
-  private static List<Check> promises(Values values, boolean takesReads) {
+  private static List<Check> promises(Values values, EnvironmentPlan plan) {
+    List<String> unjudged =
+        UnjudgedPromises.in(plan).map(UnjudgedPromises::names).orElse(List.of());
     return values.mapping().entries().stream()
-        .filter(entry -> takesReads || !ScenarioRules.OF_READS.contains(entry.key().text()))
+        .filter(entry -> !unjudged.contains(entry.key().text()))
         .flatMap(entry ->
             PromiseSyntax.ALL.stream()
                 .filter(field -> field.name().equals(entry.key().text()))

@@ -27,10 +27,6 @@ final class ScenarioRules {
    */
   private static final int MOST_SESSIONS = 165;
 
-  /** Promises about reads, which are not judged where the proxy has no port for reads. */
-  static final List<String> OF_READS =
-      List.of("reads-misrouted", "reads-balanced", "replica-reads-never-go-back");
-
   private ScenarioRules() {}
 
   static void check(Values file, Optional<EnvironmentPlan> plan, Problems problems) {
@@ -38,9 +34,9 @@ final class ScenarioRules {
     StepRules.check(steps, WrittenStep.all(file), plan, problems);
     steps.forEach(step -> clients(file, step, problems));
     file.get(PROMISES).ifPresent(promises -> promises(file, promises, problems));
-    if (plan.filter(found -> !found.takesReads()).isPresent()) {
-      file.get(PROMISES).ifPresent(promises -> noReads(promises, problems));
-    }
+    plan.flatMap(UnjudgedPromises::in)
+        .ifPresent(unjudged ->
+            file.get(PROMISES).ifPresent(promises -> anyJudged(promises, unjudged, problems)));
     file.get(EXPECTED, new TreeMap<>())
         .forEach((agent, expectation) -> expected(file, agent, expectation, problems));
     if (plan.isPresent()) {
@@ -121,19 +117,25 @@ final class ScenarioRules {
         "writes-misrouted",
         "acknowledged-writes-lost",
         "availability");
-    needs(file, promises, problems, READS, "reads: 100/s", OF_READS.toArray(String[]::new));
+    needs(
+        file,
+        promises,
+        problems,
+        READS,
+        "reads: 100/s",
+        UnjudgedPromises.OF_READS.toArray(String[]::new));
     needs(file, promises, problems, REGISTERS, "registers: 50/s", "registers-linearizable");
     needs(file, promises, problems, LONG_SESSIONS, "long-sessions: 10", "old-sessions-closed");
   }
 
-  private static void noReads(Values promises, Problems problems) {
+  private static void anyJudged(Values promises, UnjudgedPromises unjudged, Problems problems) {
     List<LocatedNode.Entry> entries = promises.mapping().entries();
     if (!entries.isEmpty()
-        && entries.stream().allMatch(entry -> OF_READS.contains(entry.key().text()))) {
+        && entries.stream().allMatch(entry -> unjudged.names().contains(entry.key().text()))) {
       problems.add(
           entries.getFirst().key().position(),
-          "all promises are about reads, but the proxy has no read port",
-          "set `ports: { reads: ... }` in the environment if the proxy has one");
+          "all promises are about reads, but " + unjudged.reason(),
+          unjudged.hint());
     }
   }
 

@@ -161,6 +161,14 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
   }
 
   private void role(Target.ByRole target, Step step, WrittenStep written) {
+    if (target.role() == Target.RoleWord.PROXY
+        && plan.filter(found -> found.proxyNames().isEmpty()).isPresent()) {
+      problems.add(
+          written.word(TargetSyntax.written(target)),
+          "this step needs a proxy, but the clients of this environment connect to the nodes",
+          "use `clients` as an end of links, or choose another scenario");
+      return;
+    }
     if (plan.filter(found -> new PossibleMembers(found, before).of(target).isEmpty()).isPresent()) {
       problems.add(
           written.word(TargetSyntax.written(target)),

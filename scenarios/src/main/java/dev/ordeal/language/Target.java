@@ -46,8 +46,9 @@ public sealed interface Target {
     /** The smallest set of store members whose loss breaks the quorum, including the leader. */
     DCS_MAJORITY,
     EVERY_DCS_MEMBER,
+    /** The member of that name, or else every proxy and pooler that is not in a node. */
     PROXY,
-    /** The clients of the proxy, as an end of links. */
+    /** The clients, as an end of links. */
     CLIENTS,
     /** All members except the other end, as an end of links. */
     EVERYTHING_ELSE

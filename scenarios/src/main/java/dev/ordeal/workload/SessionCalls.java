@@ -37,8 +37,7 @@ final class SessionCalls {
     var swapped =
         session.compareAndSet(
             request.key(), request.expected().orElseThrow(), request.value().orElseThrow(), limit);
-    var answer =
-        new Answer(Optional.of(swapped.node()), Optional.of(swapped.timeline()), Optional.empty());
+    var answer = new Answer(swapped.node(), Optional.of(swapped.timeline()), Optional.empty());
     if (!swapped.swapped()) {
       throw new Mismatch(answer);
     }
@@ -46,11 +45,10 @@ final class SessionCalls {
   }
 
   static Answer answer(Served served) {
-    return new Answer(Optional.of(served.node()), Optional.of(served.timeline()), Optional.empty());
+    return new Answer(served.node(), Optional.of(served.timeline()), Optional.empty());
   }
 
   private static Answer answer(Read read) {
-    return new Answer(
-        Optional.of(read.node()), Optional.of(read.timeline()), Optional.of(read.value()));
+    return new Answer(read.node(), Optional.of(read.timeline()), Optional.of(read.value()));
   }
 }

@@ -9,7 +9,8 @@ import java.util.Optional;
  */
 public interface Session extends AutoCloseable {
   /**
-   * The node that serves the session, as reported by the server; known from the first result on.
+   * The node that gave the latest result; empty before the first, or if it is unknown. Behind a
+   * pooler it may change with each operation.
    */
   Optional<String> servedBy();
 
@@ -31,12 +32,24 @@ public interface Session extends AutoCloseable {
   @Override
   void close();
 
-  /** A write was acknowledged by {@code node}, on {@code timeline}. */
-  record Served(String node, int timeline) {}
+  /** A write was acknowledged on {@code timeline}, by {@code node} if that is known. */
+  record Served(Optional<String> node, int timeline) {
+    public Served(String node, int timeline) {
+      this(Optional.of(node), timeline);
+    }
+  }
 
-  /** {@code node} answered {@code value}. */
-  record Read(String node, int timeline, long value) {}
+  /** {@code node}, if it is known, answered {@code value}. */
+  record Read(Optional<String> node, int timeline, long value) {
+    public Read(String node, int timeline, long value) {
+      this(Optional.of(node), timeline, value);
+    }
+  }
 
   /** Whether the register was set; if not, nothing changed. */
-  record Swapped(String node, int timeline, boolean swapped) {}
+  record Swapped(Optional<String> node, int timeline, boolean swapped) {
+    public Swapped(String node, int timeline, boolean swapped) {
+      this(Optional.of(node), timeline, swapped);
+    }
+  }
 }

@@ -5,6 +5,8 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Opens client sessions. */
 public interface Sessions {
@@ -20,25 +22,38 @@ public interface Sessions {
     /** The word for {@code ClientOperation.path}. */
     String path();
 
+    /** The links on which a client can connect, in order of preference. */
+    default List<Link> links(EnvironmentPlan plan) {
+      return switch (this) {
+        case Primary _ -> plan.writeLinks();
+        case Replicas _ -> plan.readLinks();
+        case Beside(NodeName node) ->
+            List.of(new Link(Link.CLIENTS, node.value(), ServicePorts.POSTGRESQL));
+      };
+    }
+
     /**
-     * The link on which a client connects. Of several proxies it uses the first.
+     * The link of a client that cannot use a list of hosts: of several proxies, the first.
      *
      * @throws EnvironmentFailed if the route has no proxy that selects the node
      */
     default Link link(EnvironmentPlan plan) {
-      if (this instanceof Beside(NodeName node)) {
-        return new Link(Link.CLIENTS, node.value(), ServicePorts.POSTGRESQL);
-      }
-      ClientRoute route = plan.route();
-      if (route.proxies().isEmpty()) {
+      if (plan.route() instanceof ClientRoute.Direct && !(this instanceof Beside)) {
         throw new EnvironmentFailed(
             "cannot connect to the " + path() + " without a proxy; add one to the route");
       }
-      return (this instanceof Primary ? route.writes(plan.nodes()) : route.reads(plan.nodes()))
-          .getFirst();
+      return links(plan).getFirst();
     }
 
-    /** The proxy port for the leader. */
+    /** The name that a client gives the workload's database here, if it is not the real one. */
+    default Optional<String> database(EnvironmentPlan plan) {
+      if (!(plan.route() instanceof ClientRoute.Hops hops) || this instanceof Beside) {
+        return Optional.empty();
+      }
+      return (this instanceof Primary ? hops.forWrites() : hops.forReads()).database();
+    }
+
+    /** The way to the leader. */
     record Primary() implements Entry {
       @Override
       public String path() {
@@ -46,7 +61,7 @@ public interface Sessions {
       }
     }
 
-    /** The proxy port that balances reads over the replicas. */
+    /** The way to the replicas, over which reads are spread. */
     record Replicas() implements Entry {
       @Override
       public String path() {
@@ -54,7 +69,7 @@ public interface Sessions {
       }
     }
 
-    /** Directly to one server, bypassing the proxy. */
+    /** Directly to one server, bypassing the route. */
     record Beside(NodeName node) implements Entry {
       @Override
       public String path() {

@@ -46,8 +46,10 @@ class LifeIT {
 
       try (Session writes = environment.sessions().open(new Entry.Primary(), Started.LIMIT);
           Session reads = environment.sessions().open(new Entry.Replicas(), Started.LIMIT)) {
-        assertThat(writes.append("w", 1, Started.LIMIT).node()).isEqualTo(leader.value());
-        assertThat(reads.readLatest("w", Started.LIMIT).node()).isNotEqualTo(leader.value());
+        assertThat(writes.append("w", 1, Started.LIMIT).node().orElseThrow())
+            .isEqualTo(leader.value());
+        assertThat(reads.readLatest("w", Started.LIMIT).node().orElseThrow())
+            .isNotEqualTo(leader.value());
       }
       leaveTraces(started);
       environment.collectLogs(folder);

@@ -35,10 +35,14 @@ final class LinkCheck {
 
   private LinkCheck() {}
 
-  /** Returns {@code description} when every one of {@code links} responds as expected. */
+  /** Returns {@code description} when every one of {@code affected} responds as expected. */
   static Optional<String> all(
-      FaultContext context, List<Link> links, Response expected, String description)
+      FaultContext context, List<Link> affected, Response expected, String description)
       throws IOException {
+    // A server of unknown purpose may speak first, or not listen now, which looks like no stall.
+    List<Link> known =
+        affected.stream().filter(link -> !ServicePorts.isOther(link.port())).toList();
+    List<Link> links = expected == Response.STALLS && !known.isEmpty() ? known : affected;
     List<Future<Response>> responses = new ArrayList<>();
     try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Link link : links) {

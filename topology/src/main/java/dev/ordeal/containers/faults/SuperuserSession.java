@@ -2,7 +2,9 @@ package dev.ordeal.containers.faults;
 
 import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
+import dev.ordeal.containers.sessions.JdbcSessions;
 import dev.ordeal.containers.sessions.SingleStatement;
+import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
@@ -19,18 +21,27 @@ final class SuperuserSession {
   /** The first column of the first row, if there is one. */
   static Optional<String> query(FaultContext context, NodeName node, String sql)
       throws IOException {
-    return query(context, context.addresses().of(node, ServicePorts.POSTGRESQL), sql, LIMIT);
+    return query(context.addresses().of(node, ServicePorts.POSTGRESQL), login(context), sql, LIMIT);
   }
 
-  static Optional<String> query(FaultContext context, Endpoint endpoint, String sql, Duration limit)
+  /** The same through a link. */
+  static Optional<String> query(FaultContext context, Link link, String sql, Duration limit)
       throws IOException {
-    Login superuser =
-        context
-            .superuser()
-            .orElseThrow(() ->
-                new IOException(
-                    "no superuser login is known; set `compose.logins.superuser` in the environment"
-                        + " file"));
+    Login login = JdbcSessions.onLink(context.plan(), link, login(context));
+    return query(context.links().listen(link), login, sql, limit);
+  }
+
+  private static Login login(FaultContext context) throws IOException {
+    return context
+        .superuser()
+        .orElseThrow(() ->
+            new IOException(
+                "no superuser login is known; set `compose.logins.superuser` in the environment"
+                    + " file"));
+  }
+
+  private static Optional<String> query(
+      Endpoint endpoint, Login superuser, String sql, Duration limit) throws IOException {
     try {
       return SingleStatement.execute(endpoint, superuser, sql, limit);
     } catch (SQLException e) {

@@ -14,6 +14,7 @@ import dev.ordeal.environment.fault.Slow;
 import dev.ordeal.environment.fault.Throttle;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** The faults that add one of Toxiproxy's toxics to both directions of links. */
@@ -96,27 +97,35 @@ final class ToxicFaults {
    * measure.
    */
   private static Optional<String> check(FaultContext context, Throttle fault) throws IOException {
+    // A pooler may not admit the superuser, so a link to a server itself is preferred.
     Optional<Link> server =
-        fault.links().stream().filter(link -> ServicePorts.carriesSql(link.port())).findFirst();
+        fault.links().stream()
+            .filter(link -> ServicePorts.carriesSql(link.port()))
+            .min(Comparator.comparing(link -> link.port() != ServicePorts.POSTGRESQL));
     if (server.isEmpty()) {
-      LinkCheck.Reply reply = LinkCheck.reply(context, fault.links().getFirst(), 5000);
-      return reply.pieces().isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              "a response arrived on %s, but was too small to measure the rate"
-                  .formatted(fault.links().getFirst()));
+      return answered(context, fault.links().getFirst());
     }
     long bytes = Math.min(fault.bytesPerSecond() / 2, 2_000_000);
     Link link = server.get();
     long begin = System.nanoTime();
-    SuperuserSession.query(
-        context,
-        context.links().listen(link),
-        "select repeat('x', " + bytes + ")",
-        Duration.ofSeconds(5));
+    try {
+      SuperuserSession.query(
+          context, link, "select repeat('x', " + bytes + ")", Duration.ofSeconds(5));
+    } catch (IOException e) {
+      if (link.port() == ServicePorts.POSTGRESQL || context.plan().compose().isEmpty()) {
+        throw e;
+      }
+      return answered(context, link);
+    }
     double seconds = (System.nanoTime() - begin) / 1e9;
     return effectIf(
         bytes / seconds <= fault.bytesPerSecond(),
         "%d bytes took %.2f s on %s".formatted(bytes, seconds, link));
+  }
+
+  private static Optional<String> answered(FaultContext context, Link link) throws IOException {
+    return effectIf(
+        !LinkCheck.reply(context, link, 5000).pieces().isEmpty(),
+        "a response arrived on " + link + ", but was too small to measure the rate");
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.containers.probes.HttpService;
 import dev.ordeal.environment.Access.Endpoint;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
@@ -18,10 +19,11 @@ import java.util.Optional;
  * links.
  */
 record Endpoints(EnvironmentPlan plan, Addresses addresses) {
+  /** Those of the clients for writes come first. */
   List<Endpoint> all() {
     List<Endpoint> all = new ArrayList<>();
-    plan.writeLinks().forEach(link -> all.add(client("writes, through the proxy", link)));
-    plan.readLinks().forEach(link -> all.add(client("reads, through the proxy", link)));
+    plan.writeLinks().forEach(link -> all.add(client("writes", "primary", link)));
+    plan.readLinks().forEach(link -> all.add(client("reads", "replica", link)));
     for (NodeName node : plan.nodes()) {
       all.add(
           new Endpoint(
@@ -38,8 +40,14 @@ record Endpoints(EnvironmentPlan plan, Addresses addresses) {
     return all;
   }
 
-  private Endpoint client(String service, Link link) {
-    return new Endpoint(Link.CLIENTS, service, addresses.listen(link).toString());
+  private Endpoint client(String use, String role, Link link) {
+    String way =
+        switch (plan.route()) {
+          case ClientRoute.Direct _ -> "while " + link.destination() + " is a " + role;
+          case ClientRoute.Proxied _ -> "through the proxy";
+          case ClientRoute.Hops _ -> "through " + link.destination();
+        };
+    return new Endpoint(Link.CLIENTS, use + ", " + way, addresses.listen(link).toString());
   }
 
   private Optional<Endpoint> http(NodeName member, String service, int port) {

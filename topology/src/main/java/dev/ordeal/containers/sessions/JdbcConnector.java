@@ -3,17 +3,21 @@ package dev.ordeal.containers.sessions;
 import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.world.DurationText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /** Opens JDBC connections within a hard limit, which the driver's own settings do not give. */
 public final class JdbcConnector {
@@ -45,6 +49,13 @@ public final class JdbcConnector {
    */
   public static Connection open(Endpoint endpoint, Login login, Properties extra, Duration limit)
       throws SQLException {
+    return open(List.of(endpoint), login, extra, limit);
+  }
+
+  /** The same for a list of hosts, among which the driver chooses. */
+  static Connection open(List<Endpoint> hosts, Login login, Properties extra, Duration limit)
+      throws SQLException {
+    String endpoint = hosts.stream().map(Endpoint::toString).collect(Collectors.joining(","));
     FutureTask<Connection> opening =
         new FutureTask<>(
             () -> DriverManager.getConnection(url(endpoint, login), all(login, extra)));
@@ -82,8 +93,11 @@ public final class JdbcConnector {
         });
   }
 
-  private static String url(Endpoint endpoint, Login login) {
-    return "jdbc:postgresql://" + endpoint + "/" + login.database();
+  private static String url(String endpoint, Login login) {
+    return "jdbc:postgresql://"
+        + endpoint
+        + "/"
+        + URLEncoder.encode(login.database(), StandardCharsets.UTF_8);
   }
 
   /** Avoids every query of the driver beyond the login, because each costs a round trip. */

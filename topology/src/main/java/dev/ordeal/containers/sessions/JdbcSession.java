@@ -12,24 +12,25 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A session over one JDBC connection; every operation is one statement and one round trip. */
 final class JdbcSession implements Session {
   private final Connection connection;
-  private final Function<String, String> memberAt;
+  private final WorkloadStatements sql;
+  private final ServingNodes nodes;
   private final Map<String, PreparedStatement> prepared = new HashMap<>();
   private volatile Optional<String> servedBy = Optional.empty();
 
   /** The result row of a statement; {@code value} is 0 where the statement returns none. */
-  private record Answer(String node, int timeline, long value) {}
+  private record Row(@Nullable String address, long startTime, int timeline, long value) {}
 
-  /**
-   * @param memberAt returns the name of the member at an address
-   */
-  JdbcSession(Connection connection, Function<String, String> memberAt) {
+  private record Answer(Optional<String> node, int timeline, long value) {}
+
+  JdbcSession(Connection connection, WorkloadStatements sql, ServingNodes nodes) {
     this.connection = connection;
-    this.memberAt = memberAt;
+    this.sql = sql;
+    this.nodes = nodes;
   }
 
   @Override
@@ -39,22 +40,22 @@ final class JdbcSession implements Session {
 
   @Override
   public Served append(String writer, long number, Duration limit) throws SessionFailure {
-    return served(execute(limit, Sql.APPEND, writer, number));
+    return served(execute(limit, sql.append, writer, number));
   }
 
   @Override
   public Read readLatest(String writer, Duration limit) throws SessionFailure {
-    return read(execute(limit, Sql.READ_LATEST, writer));
+    return read(execute(limit, sql.readLatest, writer));
   }
 
   @Override
   public Read readRegister(String key, Duration limit) throws SessionFailure {
-    return read(execute(limit, Sql.READ_REGISTER, key));
+    return read(execute(limit, sql.readRegister, key));
   }
 
   @Override
   public Served writeRegister(String key, long value, Duration limit) throws SessionFailure {
-    return served(execute(limit, Sql.WRITE_REGISTER, key, value));
+    return served(execute(limit, sql.writeRegister, key, value));
   }
 
   @Override
@@ -62,8 +63,8 @@ final class JdbcSession implements Session {
       throws SessionFailure {
     Answer answer =
         expected == 0
-            ? execute(limit, Sql.SWAP_FROM_ZERO, key, value)
-            : execute(limit, Sql.SWAP, value, key, expected);
+            ? execute(limit, sql.swapFromZero, key, value)
+            : execute(limit, sql.swap, value, key, expected);
     return new Swapped(answer.node(), answer.timeline(), answer.value() == 1);
   }
 
@@ -85,22 +86,30 @@ final class JdbcSession implements Session {
     return new Read(answer.node(), answer.timeline(), answer.value());
   }
 
-  private Answer execute(Duration limit, String sql, Object... arguments) throws SessionFailure {
+  private Answer execute(Duration limit, String text, Object... arguments) throws SessionFailure {
+    Row row = query(limit, text, arguments);
+    // After the statement's limit has been lifted: this may ask the nodes.
+    servedBy = nodes.of(row.address(), row.startTime());
+    return new Answer(servedBy, row.timeline(), row.value());
+  }
+
+  private Row query(Duration limit, String text, Object... arguments) throws SessionFailure {
     JdbcDeadlines.Abort abort = JdbcDeadlines.after(limit, connection);
     try (abort) {
-      PreparedStatement statement = prepared(sql);
+      PreparedStatement statement = prepared(text);
       for (int i = 0; i < arguments.length; i++) {
         statement.setObject(i + 1, arguments[i]);
       }
-      Answer answer = answer(statement);
+      Row row = row(statement);
       if (ClientErrors.isUnreplicated(statement.getWarnings())) {
+        servedBy = nodes.of(row.address(), row.startTime());
         throw new SessionFailure(
             ClientOutcome.INDEFINITE,
             ClientErrors.UNREPLICATED,
             "committed, but the wait for synchronous replication was canceled",
             statement.getWarnings());
       }
-      return answer;
+      return row;
     } catch (SQLException e) {
       abort.close();
       if (abort.fired()) {
@@ -118,21 +127,20 @@ final class JdbcSession implements Session {
     }
   }
 
-  private Answer answer(PreparedStatement statement) throws SQLException {
+  private static Row row(PreparedStatement statement) throws SQLException {
     try (ResultSet rows = statement.executeQuery()) {
       rows.next();
-      String node = memberAt.apply(rows.getString(1));
-      servedBy = Optional.of(node);
-      boolean hasValue = rows.getMetaData().getColumnCount() > 2;
-      return new Answer(node, rows.getInt(2), hasValue ? rows.getLong(3) : 0);
+      boolean hasValue = rows.getMetaData().getColumnCount() > 3;
+      return new Row(
+          rows.getString(1), rows.getLong(2), rows.getInt(3), hasValue ? rows.getLong(4) : 0);
     }
   }
 
-  private PreparedStatement prepared(String sql) throws SQLException {
-    PreparedStatement statement = prepared.get(sql);
+  private PreparedStatement prepared(String text) throws SQLException {
+    PreparedStatement statement = prepared.get(text);
     if (statement == null) {
-      statement = connection.prepareStatement(sql);
-      prepared.put(sql, statement);
+      statement = connection.prepareStatement(text);
+      prepared.put(text, statement);
     } else {
       statement.clearWarnings();
     }

@@ -2,38 +2,69 @@ package dev.ordeal.containers.sessions;
 
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.sessions.HostList.Target;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.Session;
 import dev.ordeal.environment.SessionFailure;
 import dev.ordeal.environment.Sessions;
+import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.world.DurationText;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
-import java.util.Properties;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Opens sessions of clients, normally through the clients' links. */
 public final class JdbcSessions implements Sessions {
-  private final Addresses addresses;
-  private final Function<Entry, Endpoint> endpoints;
-  private final Login login;
+  private final Function<Entry, HostList> hostsOf;
+  private final Map<Entry, HostList> hosts = new ConcurrentHashMap<>();
+  private final ServingNodes nodes;
+  private final WorkloadStatements onPrimary;
+  private final WorkloadStatements onReplicas;
 
   /**
+   * Sessions at one endpoint for each entry, served by nodes that have addresses of their own.
+   *
    * @param endpoints the endpoint of each entry; may throw an IllegalArgumentException for an entry
    */
   public JdbcSessions(Addresses addresses, Function<Entry, Endpoint> endpoints, Login login) {
-    this.addresses = addresses;
-    this.endpoints = endpoints;
-    this.login = login;
+    this(
+        entry -> new HostList(List.of(endpoints.apply(entry)), Target.ANY, login),
+        new ServingNodes(addresses::memberAt, List.of(), _ -> Optional.empty()),
+        login);
+  }
+
+  private JdbcSessions(Function<Entry, HostList> hostsOf, ServingNodes nodes, Login login) {
+    this.hostsOf = hostsOf;
+    this.nodes = nodes;
+    String schema = login.properties().get(WorkloadTables.SCHEMA);
+    String prefix = schema == null ? "" : schema + ".";
+    onPrimary = new WorkloadStatements(prefix, true);
+    onReplicas = new WorkloadStatements(prefix, false);
   }
 
   /** Sessions through the clients' links. Those for a port that the route lacks are refused. */
   public static Sessions throughLinks(EnvironmentPlan plan, Addresses addresses, Login login) {
     Sessions sessions =
-        new JdbcSessions(addresses, entry -> addresses.listen(entry.link(plan)), login);
+        new JdbcSessions(
+            entry ->
+                new HostList(
+                    entry.links(plan).stream().map(addresses::listen).toList(),
+                    target(plan, entry),
+                    onRoute(plan, entry, login)),
+            new ServingNodes(
+                addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login)),
+            login);
     boolean takesReads = plan.takesReads();
     return (entry, limit) -> {
       if (entry instanceof Entry.Replicas && !takesReads) {
@@ -44,13 +75,58 @@ public final class JdbcSessions implements Sessions {
     };
   }
 
+  /** The login as clients use it on {@code link}, which may lead to a pooler. */
+  public static Login onLink(EnvironmentPlan plan, Link link, Login login) {
+    return switch (link.port()) {
+      case ServicePorts.PROXY_PRIMARY -> onRoute(plan, new Entry.Primary(), login);
+      case ServicePorts.PROXY_REPLICAS -> onRoute(plan, new Entry.Replicas(), login);
+      default -> login;
+    };
+  }
+
+  private static Target target(EnvironmentPlan plan, Entry entry) {
+    boolean isDirect = plan.route() instanceof ClientRoute.Direct;
+    return switch (entry) {
+      case Entry.Primary _ when isDirect -> Target.PRIMARY;
+      case Entry.Replicas _ when isDirect -> Target.REPLICA;
+      default -> Target.ANY;
+    };
+  }
+
+  /**
+   * Any hop of a copy may be a pooler. PgBouncer refuses {@code search_path} as a startup
+   * parameter, and in transaction mode it may not know a statement that was prepared by name.
+   */
+  private static Login onRoute(EnvironmentPlan plan, Entry entry, Login login) {
+    if (plan.compose().isEmpty()) {
+      return login;
+    }
+    Map<String, String> properties = new HashMap<>(login.properties());
+    properties.remove(WorkloadTables.SCHEMA);
+    properties.put("prepareThreshold", "0");
+    return new Login(
+        entry.database(plan).orElse(login.database()), login.user(), login.password(), properties);
+  }
+
+  private static Optional<Long> startTime(Addresses addresses, NodeName node, Login login) {
+    try {
+      return SingleStatement.execute(
+              addresses.of(node, ServicePorts.POSTGRESQL),
+              login,
+              "select " + Sql.START_TIME,
+              ServingNodes.LIMIT.multipliedBy(2))
+          .map(Long::parseLong);
+    } catch (SQLException e) {
+      return Optional.empty();
+    }
+  }
+
   @Override
   public Session open(Entry entry, Duration limit) throws SessionFailure {
-    Endpoint endpoint = endpoints.apply(entry);
+    HostList list = hosts.computeIfAbsent(entry, hostsOf);
     try {
       return new JdbcSession(
-          JdbcConnector.open(endpoint, login, new Properties(), limit),
-          address -> addresses.memberAt(address).orElse(address));
+          list.open(limit), entry instanceof Entry.Replicas ? onReplicas : onPrimary, nodes);
     } catch (SQLTimeoutException e) {
       throw new SessionFailure(
           ClientErrors.ofOpening(),

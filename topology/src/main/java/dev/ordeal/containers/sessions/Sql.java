@@ -1,6 +1,6 @@
 package dev.ordeal.containers.sessions;
 
-/** The SQL of the workload and the probes. */
+/** SQL that the workload and the probes share. */
 public final class Sql {
   /** The timeline that a server in recovery follows, or that a primary writes on. */
   public static final String TIMELINE =
@@ -28,53 +28,6 @@ public final class Sql {
   static final String SERVER_VIEW =
       "create or replace view server (address, start_time, timeline) as select %s, %s;"
           .formatted(SERVER, TIMELINE);
-
-  private static final String SERVER_ADDRESS = "host(inet_server_addr())";
-
-  static final String APPEND =
-      "insert into append (writer, number) values (?, ?) returning "
-          + SERVER_ADDRESS
-          + ", "
-          + WRITTEN_TIMELINE;
-
-  static final String READ_LATEST =
-      "select "
-          + SERVER_ADDRESS
-          + ", "
-          + TIMELINE
-          + ", coalesce((select max(number) from append where writer = ?), 0)";
-
-  static final String READ_REGISTER =
-      "select "
-          + SERVER_ADDRESS
-          + ", "
-          + TIMELINE
-          + ", coalesce((select value from register where key = ?), 0)";
-
-  static final String WRITE_REGISTER =
-      "insert into register (key, value) values (?, ?)"
-          + " on conflict (key) do update set value = excluded.value returning "
-          + SERVER_ADDRESS
-          + ", "
-          + WRITTEN_TIMELINE;
-
-  /** A register that was never written holds 0, so there may be no row to update. */
-  static final String SWAP_FROM_ZERO =
-      "with swapped as (insert into register (key, value) values (?, ?)"
-          + " on conflict (key) do update set value = excluded.value where register.value = 0"
-          + " returning 1) select "
-          + SERVER_ADDRESS
-          + ", "
-          + WRITTEN_TIMELINE
-          + ", (select count(*) from swapped)";
-
-  static final String SWAP =
-      "with swapped as (update register set value = ? where key = ? and value = ? returning 1)"
-          + " select "
-          + SERVER_ADDRESS
-          + ", "
-          + WRITTEN_TIMELINE
-          + ", (select count(*) from swapped)";
 
   private Sql() {}
 }

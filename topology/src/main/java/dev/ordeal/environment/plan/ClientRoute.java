@@ -24,6 +24,12 @@ public sealed interface ClientRoute {
     return proxies().stream().map(ProxyPlan::name).toList();
   }
 
+  /** What {@code proxy} means in a scenario: the member of that name, or else all of them. */
+  default List<NodeName> calledProxy() {
+    var named = new NodeName("proxy");
+    return members().contains(named) ? List.of(named) : members();
+  }
+
   /** The links from these members to the nodes, including those of health checks. */
   default List<Link> links(List<NodeName> nodes) {
     return members().stream()

@@ -84,8 +84,8 @@ class PatroniDemoIT {
     NodeName leader = leader(copy);
     try (Session writes = copy.sessions().open(new Entry.Primary(), LIMIT);
         Session reads = copy.sessions().open(new Entry.Replicas(), LIMIT)) {
-      assertThat(writes.append("w", 1, LIMIT).node()).isEqualTo(leader.value());
-      assertThat(reads.readLatest("w", LIMIT).node()).isNotEqualTo(leader.value());
+      assertThat(writes.append("w", 1, LIMIT).node().orElseThrow()).isEqualTo(leader.value());
+      assertThat(reads.readLatest("w", LIMIT).node().orElseThrow()).isNotEqualTo(leader.value());
     }
   }
 

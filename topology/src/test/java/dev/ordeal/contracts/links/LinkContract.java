@@ -119,7 +119,8 @@ public interface LinkContract {
               "read",
               () -> {
                 try {
-                  result.put(session.readRegister("k", Duration.ofSeconds(30)).node());
+                  result.put(
+                      session.readRegister("k", Duration.ofSeconds(30)).node().orElseThrow());
                 } catch (SessionFailure failure) {
                   result.put(failure.error());
                 }
@@ -129,7 +130,7 @@ public interface LinkContract {
 
     void assertWorks() throws SessionFailure {
       try (Session session = open(LIMIT)) {
-        assertThat(session.readRegister("k", LIMIT).node()).isEqualTo(leader.value());
+        assertThat(session.readRegister("k", LIMIT).node().orElseThrow()).isEqualTo(leader.value());
       }
     }
 
