@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.environment.configuration.ImportedProxy;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
@@ -40,6 +42,7 @@ final class TestedFiles {
           .enable(SerializationFeature.INDENT_OUTPUT)
           // Certificates are published.
           .addMixIn(EnvironmentPlan.class, PublishedPlan.class)
+          .addMixIn(ProxyPlan.class, PublishedProxy.class)
           .build();
 
   /**
@@ -52,6 +55,12 @@ final class TestedFiles {
 
     @JsonIgnore
     Images images();
+  }
+
+  /** A user's file is recorded by its hash and its settings, beside the environment file. */
+  private interface PublishedProxy {
+    @JsonIgnore
+    Optional<ImportedProxy> imported();
   }
 
   private TestedFiles() {}

@@ -22,8 +22,10 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
   public static Judgement of(Scenario scenario, Evidence evidence) {
     List<Check> checks = new ArrayList<>(List.of(new StepsCompleted()));
     checks.addAll(scenario.promises());
+    var unsimulated = new UnsimulatedPromises(scenario.plan(), evidence);
     return new Judgement(
-        Judge.judge(checks, evidence), scenario.expectedOf(evidence.run().agent()));
+        Judge.judge(checks, evidence).stream().map(unsimulated::limit).toList(),
+        scenario.expectedOf(evidence.run().agent()));
   }
 
   /** The worst of all verdicts. */

@@ -58,8 +58,8 @@ public final class RepeatCommand {
 
   /** Empty if it is the scenario's own. */
   private static Optional<String> environment(RunDescription run, Path scenario) {
-    if (isOnCopy(run, scenario)) {
-      // A compose file is found from the user's environment file, not from the copy.
+    if (run.environmentFile().isPresent() || isOnCopy(run, scenario)) {
+      // A compose file or haproxy.cfg is found from the user's environment file, not from the copy.
       return run.environmentFile()
           .map(Path::of)
           .filter(Files::exists)

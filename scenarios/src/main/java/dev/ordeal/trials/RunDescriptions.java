@@ -3,6 +3,7 @@ package dev.ordeal.trials;
 import dev.ordeal.environment.EffectiveSettings;
 import dev.ordeal.environment.EffectiveSettings.AgentTimes;
 import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.configuration.ImportedProxy;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -35,6 +36,9 @@ final class RunDescriptions {
   static RunDescription of(Scenario scenario, Path file, long seed, World world) {
     EnvironmentPlan plan = scenario.plan();
     boolean simulated = world instanceof SimulatedWorld;
+    Optional<ImportedProxy> imported =
+        plan.route().proxies().stream().findFirst().flatMap(ProxyPlan::imported);
+    boolean runsUsersFiles = plan.compose().isPresent() || (imported.isPresent() && !simulated);
     return new RunDescription(
         Event.SCHEMA,
         scenario.title(),
@@ -50,11 +54,14 @@ final class RunDescriptions {
         plain(plan.store().members()),
         plain(plan.proxyNames()),
         plan.replication().synchronousStandbys(),
-        plan.route().balance().map(RunDescriptions::balance).orElse(""),
+        imported
+            .map(it -> it.model().reads().balance())
+            .or(() -> plan.route().balance().map(ProxyPlan.Balance::word))
+            .orElse(""),
         timing(AgentTimes.of(plan.agent())),
         OrdealVersion.asEntry(),
         MACHINE,
-        plan.compose().flatMap(_ -> environmentFile(scenario, file)),
+        runsUsersFiles ? environmentFile(scenario, file) : Optional.empty(),
         EffectiveSettings.of(plan).proxy());
   }
 
@@ -73,15 +80,6 @@ final class RunDescriptions {
     return EnvironmentLibrary.besideFile(file)
         .file(scenario.basedOn())
         .map(found -> found.toAbsolutePath().normalize().toString());
-  }
-
-  /** The balancing algorithm in HAProxy's terms. */
-  private static String balance(ProxyPlan.Balance balance) {
-    return switch (balance) {
-      case ROUND_ROBIN -> "roundrobin";
-      case LEAST_CONNECTIONS -> "leastconn";
-      case SOURCE -> "source";
-    };
   }
 
   private static SortedMap<String, Double> timing(AgentTimes times) {

@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
 import dev.ordeal.containers.engine.AgentUse;
 import dev.ordeal.containers.engine.AgentUses;
@@ -23,6 +24,7 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
@@ -64,6 +66,8 @@ public final class ContainerEnvironment
 
   @Override
   public void start() {
+    // Fails before anything is created if a user's file is not available.
+    plan.route().proxies().forEach(proxy -> ImportedHaproxyConfiguration.of(plan, proxy));
     MemberReach.require(plan.images().toxiproxy());
     ReferenceImage.buildIfNeeded(
         plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet()),
@@ -99,6 +103,8 @@ public final class ContainerEnvironment
   protected void startMembers(Wait wait, boolean recycled) {
     if (recycled) {
       resetOthers(wait);
+    } else {
+      plan.route().proxies().forEach(proxy -> awaitImportedFile(proxy, wait));
     }
     String key = PatroniConfiguration.prefix(plan) + "config";
     String value = JsonMapper.shared().writeValueAsString(PatroniConfiguration.dynamic(plan));
@@ -110,6 +116,13 @@ public final class ContainerEnvironment
     } else {
       join(starting(nodes()));
     }
+  }
+
+  private void awaitImportedFile(ProxyPlan proxy, Wait wait) {
+    var socket = new RuntimeSocket(containers().addresses().of(proxy.name()));
+    ImportedHaproxyConfiguration.of(plan, proxy)
+        .ifPresent(file ->
+            ImportedProxyStart.await(containers().member(proxy.name()), socket, file, wait));
   }
 
   @Override

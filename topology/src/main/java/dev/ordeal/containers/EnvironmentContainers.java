@@ -3,6 +3,7 @@ package dev.ordeal.containers;
 import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.configuration.HaproxyConfiguration;
 import dev.ordeal.containers.configuration.Home;
+import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
@@ -90,7 +91,10 @@ public final class EnvironmentContainers implements ContainerSet {
   }
 
   private MemberContainerPlan proxyPlan(EnvironmentPlan plan, ProxyPlan proxy) {
-    String configuration = HaproxyConfiguration.of(Home.haproxyTemplate(), plan, proxy);
+    String configuration =
+        ImportedHaproxyConfiguration.of(plan, proxy)
+            .map(ImportedHaproxyConfiguration::text)
+            .orElseGet(() -> HaproxyConfiguration.of(Home.haproxyTemplate(), plan, proxy));
     return new MemberContainerPlan(
         proxy.name(),
         plan.images().haproxy(),

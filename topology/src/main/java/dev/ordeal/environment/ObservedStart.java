@@ -3,6 +3,7 @@ package dev.ordeal.environment;
 import dev.ordeal.environment.Baseline.Routing;
 import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.Probes.ServerView;
+import dev.ordeal.environment.configuration.ImportedProxy;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.LeaderSource;
@@ -115,12 +116,16 @@ public final class ObservedStart {
 
   /** Whether {@code plan} runs a user's own configuration, whose steady state is not known. */
   public static boolean isNeeded(EnvironmentPlan plan) {
-    return plan.compose().isPresent();
+    return plan.compose().isPresent()
+        || plan.route().proxies().stream().anyMatch(proxy -> proxy.imported().isPresent());
   }
 
   /** How long the health checks of the proxies take to follow a change, unless more is known. */
   public static Duration routeCheckTime(EnvironmentPlan plan) {
-    return plan.proxyNames().isEmpty() ? Duration.ZERO : USUAL_CHECK_TIME;
+    return plan.route().proxies().stream()
+        .map(proxy -> proxy.imported().map(ImportedProxy::reactionTime).orElse(USUAL_CHECK_TIME))
+        .max(Duration::compareTo)
+        .orElse(Duration.ZERO);
   }
 
   /**

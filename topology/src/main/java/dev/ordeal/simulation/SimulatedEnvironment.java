@@ -2,16 +2,19 @@ package dev.ordeal.simulation;
 
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.environment.Access;
+import dev.ordeal.environment.Baseline;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.LinkList;
+import dev.ordeal.environment.ObservedStart;
 import dev.ordeal.environment.Operations;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.SessionFailure;
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.SteadyStart;
+import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
@@ -56,6 +59,7 @@ public final class SimulatedEnvironment implements Environment {
   private final Operations operations =
       new SimulatedOperations(this::running, limit -> probes.cluster(limit).leader());
   private Optional<SimulatedCluster> cluster = Optional.empty();
+  private Optional<ObservedStart.Result> firstState = Optional.empty();
   private boolean closed;
 
   /**
@@ -104,6 +108,16 @@ public final class SimulatedEnvironment implements Environment {
         new SimulatedCluster(plan, simulated, mistakes, delays.microseconds());
     cluster = Optional.of(started);
     started.start();
+    if (ObservedStart.isNeeded(plan)) {
+      Duration checkTime = ObservedStart.routeCheckTime(plan);
+      var servers = new SimulatedServers(started, probes);
+      var wait =
+          new Wait(world, world.monotonic().plus(START_LIMIT).plus(checkTime.multipliedBy(2)));
+      ObservedStart.Result result =
+          new ObservedStart(this, world, servers, checkTime, baseline()).await(wait);
+      firstState = firstState.or(() -> Optional.of(result));
+      return;
+    }
     new SteadyStart(
             plan,
             world,
@@ -125,6 +139,16 @@ public final class SimulatedEnvironment implements Environment {
         .leader()
         .flatMap(leader -> probes.server(leader, limit).lsn())
         .orElseThrow(() -> new EnvironmentFailed("the leader does not report its WAL position"));
+  }
+
+  @Override
+  public Optional<Baseline> baseline() {
+    return firstState.map(ObservedStart.Result::state);
+  }
+
+  @Override
+  public List<String> notes() {
+    return firstState.map(ObservedStart.Result::notes).orElse(List.of());
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class HaproxyConfiguration {
             .replace("${IDLE_LIMIT}", milliseconds(proxy.connections().idleTimeout()))
             .replace("${FALL}", Integer.toString(proxy.fall()))
             .replace("${RISE}", Integer.toString(proxy.rise()))
-            .replace("${BALANCE}", balance(proxy.balance()))
+            .replace("${BALANCE}", proxy.balance().word())
             .replace("${LAG_QUERY}", lagQuery(proxy))
             .replace("${PRIMARY_SERVERS}", servers(plan, proxy, http))
             .replace("${REPLICA_SERVERS}", servers(plan, proxy, http));
@@ -58,14 +58,6 @@ public final class HaproxyConfiguration {
 
   private static String milliseconds(Duration time) {
     return time.toMillis() + "ms";
-  }
-
-  private static String balance(ProxyPlan.Balance balance) {
-    return switch (balance) {
-      case ROUND_ROBIN -> "roundrobin";
-      case LEAST_CONNECTIONS -> "leastconn";
-      case SOURCE -> "source";
-    };
   }
 
   private static String lagQuery(ProxyPlan proxy) {

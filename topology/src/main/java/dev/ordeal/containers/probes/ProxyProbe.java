@@ -1,12 +1,15 @@
 package dev.ordeal.containers.probes;
 
 import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
 import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** A way to find out where one proxy routes its clients. */
 @FunctionalInterface
@@ -14,9 +17,25 @@ public interface ProxyProbe {
   /** The probe of a proxy for which none was discovered. In a copy it sees nothing. */
   static ProxyProbe of(EnvironmentPlan plan, Addresses addresses, NodeName proxy) {
     if (plan.compose().isEmpty()) {
-      return new RuntimeSocket(addresses.of(proxy));
+      var socket = new RuntimeSocket(addresses.of(proxy));
+      return plan.route().proxies().stream()
+          .filter(each -> each.name().equals(proxy))
+          .flatMap(each -> ImportedHaproxyConfiguration.of(plan, each).stream())
+          .map(file -> of(socket, file))
+          .findFirst()
+          .orElse(socket);
     }
     return _ -> new ProxyView(Reach.FAILED, List.of());
+  }
+
+  /** Sections and servers keep the names that the user's file gives them. */
+  private static ProxyProbe of(RuntimeSocket socket, ImportedHaproxyConfiguration file) {
+    return new HaproxyProbe(
+        socket::statistics,
+        List.of(
+            new HaproxyProbe.Backend(Event.PRIMARY, file.writes(), file.serversOf(file.writes())),
+            new HaproxyProbe.Backend(Event.REPLICAS, file.reads(), file.serversOf(file.reads()))),
+        _ -> Optional.empty());
   }
 
   ProxyView view(Duration limit);

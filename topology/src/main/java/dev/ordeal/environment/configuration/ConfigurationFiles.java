@@ -27,9 +27,20 @@ public final class ConfigurationFiles {
   public static final String KEY = "configuration-file";
 
   private static final String AGENT = "agent";
-  private static final List<String> GROUPS = List.of(AGENT, "proxy");
+  private static final String PROXY = "proxy";
+  private static final List<String> GROUPS = List.of(AGENT, PROXY);
+
+  /** Stands for the proxy's file in the copy of an environment that a run folder keeps. */
+  private static final String KEPT = "imported";
 
   private ConfigurationFiles() {}
+
+  /**
+   * An environment file with what its configuration files add.
+   *
+   * @param proxy the proxy's file, which the remaining keys of {@code proxy} override
+   */
+  public record Merged(LocatedNode root, Optional<ImportedProxy> proxy) {}
 
   /**
    * The environment with the settings of the files that it names; they keep their positions in
@@ -38,28 +49,34 @@ public final class ConfigurationFiles {
    * @param environment the root of an environment file
    * @param problems receives notes on what was imported, too
    */
-  public static LocatedNode merged(LocatedNode environment, Problems problems) {
+  public static Merged merged(LocatedNode environment, Problems problems) {
     if (!(environment instanceof LocatedNode.Mapping written)) {
-      return environment;
+      return new Merged(environment, Optional.empty());
     }
-    LocatedNode.Mapping merged = written;
+    Optional<ImportedProxy> proxy =
+        path(written, PROXY).isPresent()
+            ? Optional.empty()
+            : written.at(PROXY + "." + KEPT).flatMap(kept -> ImportedProxy.read(kept, problems));
+    LocatedNode.Mapping merged = without(written, PROXY, KEPT);
     for (String group : GROUPS) {
       Optional<LocatedNode> path = path(written, group);
       if (path.isPresent()) {
         merged = without(merged, group, KEY);
         Optional<ImportedSettings> imported = imported(written, group, path.get(), problems);
         if (imported.isPresent()) {
-          imported.get().notes(written).forEach(problems::note);
+          imported.get().notes(new WrittenEnvironment(written)).forEach(problems::note);
           merged = merged(merged, settings(imported.get(), written));
+          proxy = group.equals(PROXY) ? imported.get().proxy() : proxy;
         }
       }
     }
-    return merged;
+    return new Merged(merged, proxy);
   }
 
   /**
    * The text of an environment file that needs no other file: it has the settings of the files that
-   * it named, without the addresses, paths and passwords in them.
+   * it named, without the addresses, paths and passwords in them. That is enough to judge and to
+   * simulate; containers need the proxy's file itself.
    *
    * @param file relative paths are resolved against its folder
    */
@@ -71,13 +88,22 @@ public final class ConfigurationFiles {
         || GROUPS.stream().allMatch(group -> path(written, group).isEmpty())) {
       return text;
     }
-    LocatedNode merged = merged(written, problems);
-    return problems.isEmpty() && merged instanceof LocatedNode.Mapping mapping
+    Merged merged = merged(written, problems);
+    return problems.isEmpty() && merged.root() instanceof LocatedNode.Mapping mapping
         ? origins(file, written)
             + mapping.entries().stream()
-                .map(entry -> entry.key().text() + ": " + JsonWriter.of(entry.value()) + "\n")
+                .map(entry -> entry.key().text() + ": " + json(entry, merged.proxy()) + "\n")
                 .collect(Collectors.joining())
         : text;
+  }
+
+  private static String json(LocatedNode.Entry entry, Optional<ImportedProxy> proxy) {
+    String json = JsonWriter.of(entry.value());
+    if (proxy.isEmpty() || !entry.key().text().equals(PROXY)) {
+      return json;
+    }
+    String others = json.equals("{}") ? "}" : ", " + json.substring(1);
+    return "{\"%s\": %s%s".formatted(KEPT, proxy.get().json(), others);
   }
 
   /** A comment for each file, that identifies it. */
@@ -113,6 +139,7 @@ public final class ConfigurationFiles {
           "`" + KEY + "` is not supported for Compose environments",
           "remove it: the copy uses the configuration of the Compose project");
     }
+    var written = new WrittenEnvironment(environment);
     return Scalars.TEXT
         .read(path, problems)
         .flatMap(name -> existing(name, path.position(), problems))
@@ -120,18 +147,9 @@ public final class ConfigurationFiles {
             TextFile.read(file, problems)
                 .flatMap(text ->
                     group.equals(AGENT)
-                        ? PatroniReader.read(file.toString(), text, nodes(environment), problems)
-                        : HaproxyReader.read(file.toString(), text, problems)));
-  }
-
-  /** The names of nodes in the environment file; none if it only has their number. */
-  private static List<String> nodes(LocatedNode.Mapping environment) {
-    return environment.at("nodes").orElse(null) instanceof LocatedNode.Sequence names
-        ? names.items().stream()
-            .filter(LocatedNode.Scalar.class::isInstance)
-            .map(name -> ((LocatedNode.Scalar) name).text())
-            .toList()
-        : List.of();
+                        ? PatroniReader.read(file.toString(), text, written, problems)
+                        : HaproxyReader.read(
+                            file.toString(), text, sha256(file), written, problems)));
   }
 
   private static Optional<Path> existing(String name, Position position, Problems problems) {

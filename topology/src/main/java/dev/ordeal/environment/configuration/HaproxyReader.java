@@ -1,385 +1,261 @@
 package dev.ordeal.environment.configuration;
 
-import dev.ordeal.environment.configuration.HaproxyFile.Line;
 import dev.ordeal.environment.configuration.HaproxyFile.Section;
-import dev.ordeal.environment.configuration.HaproxyFile.Word;
+import dev.ordeal.environment.configuration.HaproxyRoute.Side;
+import dev.ordeal.environment.configuration.ProxyModel.Check;
+import dev.ordeal.environment.configuration.ProxyModel.Listener;
+import dev.ordeal.environment.configuration.ProxyModel.Timing;
+import dev.ordeal.environment.configuration.ProxyModel.Unsimulated;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/**
- * Imports the settings of a {@code haproxy.cfg} that affect a failover. The section for writes is
- * the one whose check asks the agents for the primary, that for reads the one that asks for
- * replicas.
- */
+/** Imports a {@code haproxy.cfg}: finds the clients' route in it, and says what becomes of it. */
 final class HaproxyReader {
-  /** HAProxy's own defaults. */
-  private static final String INTERVAL = "2s";
-
-  private static final String FALL = "3";
-  private static final String RISE = "2";
-  private static final String RETRIES = "3";
-
-  private static final List<String> TIMES =
-      List.of("inter", "fastinter", "downinter", "fall", "rise");
-
-  private static final Pattern TIME = Pattern.compile("(\\d{1,12})(us|ms|s|m|h|d)?");
-  private static final Map<String, String> BALANCES =
-      Map.of(
-          "roundrobin",
-          "round-robin",
-          "static-rr",
-          "round-robin",
-          "leastconn",
-          "least-connections",
-          "source",
-          "source");
-
-  /** Options of server lines that change where connections go, and that Ordeal's proxy lacks. */
-  private static final List<String> IGNORED_OF_SERVERS =
-      List.of(
-          "backup",
-          "disabled",
-          "weight",
-          "slowstart",
-          "maxconn",
-          "maxqueue",
-          "observe",
-          "error-limit",
-          "on-error",
-          "on-marked-up",
-          "agent-check",
-          "track");
-
-  private static final Set<String> CERTIFICATES = Set.of("ssl", "check-ssl", "crt", "ca-file");
-  private static final List<String> IGNORED_LINES =
-      List.of(
-          "acl",
-          "tcp-request",
-          "tcp-response",
-          "stick",
-          "stick-table",
-          "use-server",
-          "use_backend");
-
-  private final List<Section> sections;
-  private final Problems problems;
+  private final List<Section> written;
+  private final HaproxyRoute route;
+  private final WrittenEnvironment environment;
   private final ImportedSettings result;
 
-  private HaproxyReader(List<Section> sections, Position start, Problems problems) {
-    this.sections = sections;
-    this.problems = problems;
+  private HaproxyReader(
+      List<Section> written, HaproxyRoute route, WrittenEnvironment environment, Position start) {
+    this.written = written;
+    this.route = route;
+    this.environment = environment;
     this.result = new ImportedSettings(start);
   }
 
   /**
-   * The settings of {@code text}; empty, with the problem noted, if no section routes to the
-   * primary.
+   * The settings of {@code text}; empty, with the problem noted, if it has no route for writes that
+   * can run in an environment.
    *
    * @param file the name of the file in problems
    */
-  static Optional<ImportedSettings> read(String file, String text, Problems problems) {
+  static Optional<ImportedSettings> read(
+      String file, String text, String sha256, WrittenEnvironment environment, Problems problems) {
     int before = problems.size();
     var start = new Position(file, 1, 1);
-    List<Section> sections = HaproxyFile.read(file, text, problems);
-    if (problems.size() > before) {
+    List<Section> written = HaproxyFile.read(file, text, problems);
+    if (problems.size() > before || !isConfiguration(written, start, problems)) {
       return Optional.empty();
     }
-    if (HaproxyFile.withServers(sections).findAny().isEmpty()) {
+    Optional<Section> writes = HaproxyRoles.writes(written);
+    if (writes.isEmpty()) {
       return problems.none(
-          start,
-          "no `listen` or `backend` section has servers",
-          "specify an HAProxy configuration file");
-    }
-    var reader = new HaproxyReader(sections, start, problems);
-    return reader.writes().map(reader::read).filter(_ -> problems.size() == before);
-  }
-
-  private Optional<Section> writes() {
-    Optional<Section> found = checkedSection(HaproxyChecks::asksForPrimary);
-    if (found.isPresent()) {
-      return found;
-    }
-    List<Section> all = HaproxyFile.withServers(sections).toList();
-    Optional<Section> unusual =
-        all.stream()
-            .filter(section -> HaproxyChecks.kind(section).equals("external-check"))
-            .findFirst();
-    List<Section> byTcp =
-        all.stream()
-            .filter(section -> section.last("mode", "http").isEmpty())
-            .filter(HaproxyReader::isChecked)
-            .toList();
-    if (unusual.isPresent()
-        || byTcp.isEmpty()
-        || all.stream().anyMatch(HaproxyChecks::asksAgents)) {
-      return problems.none(
-          unusual.orElse(all.getFirst()).position(),
+          HaproxyFile.withServers(written).findFirst().orElseThrow().position(),
           "no section has a health check that finds the primary",
           "add `option httpchk` with the path /primary, and `check port 8008` for each server");
     }
-    return byTcp.stream()
-        .filter(section -> HaproxyChecks.isNameOfPrimary(section.name()))
-        .findFirst()
-        .or(() -> Optional.of(byTcp.getFirst()));
-  }
-
-  private static boolean isChecked(Section section) {
-    boolean checked = false;
-    for (Line line : options(section).toList()) {
-      int first = firstOption(line);
-      checked = (checked || line.has("check", first)) && !line.has("no-check", first);
+    Optional<Section> reads = HaproxyRoles.reads(written, writes.get());
+    Set<String> overridden = environment.keysOf("proxy");
+    if (!overridden.contains("check")) {
+      requireRunnableCheck(writes.get(), problems);
+      reads.ifPresent(section -> requireRunnableCheck(section, problems));
     }
-    return checked;
-  }
-
-  private static int firstOption(Line line) {
-    return line.is("default-server") ? 1 : 3;
-  }
-
-  private Optional<Section> checkedSection(Predicate<Section> role) {
-    return HaproxyFile.withServers(sections)
-        .filter(HaproxyReader::isChecked)
-        .filter(role)
-        .findFirst();
-  }
-
-  private ImportedSettings read(Section writes) {
-    if (!HaproxyChecks.asksAgents(writes)) {
-      result.take(
-          "proxy.check",
-          writes.position(),
-          "tcp",
-          "TCP-only checks in `" + writes.name() + "`, which any running server passes");
-    }
-    Line first = writes.servers().getFirst();
-    if (first.is("server")) {
-      String count = Integer.toString(writes.servers().size());
-      result.take("nodes", first.position(), count, "servers " + count);
-    }
-    Optional<Section> reads = checkedSection(HaproxyChecks::asksForReplicas);
-    times(writes);
-    connections(writes);
-    reads.ifPresent(found -> {
-      differences(writes, found);
-      reads(found);
-    });
-    if (reads.isEmpty()) {
-      result.replace(List.of("the port for reads (the file has none)"));
-    }
-    var used = new ArrayList<>(List.of(writes));
-    reads.ifPresent(used::add);
-    result.replace(List.of("addresses and ports"));
-    if (used.stream()
-        .flatMap(HaproxyReader::options)
-        .flatMap(line -> line.words().stream())
-        .anyMatch(word -> CERTIFICATES.contains(word.text()))) {
-      result.replace(List.of("certificates"));
-    }
-    used.forEach(this::ignore);
-    HaproxyFile.withServers(sections)
-        .filter(section -> !used.contains(section))
-        .forEach(section -> result.ignore(List.of("section `" + section.name() + "`")));
-    return result;
-  }
-
-  /** Options of servers: those of {@code default-server}, then those of the first server. */
-  private static Stream<Line> options(Section section) {
-    return Stream.concat(
-        section.lines().stream().filter(line -> line.is("default-server")),
-        section.servers().stream().limit(1));
-  }
-
-  /** The value of an option of servers; the last one counts. */
-  private static Optional<Word> option(Section section, String name) {
-    return options(section)
-        .flatMap(line -> line.after(name, firstOption(line)).stream())
-        .reduce((_, later) -> later);
-  }
-
-  private void times(Section writes) {
-    Word interval = option(writes, "inter").orElseGet(() -> new Word(writes.position(), INTERVAL));
-    time("check-interval", interval, "inter");
-    time("interval-while-changing", option(writes, "fastinter").orElse(interval), "fastinter");
-    time("interval-while-down", option(writes, "downinter").orElse(interval), "downinter");
-    time("check-timeout", timeout(writes, "check").orElse(interval), "timeout check");
-    number("fall", option(writes, "fall"), FALL, writes);
-    number("rise", option(writes, "rise"), RISE, writes);
-    Optional<Word> marked =
-        option(writes, "on-marked-down").filter(word -> word.text().equals("shutdown-sessions"));
-    result.take(
-        "proxy.shutdown-sessions",
-        marked.map(Word::position).orElse(writes.position()),
-        marked.isPresent() ? "on" : "off",
-        marked.isPresent()
-            ? "on-marked-down shutdown-sessions"
-            : "no on-marked-down shutdown-sessions");
-  }
-
-  private void connections(Section writes) {
-    timeout(writes, "connect").ifPresent(time -> time("connect-timeout", time, "timeout connect"));
-    Optional<Word> retries = writes.last("retries").map(line -> line.words().getLast());
-    number("retries", retries, RETRIES, writes);
-    boolean redispatch = writes.hasOption("redispatch");
-    result.take(
-        "proxy.redispatch",
-        writes.last("option", "redispatch").map(Line::position).orElse(writes.position()),
-        redispatch ? "on" : "off",
-        redispatch ? "option redispatch" : "no option redispatch");
-    Section front =
-        sections.stream()
-            .filter(section -> section.kind().equals("frontend"))
-            .filter(section ->
-                section
-                    .last("default_backend")
-                    .filter(line -> line.text(1).equals(writes.name()))
-                    .isPresent())
-            .findFirst()
-            .orElse(writes);
-    Stream.of(timeout(front, "client"), timeout(writes, "server"))
-        .flatMap(Optional::stream)
-        .filter(time -> duration(time).isPresent())
-        .min(Comparator.comparing(time -> duration(time).orElseThrow()))
-        .ifPresent(time -> time("idle-timeout", time, "timeout client and server"));
-  }
-
-  private static Optional<Word> timeout(Section section, String name) {
-    return section
-        .last("timeout", name)
-        .filter(line -> line.words().size() > 2)
-        .map(line -> line.words().get(2));
-  }
-
-  /** Both ports have the times of the one for writes. */
-  private void differences(Section writes, Section reads) {
-    for (String name : TIMES) {
-      String time = timeOf(reads, name);
-      if (!time.equals(timeOf(writes, name))) {
-        result.ignore(List.of(name + " " + time + " of `" + reads.name() + "`"));
-      }
-    }
-  }
-
-  private static String timeOf(Section section, String name) {
-    return option(section, name)
-        .map(Word::text)
-        .orElseGet(() ->
-            switch (name) {
-              case "inter" -> INTERVAL;
-              case "fall" -> FALL;
-              case "rise" -> RISE;
-              default -> timeOf(section, "inter");
-            });
-  }
-
-  private void reads(Section reads) {
-    Word balance =
-        reads
-            .last("balance")
-            .filter(line -> line.words().size() > 1)
-            .map(line -> line.words().get(1))
-            .orElseGet(() -> new Word(reads.position(), "roundrobin"));
-    String known = BALANCES.get(balance.text());
-    if (known == null) {
-      result.replace(List.of("balance " + balance.text() + " (with roundrobin)"));
-    } else {
-      result.take("proxy.balance", balance.position(), known, "balance " + balance.text());
-    }
-    String path = HaproxyChecks.path(reads);
-    if (path.startsWith("/read-only")) {
-      result.replace(List.of("/read-only (with /replica, so the primary gets no reads)"));
-    }
-    Matcher query = Pattern.compile("[?&]([^=&]+)=?([^&]*)").matcher(path);
-    Position position =
-        HaproxyChecks.checkedPath(reads).map(Word::position).orElse(reads.position());
-    while (query.find()) {
-      if (query.group(1).equals("lag")) {
-        String size = query.group(2);
-        Optional<Long> bytes =
-            size.matches("\\d{1,15}") ? Optional.of(Long.parseLong(size)) : Quantity.size(size);
-        bytes.ifPresentOrElse(
-            found -> result.take("proxy.maximum-lag", position, found + "B", "lag " + size),
-            () ->
-                problems.add(
-                    position,
-                    "invalid lag `" + size + "`",
-                    "use a size such as lag=1MB, or a number of bytes"));
-      } else {
-        result.ignore(List.of(query.group(1) + " in " + path));
-      }
-    }
-  }
-
-  private void ignore(Section section) {
-    result.ignore(
-        IGNORED_OF_SERVERS.stream()
-            .filter(name ->
-                section.lines().stream()
-                    .filter(line -> line.is("server") || line.is("default-server"))
-                    .anyMatch(line -> line.has(name, firstOption(line))))
-            .toList());
-    result.ignore(IGNORED_LINES.stream().filter(name -> section.last(name).isPresent()).toList());
-    List<Line> servers = section.servers();
-    servers.stream()
-        .filter(server -> !checkTiming(server).equals(checkTiming(servers.getFirst())))
-        .limit(1)
-        .map(server ->
-            "the different check timing of `%s` in `%s`".formatted(server.text(1), section.name()))
-        .forEach(note -> result.ignore(List.of(note)));
-  }
-
-  private static List<String> checkTiming(Line server) {
-    return TIMES.stream().map(name -> server.after(name, 3).map(Word::text).orElse("")).toList();
-  }
-
-  private void number(String key, Optional<Word> found, String usual, Section section) {
-    Word word = found.orElseGet(() -> new Word(section.position(), usual));
-    result.take("proxy." + key, word.position(), word.text(), key + " " + word.text());
-  }
-
-  private void time(String key, Word written, String option) {
-    duration(written)
-        .ifPresentOrElse(
-            time ->
-                result.take(
-                    "proxy." + key,
-                    written.position(),
-                    time.toMillis() + "ms",
-                    option + " " + Quantity.text(time)),
-            () ->
-                problems.add(
-                    written.position(),
-                    "invalid HAProxy time `" + written.text() + "`",
-                    "use a value such as 3s or 500ms"));
-  }
-
-  /** A number of milliseconds, unless there is a unit. */
-  private static Optional<Duration> duration(Word written) {
-    Matcher parts = TIME.matcher(written.text());
-    if (!parts.matches()) {
+    var isolation = new HaproxyIsolation(environment.tags());
+    var route =
+        HaproxyRoute.of(
+            written.stream().map(isolation::isolated).toList(),
+            isolation.isolated(writes.get()),
+            reads.map(isolation::isolated),
+            environment.nodes());
+    ProxyModel model = HaproxyModelReader.read(route, overridden, problems);
+    if (problems.size() > before) {
       return Optional.empty();
     }
-    long number = Long.parseLong(parts.group(1));
-    String unit = parts.group(2) == null ? "ms" : parts.group(2);
-    return Optional.of(
-        switch (unit) {
-          case "us" -> Duration.ofNanos(number * 1000);
-          case "s" -> Duration.ofSeconds(number);
-          case "m" -> Duration.ofMinutes(number);
-          case "h" -> Duration.ofHours(number);
-          case "d" -> Duration.ofDays(number);
-          default -> Duration.ofMillis(number);
+    var reader = new HaproxyReader(written, route, environment, start);
+    reader.result.take(new ImportedProxy(sha256, model, new TreeSet<>(), Optional.of(route)));
+    reader.describe(model);
+    reader.describeReplacements();
+    reader.describeRemovals(isolation.removed());
+    reader.describeWarnings(model);
+    return Optional.of(reader.result);
+  }
+
+  private static boolean isConfiguration(List<Section> all, Position start, Problems problems) {
+    if (HaproxyFile.withServers(all).findAny().isEmpty()) {
+      problems.add(
+          start,
+          "no `listen` or `backend` section has servers",
+          "specify an HAProxy configuration file");
+      return false;
+    }
+    if (!all.getFirst().isKnown()) {
+      problems.add(
+          all.getFirst().position(),
+          "`" + all.getFirst().kind() + "` is outside of any section",
+          "if this is a template, render it first");
+    }
+    return all.getFirst().isKnown();
+  }
+
+  /**
+   * Without what decides the routing on the user's machines, a broken promise would say nothing.
+   */
+  private static void requireRunnableCheck(Section section, Problems problems) {
+    HaproxyCheck.Kind kind = HaproxyCheck.of(section).kind();
+    List<HaproxyServer> servers = HaproxyServer.of(section);
+    String needs = "";
+    if (kind == HaproxyCheck.Kind.EXTERNAL) {
+      needs = "an external program";
+    } else if (kind == HaproxyCheck.Kind.OTHER) {
+      needs = "a dialogue with your own servers";
+    } else if (kind != HaproxyCheck.Kind.HTTP) {
+      if (servers.stream().anyMatch(server -> server.has("agent-check"))) {
+        needs = "the program behind `agent-check`";
+      } else if (section.last("server-template").isPresent()) {
+        needs = "the DNS records behind `server-template`";
+      }
+    }
+    if (!needs.isEmpty()) {
+      problems.add(
+          section.position(),
+          "`%s` chooses its servers by %s, which an environment does not have"
+              .formatted(section.name(), needs),
+          "set `check: http` beside `configuration-file` to ask the agents instead");
+    }
+  }
+
+  private void describe(ProxyModel model) {
+    Section backend = route.writes().backend();
+    Listener writes = model.writes();
+    result.describe(
+        "proxy",
+        "`%s` for writes".formatted(backend.name())
+            + route
+                .reads()
+                .map(side -> ", `%s` for reads".formatted(side.backend().name()))
+                .orElse(""));
+    if (backend.last("server-template").isEmpty()) {
+      String count = Integer.toString(route.nodes().machines().size());
+      result.take("nodes", backend.servers().getFirst().position(), count, "servers " + count);
+    }
+    Timing timing = writes.servers().getFirst().timing();
+    describe("check-interval", "inter", Optional.of(timing.interval()));
+    describe("interval-while-changing", "fastinter", timing.whileChanging());
+    describe("interval-while-down", "downinter", timing.whileDown());
+    describe("check-timeout", "timeout check", writes.checkTimeout());
+    result.describe("proxy.fall", "fall " + timing.fall());
+    result.describe("proxy.rise", "rise " + timing.rise());
+    result.describe(
+        "proxy.shutdown-sessions",
+        (timing.shutdownSessions() ? "" : "no ") + "on-marked-down shutdown-sessions");
+    describe("connect-timeout", "timeout connect", Optional.of(writes.connectTimeout()));
+    result.describe("proxy.retries", "retries " + writes.retries());
+    result.describe("proxy.redispatch", (writes.redispatch() ? "" : "no ") + "option redispatch");
+    describe(
+        "idle-timeout",
+        backend.timeout("tunnel").isPresent() ? "timeout tunnel" : "timeout client and server",
+        Optional.of(writes.idleTimeout()));
+    if (route.reads().isPresent()) {
+      result.describe("proxy.balance", "balance " + model.reads().balance());
+      model
+          .reads()
+          .request()
+          .lag()
+          .ifPresent(lag -> result.describe("proxy.maximum-lag", "lag " + lag));
+    }
+  }
+
+  private void describe(String key, String directive, Optional<Duration> time) {
+    time.ifPresent(found ->
+        result.describe(
+            "proxy." + key,
+            found.equals(HaproxyModelReader.NO_TIMEOUT)
+                ? "no " + directive
+                : directive + " " + Quantity.text(found)));
+  }
+
+  private void describeReplacements() {
+    result.replace(List.of("addresses and ports"));
+    if (route.reads().isEmpty()) {
+      result.replace(List.of("the port for reads (the file has none)"));
+    }
+    environment
+        .nodeCount()
+        .ifPresent(count -> {
+          int machines = route.nodes().machines().size();
+          if (count != machines && route.writes().backend().last("server-template").isEmpty()) {
+            result.replace(
+                List.of("%d servers (with %d, as `nodes` says)".formatted(machines, count)));
+          }
         });
+  }
+
+  /** Each kind of directive is named once, with its first line. */
+  private void describeRemovals(SortedMap<Integer, List<String>> ofLines) {
+    Set<Position> kept =
+        route.sections().stream().map(Section::position).collect(Collectors.toSet());
+    SortedMap<String, Integer> firstLines = new TreeMap<>();
+    for (Section section : written) {
+      if (kept.contains(section.position())) {
+        section.own().stream()
+            .map(line -> line.position().line())
+            .forEach(line ->
+                ofLines
+                    .getOrDefault(line, List.of())
+                    .forEach(name -> firstLines.putIfAbsent(name, line)));
+      } else if (!section.kind().equals("defaults")) {
+        firstLines.putIfAbsent(
+            "section `%s`".formatted((section.kind() + " " + section.name()).strip()),
+            section.position().line());
+      }
+    }
+    result.add(
+        "removed",
+        firstLines.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue())
+            .map(entry -> "%s (line %d)".formatted(entry.getKey(), entry.getValue()))
+            .toList());
+  }
+
+  private void describeWarnings(ProxyModel model) {
+    result.add("not simulated", model.unsimulated().stream().map(Unsimulated::directive).toList());
+    if (environment.keysOf("proxy").contains("check")) {
+      return;
+    }
+    describeCheck(route.writes(), model.writes());
+    route.reads().ifPresent(side -> describeCheck(side, model.reads()));
+    if (route.sides().stream()
+        .flatMap(side -> side.backend().lines().stream())
+        .anyMatch(HaproxyExpectations::dependsOnVersion)) {
+      warn("`tcp-check expect` tests the HTTP version (Patroni: 1.0, the reference agent: 1.1)");
+    }
+  }
+
+  private void describeCheck(Side side, Listener listener) {
+    String name = "`" + side.backend().name() + "`";
+    Set<Check> checks =
+        listener.servers().stream().map(ProxyModel.Server::check).collect(Collectors.toSet());
+    HaproxyCheck check = HaproxyCheck.of(side.backend());
+    boolean isForWrites = side.equals(route.writes());
+    if (checks.contains(Check.NONE)) {
+      warn("servers without `check` in " + name + ", which are always up");
+    }
+    if (checks.contains(Check.FAILING)) {
+      warn("HTTP checks on PostgreSQL's port in " + name + ", which no server passes");
+    }
+    if (checks.contains(Check.SERVER_PORT) || checks.contains(Check.AGENT_PORT)) {
+      warn("TCP-only checks in " + name + ", which any running server passes");
+    }
+    if (check.kind() == HaproxyCheck.Kind.HTTP
+        && !(isForWrites ? check.asksForPrimary() : check.asksForReplicas())) {
+      warn(
+          "a check in %s that does not single out %s"
+              .formatted(name, isForWrites ? "the primary" : "the replicas"));
+    }
+  }
+
+  private void warn(String text) {
+    result.add("kept, although it looks wrong", List.of(text));
   }
 }

@@ -47,7 +47,7 @@ public record HaproxyServer(String name, HaproxyAddress address, Line line, List
   }
 
   /** Whether {@code line} declares servers or their defaults. */
-  static boolean hasOptions(Line line) {
+  public static boolean hasOptions(Line line) {
     return line.text(0).matches("server|server-template|default-server");
   }
 

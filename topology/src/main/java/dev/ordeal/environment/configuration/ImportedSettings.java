@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 
@@ -19,14 +20,15 @@ final class ImportedSettings {
   private final Position start;
   private final SequencedMap<String, LocatedNode> settings = new LinkedHashMap<>();
   private final SequencedMap<String, String> taken = new LinkedHashMap<>();
-  private final SequencedSet<String> replaced = new LinkedHashSet<>();
-  private final SequencedSet<String> ignored = new LinkedHashSet<>();
+  private final SequencedMap<String, SequencedSet<String>> others = new LinkedHashMap<>();
+  private Optional<ImportedProxy> proxy = Optional.empty();
 
   /**
    * @param start where the configuration file begins
    */
   ImportedSettings(Position start) {
     this.start = start;
+    replace(List.of());
   }
 
   /**
@@ -46,14 +48,33 @@ final class ImportedSettings {
     take(path, new LocatedNode.Scalar(position, value, true), description);
   }
 
+  /** Imports a proxy's file, which has its settings itself. */
+  void take(ImportedProxy file) {
+    proxy = Optional.of(file);
+  }
+
+  /** Names a setting of that file, unless the environment file sets {@code path}. */
+  void describe(String path, String description) {
+    taken.put(path, description);
+  }
+
   /** Notes names for which Ordeal has values of its own. */
   void replace(Collection<String> names) {
-    replaced.addAll(names);
+    add("replaced by Ordeal's own", names);
   }
 
   /** Notes names without a counterpart in Ordeal's environments. */
   void ignore(Collection<String> names) {
-    ignored.addAll(names);
+    add("ignored", names);
+  }
+
+  /** Adds {@code names} to the note that begins with {@code heading}. */
+  void add(String heading, Collection<String> names) {
+    others.computeIfAbsent(heading, _ -> new LinkedHashSet<>()).addAll(names);
+  }
+
+  Optional<ImportedProxy> proxy() {
+    return proxy;
   }
 
   /** The settings as part of an environment file. */
@@ -83,21 +104,20 @@ final class ImportedSettings {
   }
 
   /**
-   * At most three lines: what was imported, replaced and ignored.
+   * One line for what was imported, and one for each other heading.
    *
    * @param environment the environment file, whose own keys win
    */
-  List<String> notes(LocatedNode.Mapping environment) {
+  List<String> notes(WrittenEnvironment environment) {
     List<String> lines = new ArrayList<>();
     add(
         lines,
         "imported",
         taken.entrySet().stream()
-            .filter(entry -> !entry.getValue().isEmpty() && !has(environment, entry.getKey()))
+            .filter(entry -> !entry.getValue().isEmpty() && !environment.sets(entry.getKey()))
             .map(Map.Entry::getValue)
             .toList());
-    add(lines, "replaced by Ordeal's own", replaced);
-    add(lines, "ignored", ignored);
+    others.forEach((heading, names) -> add(lines, heading, names));
     return lines;
   }
 
@@ -105,10 +125,5 @@ final class ImportedSettings {
     if (!names.isEmpty()) {
       lines.add(start.file() + ": " + what + ": " + String.join(", ", names));
     }
-  }
-
-  /** Whether {@code environment} sets the value itself; mappings are merged. */
-  private static boolean has(LocatedNode.Mapping environment, String path) {
-    return environment.at(path).filter(node -> !(node instanceof LocatedNode.Mapping)).isPresent();
   }
 }

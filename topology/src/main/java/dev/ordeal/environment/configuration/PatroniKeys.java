@@ -43,14 +43,13 @@ final class PatroniKeys {
           "permanent_slots",
           "permanent_replication_slots");
 
-  /** Keys of {@code postgresql} that decide how a node rejoins. */
-  static final Set<String> RETURNING =
+  /** Boolean keys of {@code postgresql} that decide how a node rejoins. */
+  static final Set<String> SWITCHES =
       Set.of(
           "use_pg_rewind",
           "use_slots",
           "remove_data_directory_on_rewind_failure",
-          "remove_data_directory_on_diverged_timelines",
-          "pg_ctl_timeout");
+          "remove_data_directory_on_diverged_timelines");
 
   static final Set<String> REPLACED_OF_POSTGRESQL =
       Set.of(

@@ -1,7 +1,6 @@
 package dev.ordeal.environment.configuration;
 
 import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -18,21 +16,22 @@ import java.util.stream.Collectors;
  * settings that affect a failover. Keys that are absent have Patroni's own defaults, not Ordeal's.
  */
 final class PatroniReader {
-  private static final Set<String> FALSE = Set.of("off", "false", "no", "0");
+  private static final String USUAL_MAX_CONNECTIONS = "100";
   private static final String DATABASE = "ordeal";
 
   private final LocatedNode.Mapping root;
   private final LocatedNode.Mapping dynamic;
-  private final List<String> nodes;
-  private final Problems problems;
+  private final WrittenEnvironment environment;
   private final ImportedSettings result;
+  private final PatroniNumbers numbers;
 
-  private PatroniReader(LocatedNode.Mapping root, List<String> nodes, Problems problems) {
+  private PatroniReader(
+      LocatedNode.Mapping root, WrittenEnvironment environment, Problems problems) {
     this.root = root;
     this.dynamic = dynamic(root);
-    this.nodes = nodes;
-    this.problems = problems;
+    this.environment = environment;
     this.result = new ImportedSettings(root.position());
+    this.numbers = new PatroniNumbers(dynamic, environment, result, problems);
   }
 
   /**
@@ -40,12 +39,12 @@ final class PatroniReader {
    * configuration.
    *
    * @param file the name of the file in problems
-   * @param nodes the names of nodes that the environment gives; one may be that of this file
+   * @param environment a value that it sets is not read, so that may be a placeholder
    */
   static Optional<ImportedSettings> read(
-      String file, String text, List<String> nodes, Problems problems) {
+      String file, String text, WrittenEnvironment environment, Problems problems) {
     int before = problems.size();
-    Optional<LocatedNode> read = LocatedYaml.read(file, text, problems);
+    Optional<LocatedNode> read = PatroniYaml.read(file, text, problems);
     if (read.isEmpty() || problems.size() > before) {
       return Optional.empty();
     }
@@ -55,7 +54,7 @@ final class PatroniReader {
           "this is not a Patroni configuration",
           "specify patroni.yml, or the output of `patronictl show-config`");
     }
-    return Optional.of(new PatroniReader(root, nodes, problems).read())
+    return Optional.of(new PatroniReader(root, environment, problems).read())
         .filter(_ -> problems.size() == before);
   }
 
@@ -83,20 +82,12 @@ final class PatroniReader {
 
   private ImportedSettings read() {
     result.take("agent.kind", root.position(), "patroni", "");
-    seconds("agent.ttl", "ttl", "30");
-    seconds("agent.loop-wait", "loop_wait", "10");
-    seconds("agent.retry-timeout", "retry_timeout", "10");
-    number("maximum_lag_on_failover", "1048576")
-        .ifPresent(lag ->
-            result.take(
-                "replication.maximum-lag-on-failover",
-                lag.position(),
-                lag.text() + "B",
-                "maximum_lag_on_failover " + lag.text()));
+    numbers.takeTimes();
+    numbers.takeLag();
     synchronousMode();
     for (LocatedNode.Entry entry : dynamic.entries()) {
       String key = entry.key().text();
-      if (isNull(entry.value()) || PatroniKeys.TRANSLATED.contains(key)) {
+      if (PatroniYaml.isNull(entry.value()) || PatroniKeys.TRANSLATED.contains(key)) {
         continue;
       }
       if (PatroniKeys.PASSED_ON.contains(key)) {
@@ -112,12 +103,6 @@ final class PatroniReader {
     return result;
   }
 
-  private static boolean isNull(LocatedNode node) {
-    return node instanceof LocatedNode.Scalar scalar
-        && !scalar.quoted()
-        && List.of("", "~", "null").contains(scalar.text());
-  }
-
   private static String describe(LocatedNode.Entry entry) {
     String key = entry.key().text();
     return switch (entry.value()) {
@@ -128,27 +113,6 @@ final class PatroniReader {
               .collect(Collectors.joining(" and ", key + " ", ""));
       case LocatedNode.Sequence ignored -> key;
     };
-  }
-
-  private void seconds(String path, String key, String usual) {
-    number(key, usual)
-        .ifPresent(
-            time -> result.take(path, time.position(), time.text() + "s", key + " " + time.text()));
-  }
-
-  /** The whole number under {@code key} of the dynamic configuration. */
-  private Optional<LocatedNode.Scalar> number(String key, String usual) {
-    Optional<LocatedNode> value = dynamic.at(key).filter(node -> !isNull(node));
-    if (value.isEmpty()) {
-      return Optional.of(new LocatedNode.Scalar(dynamic.position(), usual, false));
-    }
-    if (value.get() instanceof LocatedNode.Scalar scalar && scalar.text().matches("\\d{1,15}")) {
-      return Optional.of(scalar);
-    }
-    return problems.none(
-        value.get().position(),
-        "expected a whole number for `" + key + "`",
-        "use a value such as " + usual);
   }
 
   private void synchronousMode() {
@@ -164,18 +128,19 @@ final class PatroniReader {
       result.take("replication.mode", position, replication, "synchronous_mode off");
       return;
     }
-    Optional<LocatedNode.Scalar> standbys = number("synchronous_node_count", "1");
-    if (standbys.isEmpty()) {
-      return;
-    }
-    String count = standbys.get().text();
+    boolean isCounted =
+        environment.sets("replication.mode") || environment.sets("replication.standbys");
+    String count = isCounted ? "1" : Long.toString(numbers.number("synchronous_node_count", 1));
     result.take(
         "replication.mode",
         position,
         replication,
-        "synchronous_mode %s%s, synchronous_node_count %s"
-            .formatted(word, strict ? ", synchronous_mode_strict" : "", count));
-    result.take("replication.standbys", standbys.get().position(), count, "");
+        "synchronous_mode " + word + (strict ? ", synchronous_mode_strict" : ""));
+    result.take(
+        "replication.standbys",
+        numbers.position("synchronous_node_count"),
+        count,
+        isCounted ? "" : "synchronous_node_count " + count);
     if (strict && replication.equals(PatroniModes.QUORUM)) {
       result.take(
           "agent.configuration.synchronous_mode_strict",
@@ -253,11 +218,13 @@ final class PatroniReader {
           "use_pg_rewind false");
     }
     keys.forEach((key, entry) -> {
-      if (key.equals("parameters") || isNull(entry.value())) {
+      boolean isSwitch = PatroniKeys.SWITCHES.contains(key);
+      if (key.equals("parameters") || (!isSwitch && PatroniYaml.isNull(entry.value()))) {
         return;
       }
-      if (PatroniKeys.RETURNING.contains(key)) {
-        result.take("agent.configuration.postgresql." + key, entry.value(), describe(entry));
+      if (isSwitch || key.equals("pg_ctl_timeout")) {
+        LocatedNode.Entry taken = isSwitch ? asBoolean(entry) : entry;
+        result.take("agent.configuration.postgresql." + key, taken.value(), describe(taken));
       } else if (PatroniKeys.REPLACED_OF_POSTGRESQL.contains(key)) {
         result.replace(List.of("postgresql." + key));
       } else {
@@ -267,27 +234,54 @@ final class PatroniReader {
     parameters(parameters);
   }
 
+  /** Patroni parses {@code use_slots}; for other switches, any value that is not empty is true. */
+  private static LocatedNode.Entry asBoolean(LocatedNode.Entry entry) {
+    boolean isOn =
+        entry.key().text().equals("use_slots")
+            ? entry.value() instanceof LocatedNode.Scalar value && PatroniModes.isTrue(value.text())
+            : PatroniYaml.isTruthy(entry.value());
+    return new LocatedNode.Entry(
+        entry.key(),
+        new LocatedNode.Scalar(entry.value().position(), Boolean.toString(isOn), false));
+  }
+
   private void parameters(SequencedMap<String, LocatedNode.Entry> parameters) {
     List<LocatedNode.Entry> taken = new ArrayList<>();
     List<String> foreign = new ArrayList<>();
     parameters.forEach((name, entry) -> {
       if (ForeignParameters.contain(name)) {
         foreign.add(name);
-      } else if (!isNull(entry.value())) {
-        taken.add(new LocatedNode.Entry(entry.key(), joined(entry.value())));
+      } else if (!PatroniYaml.isNull(entry.value())) {
+        taken.add(new LocatedNode.Entry(entry.key(), parameter(entry.value())));
       }
     });
+    List<String> descriptions = new ArrayList<>();
     if (!taken.isEmpty()) {
-      result.take(
-          "postgresql.parameters",
-          new LocatedNode.Mapping(taken.getFirst().key().position(), taken),
-          taken.size() + (taken.size() == 1 ? " PostgreSQL parameter" : " PostgreSQL parameters"));
+      descriptions.add(taken.size() + " PostgreSQL parameter" + (taken.size() == 1 ? "" : "s"));
     }
+    if (!environment.sets("postgresql.parameters.max_connections")
+        && taken.stream().noneMatch(each -> each.key().text().equals("max_connections"))) {
+      taken.add(
+          new LocatedNode.Entry(
+              new LocatedNode.Scalar(dynamic.position(), "max_connections", false),
+              new LocatedNode.Scalar(dynamic.position(), USUAL_MAX_CONNECTIONS, false)));
+      descriptions.add("max_connections " + USUAL_MAX_CONNECTIONS);
+    }
+    result.take(
+        "postgresql.parameters",
+        new LocatedNode.Mapping(dynamic.position(), taken),
+        String.join(", ", descriptions));
     result.replace(foreign);
   }
 
-  /** Patroni joins lists with commas. */
-  private static LocatedNode joined(LocatedNode value) {
+  /** Lists are joined with commas, and booleans get the words of postgresql.conf. */
+  private static LocatedNode parameter(LocatedNode value) {
+    if (value instanceof LocatedNode.Scalar scalar
+        && !scalar.quoted()
+        && scalar.text().matches("true|false")) {
+      return new LocatedNode.Scalar(
+          value.position(), PatroniYaml.isTruthy(value) ? "on" : "off", true);
+    }
     return value instanceof LocatedNode.Sequence sequence
         ? new LocatedNode.Scalar(
             sequence.position(),
@@ -324,7 +318,7 @@ final class PatroniReader {
   private boolean isWatchdogOff(LocatedNode.Entry entry) {
     return entry.key().text().equals("watchdog")
         && scalar(mapping(root, "watchdog"), "mode")
-            .filter(mode -> FALSE.contains(mode.text()))
+            .filter(mode -> mode.text().matches("(?i)false|off|disabled?"))
             .isPresent();
   }
 
@@ -332,16 +326,15 @@ final class PatroniReader {
   private void tags(LocatedNode.Mapping tags) {
     List<LocatedNode.Entry> set =
         tags.entries().stream()
-            .filter(entry ->
-                !(entry.value() instanceof LocatedNode.Scalar value)
-                    || !FALSE.contains(value.text()))
+            .filter(entry -> isSet(entry, tags))
+            .map(entry -> entry.key().text().startsWith("no") ? asBoolean(entry) : entry)
             .toList();
     List<LocatedNode.Entry> deciding =
         set.stream()
             .filter(entry -> PatroniKeys.DECIDING_TAGS.contains(entry.key().text()))
             .toList();
     Optional<LocatedNode.Scalar> name =
-        scalar(root, "name").filter(node -> nodes.contains(node.text()));
+        scalar(root, "name").filter(node -> environment.nodes().contains(node.text()));
     if (name.isPresent() && !deciding.isEmpty()) {
       result.take(
           "agent.tags." + name.get().text(),
@@ -355,5 +348,14 @@ final class PatroniReader {
             .filter(entry -> name.isEmpty() || !deciding.contains(entry))
             .map(entry -> "tags." + entry.key().text())
             .toList());
+  }
+
+  /** A priority of 0 excludes a node, unless {@code nofailover} or {@code nosync} is false. */
+  private static boolean isSet(LocatedNode.Entry tag, LocatedNode.Mapping tags) {
+    String name = tag.key().text();
+    return !PatroniYaml.isNull(tag.value())
+        && (PatroniYaml.isTruthy(tag.value())
+            || name.endsWith("_priority")
+            || tags.entry(name.replaceFirst("^no", "") + "_priority").isPresent());
   }
 }

@@ -87,10 +87,15 @@ public final class EnvironmentReader {
     }
     Optional<EnvironmentPlan> plan =
         root.map(node -> ConfigurationFiles.merged(node, problems))
-            .flatMap(node -> FILE.readPartly(node, problems))
-            .map(values ->
-                changed(
-                    values.has(COMPOSE) ? defaultsOfCopy(name) : defaults(name), values, problems));
+            .flatMap(merged ->
+                FILE.readPartly(merged.root(), problems)
+                    .map(values ->
+                        changed(
+                            values.has(COMPOSE)
+                                ? defaultsOfCopy(name)
+                                : ImportedProxyPlans.importing(defaults(name), merged.proxy()),
+                            values,
+                            problems)));
     return problems.size() == before ? plan : Optional.empty();
   }
 
@@ -262,17 +267,19 @@ public final class EnvironmentReader {
   }
 
   private static ProxyPlan proxy(ProxyPlan base, Values values) {
-    return new ProxyPlan(
-        values.get(PROXY_NAME).map(Located::value).orElse(base.name()),
-        values.get(BALANCE, base.balance()),
-        values.get(CHECK, base.check()),
-        values.get(CHECK_INTERVAL, base.checkInterval()),
-        values.get(FALL, base.fall()),
-        values.get(RISE, base.rise()),
-        values.get(SHUTDOWN_SESSIONS, base.shutdownSessions()),
-        values.get(MAXIMUM_LAG, base.maximumLagBytes()),
-        ProxyTimesForm.checkTimes(base.checkTimes(), values),
-        ProxyTimesForm.connections(base.connections(), values));
+    var changed =
+        new ProxyPlan(
+            values.get(PROXY_NAME).map(Located::value).orElse(base.name()),
+            values.get(BALANCE, base.balance()),
+            values.get(CHECK, base.check()),
+            values.get(CHECK_INTERVAL, base.checkInterval()),
+            values.get(FALL, base.fall()),
+            values.get(RISE, base.rise()),
+            values.get(SHUTDOWN_SESSIONS, base.shutdownSessions()),
+            values.get(MAXIMUM_LAG, base.maximumLagBytes()),
+            ProxyTimesForm.checkTimes(base.checkTimes(), values),
+            ProxyTimesForm.connections(base.connections(), values));
+    return ImportedProxyPlans.overridden(base, changed, values);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.ordeal.environment.plan;
 
+import dev.ordeal.environment.configuration.ImportedProxy;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param maximumLagBytes replicas that lag more are not used for reads; 0 for no limit
  * @param checkTimes further intervals and the timeout of checks
  * @param connections how connections to servers are made and ended
+ * @param imported the user's {@code haproxy.cfg}, if the proxy runs one; the other values then
+ *     describe its first server for writes
  */
 public record ProxyPlan(
     NodeName name,
@@ -27,7 +30,34 @@ public record ProxyPlan(
     boolean shutdownSessions,
     long maximumLagBytes,
     CheckTimes checkTimes,
-    Connections connections) {
+    Connections connections,
+    Optional<ImportedProxy> imported) {
+  /** With Ordeal's own configuration. */
+  public ProxyPlan(
+      NodeName name,
+      Balance balance,
+      Check check,
+      Duration checkInterval,
+      int fall,
+      int rise,
+      boolean shutdownSessions,
+      long maximumLagBytes,
+      CheckTimes checkTimes,
+      Connections connections) {
+    this(
+        name,
+        balance,
+        check,
+        checkInterval,
+        fall,
+        rise,
+        shutdownSessions,
+        maximumLagBytes,
+        checkTimes,
+        connections,
+        Optional.empty());
+  }
+
   /** With Ordeal's default timeouts for checks and connections. */
   public ProxyPlan(
       NodeName name,
@@ -63,7 +93,8 @@ public record ProxyPlan(
         shutdownSessions,
         maximumLagBytes,
         checkTimes,
-        connections);
+        connections,
+        imported);
   }
 
   /**
@@ -99,7 +130,16 @@ public record ProxyPlan(
   public enum Balance {
     ROUND_ROBIN,
     LEAST_CONNECTIONS,
-    SOURCE
+    SOURCE;
+
+    /** The name in HAProxy's configuration. */
+    public String word() {
+      return switch (this) {
+        case ROUND_ROBIN -> "roundrobin";
+        case LEAST_CONNECTIONS -> "leastconn";
+        case SOURCE -> "source";
+      };
+    }
   }
 
   /** How the proxy checks a server's health. */

@@ -68,6 +68,11 @@ public final class RestCall {
     }
   }
 
+  /** Whether the connection has been opened. */
+  public boolean isConnected() {
+    return connection != null;
+  }
+
   /** Cancels the call: no callback runs after this. */
   public void giveUp() {
     finished = true;

@@ -1,11 +1,12 @@
 package dev.ordeal.simulation.proxy;
 
-import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.configuration.ProxyModel.Listener;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.ConnectionAttempt;
 import dev.ordeal.simulation.postgres.Query;
 import dev.ordeal.simulation.postgres.QueryResult;
 import dev.ordeal.simulation.postgres.SqlPort;
+import dev.ordeal.world.Moment;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,11 @@ final class ProxySession implements SqlPort {
   private final SimulatedProxy proxy;
   private final ProxyPort port;
   private final Connection client;
-  private final ProxyPlan.Connections plan;
+  private final Listener plan;
   private Optional<Consumer<QueryResult>> pendingLogin = Optional.empty();
   private Optional<BackendServer> server = Optional.empty();
   private @Nullable Connection serverConnection;
+  private Moment lastMessage;
   private int attempt;
   private boolean ended;
 
@@ -32,7 +34,8 @@ final class ProxySession implements SqlPort {
     this.proxy = proxy;
     this.port = port;
     this.client = client;
-    this.plan = proxy.plan().connections();
+    this.plan = port.settings();
+    this.lastMessage = proxy.now();
     client.whenLostByServer(this::end);
     connect(Optional.empty());
   }
@@ -94,8 +97,9 @@ final class ProxySession implements SqlPort {
       return;
     }
     serverConnection = opened;
+    lastMessage = proxy.now();
     opened.whenLostByClient(this::end);
-    pendingLogin.ifPresent(answer -> SqlPort.login(opened, answer));
+    pendingLogin.ifPresent(answer -> SqlPort.login(opened, forwarded(answer)));
   }
 
   @Override
@@ -104,7 +108,7 @@ final class ProxySession implements SqlPort {
     if (open == null) {
       pendingLogin = Optional.of(answer);
     } else {
-      SqlPort.login(open, answer);
+      SqlPort.login(open, forwarded(answer));
     }
   }
 
@@ -120,7 +124,21 @@ final class ProxySession implements SqlPort {
     if (open == null) {
       throw new IllegalStateException("a statement before the login");
     }
-    SqlPort.submit(open, query, answer);
+    SqlPort.submit(open, query, forwarded(answer));
+  }
+
+  /** Notes a message from the client now, and the answer when it passes. */
+  private Consumer<QueryResult> forwarded(Consumer<QueryResult> answer) {
+    lastMessage = proxy.now();
+    return result -> {
+      lastMessage = proxy.now();
+      answer.accept(result);
+    };
+  }
+
+  /** How long no message has passed; 0 until the server is connected. */
+  long idleNanos() {
+    return serverConnection == null ? 0 : proxy.now().since(lastMessage).toNanos();
   }
 
   /** Closes both connections. */

@@ -1,8 +1,9 @@
 package dev.ordeal.simulation.proxy;
 
-import dev.ordeal.agent.rest.RestRequest;
 import dev.ordeal.environment.Probes.ProxyLine;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.configuration.ProxyModel;
+import dev.ordeal.environment.configuration.ProxyModel.Listener;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
@@ -12,19 +13,19 @@ import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * A simulated HAProxy with the configuration of {@code docker/haproxy.cfg.template}: a port for
- * writes and one for reads, health checks by the agents' REST API or by TCP with interval, rise and
- * fall, balancing, and the end of sessions to a server that is marked down.
+ * A simulated HAProxy with the configuration of {@code docker/haproxy.cfg.template} or of a user's
+ * file: a port for writes and one for reads, health checks by the agents' REST API or by TCP with
+ * interval, rise and fall, backup servers, balancing, and the end of sessions that are idle or
+ * whose server is marked down.
  *
- * <p>Not simulated: queues and {@code maxconn}, slow start, {@code spread-checks}, weights, session
- * timeouts (one hour in the template), hashing of addresses (all clients have the same one),
- * multiple threads.
+ * <p>Not simulated: queues and {@code maxconn}, slow start, {@code spread-checks}, weights, rules,
+ * hashing of addresses (all clients have the same one), multiple threads.
  */
 public final class SimulatedProxy {
   private static final int RUNTIME_PORT = 9999;
@@ -34,8 +35,8 @@ public final class SimulatedProxy {
   private final ProxyPlan plan;
   private final List<NodeName> nodes;
   private final Delays delays;
-  private final boolean closesSessions;
-  private final boolean anyServerTakesWrites;
+  private final ProxyModel model;
+  private final boolean leavesSessionsOpen;
   private final Host host;
   private OsProcess process;
   private ProxyPort primary;
@@ -58,11 +59,11 @@ public final class SimulatedProxy {
     this.plan = plan;
     this.nodes = nodes;
     this.delays = delays;
-    this.closesSessions = plan.shutdownSessions() && !leavesSessionsOpen;
-    this.anyServerTakesWrites = anyServerTakesWrites;
+    this.model = ProxyModels.of(plan, nodes.size(), anyServerTakesWrites);
+    this.leavesSessionsOpen = leavesSessionsOpen;
     this.host = network.host(plan.name().value());
     this.process = new OsProcess(host, "haproxy");
-    this.primary = new ProxyPort(this, ProxyPlan.Balance.ROUND_ROBIN, List.of());
+    this.primary = new ProxyPort(this, model.writes(), List.of());
     this.replicas = primary;
     process.die();
   }
@@ -71,12 +72,8 @@ public final class SimulatedProxy {
   public void start() {
     host.switchOn();
     process = new OsProcess(host, "haproxy");
-    boolean tcp = plan.check() == ProxyPlan.Check.TCP;
-    long lag = plan.maximumLagBytes();
-    primary =
-        port(Event.PRIMARY, ProxyPlan.Balance.ROUND_ROBIN, tcp || anyServerTakesWrites, "/primary");
-    replicas =
-        port(Event.REPLICAS, plan.balance(), tcp, lag > 0 ? "/replica?lag=" + lag : "/replica");
+    primary = port(Event.PRIMARY, model.writes());
+    replicas = port(Event.REPLICAS, model.reads());
     after(
         delays.proxyStart().median(),
         () -> {
@@ -85,16 +82,19 @@ public final class SimulatedProxy {
           host.listen(RUNTIME_PORT, new Runtime());
           startChecks(primary);
           startChecks(replicas);
+          primary.endIdleSessions();
+          replicas.endIdleSessions();
         });
   }
 
-  private ProxyPort port(String name, ProxyPlan.Balance balance, boolean tcp, String path) {
-    RestRequest request = RestRequest.local("OPTIONS", path, Optional.empty());
-    List<BackendServer> servers = new ArrayList<>();
-    for (NodeName node : nodes) {
-      servers.add(new BackendServer(this, name, node, tcp, request));
-    }
-    return new ProxyPort(this, balance, servers);
+  private ProxyPort port(String name, Listener listener) {
+    return new ProxyPort(
+        this,
+        listener,
+        model.servers(listener, nodes.size()).stream()
+            .map(
+                server -> new BackendServer(this, name, nodes.get(server.node()), listener, server))
+            .toList());
   }
 
   /** Spreads the first checks over one interval. */
@@ -125,9 +125,8 @@ public final class SimulatedProxy {
 
   /** The output of {@code show stat}. */
   public List<ProxyLine> lines() {
-    List<ProxyLine> lines = new ArrayList<>();
-    primary.servers().forEach(server -> lines.add(server.line()));
-    replicas.servers().forEach(server -> lines.add(server.line()));
+    List<ProxyLine> lines = new ArrayList<>(primary.lines());
+    lines.addAll(replicas.lines());
     return List.copyOf(lines);
   }
 
@@ -160,8 +159,12 @@ public final class SimulatedProxy {
     return network;
   }
 
-  boolean closesSessions() {
-    return closesSessions;
+  Moment now() {
+    return world.monotonic();
+  }
+
+  boolean leavesSessionsOpen() {
+    return leavesSessionsOpen;
   }
 
   void after(long nanos, Runnable work) {

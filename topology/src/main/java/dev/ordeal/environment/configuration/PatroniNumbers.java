@@ -1,0 +1,98 @@
+package dev.ordeal.environment.configuration;
+
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.Quantity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Imports the numbers of Patroni's dynamic configuration, with the values that Patroni uses. */
+final class PatroniNumbers {
+  private static final long USUAL_LAG = 1048576;
+
+  private final LocatedNode.Mapping dynamic;
+  private final WrittenEnvironment environment;
+  private final ImportedSettings result;
+  private final Problems problems;
+
+  PatroniNumbers(
+      LocatedNode.Mapping dynamic,
+      WrittenEnvironment environment,
+      ImportedSettings result,
+      Problems problems) {
+    this.dynamic = dynamic;
+    this.environment = environment;
+    this.result = result;
+    this.problems = problems;
+  }
+
+  /** The reference agent has lower minimums, so its times are not adjusted. */
+  void takeTimes() {
+    long ttl = seconds("agent.ttl", "ttl", 30);
+    long loopWait = seconds("agent.loop-wait", "loop_wait", 10);
+    long retryTimeout = seconds("agent.retry-timeout", "retry_timeout", 10);
+    boolean runsPatroni =
+        !environment.text("agent.kind").equals(Optional.of("reference"))
+            || !environment.keysOf("agent.except").isEmpty();
+    PatroniTimes used =
+        runsPatroni
+            ? PatroniTimes.adjusted(ttl, loopWait, retryTimeout)
+            : new PatroniTimes(ttl, loopWait, retryTimeout);
+    takeTime("agent.ttl", "ttl", ttl, used.ttl());
+    takeTime("agent.loop-wait", "loop_wait", loopWait, used.loopWait());
+    takeTime("agent.retry-timeout", "retry_timeout", retryTimeout, used.retryTimeout());
+  }
+
+  private long seconds(String path, String key, long usual) {
+    return environment.sets(path)
+        ? environment.text(path).flatMap(Quantity::duration).map(Duration::toSeconds).orElse(usual)
+        : number(key, usual);
+  }
+
+  private void takeTime(String path, String key, long written, long used) {
+    result.take(path, position(key), used + "s", key + " " + used);
+    if (used != written && !environment.sets(path)) {
+      result.add(
+          "adjusted as Patroni does", List.of("%s from %d to %d".formatted(key, written, used)));
+    }
+  }
+
+  /** Patroni takes a number of bytes, and ignores a value with a unit. */
+  void takeLag() {
+    String key = "maximum_lag_on_failover";
+    String path = "replication.maximum-lag-on-failover";
+    if (environment.sets(path)) {
+      return;
+    }
+    Optional<String> withUnit =
+        PatroniYaml.text(dynamic, key).filter(text -> text.matches("\\d+ ?[A-Za-z]+"));
+    withUnit.ifPresent(text ->
+        result.add(
+            "adjusted as Patroni does",
+            List.of("%s from %s to %d (it takes no unit)".formatted(key, text, USUAL_LAG))));
+    long lag = withUnit.isPresent() ? USUAL_LAG : number(key, USUAL_LAG);
+    result.take(path, position(key), lag + "B", key + " " + lag);
+  }
+
+  /** The number under {@code key}, without its fraction; {@code usual} if there is none. */
+  long number(String key, long usual) {
+    Optional<LocatedNode> value = dynamic.at(key).filter(node -> !PatroniYaml.isNull(node));
+    if (value.orElse(null) instanceof LocatedNode.Scalar scalar
+        && scalar.text().matches("\\d{1,15}(\\.\\d+)?")) {
+      return Long.parseLong(scalar.text().replaceFirst("\\..*", ""));
+    }
+    value.ifPresent(node ->
+        problems.add(
+            node.position(),
+            "expected a whole number for `" + key + "`",
+            "use a value such as " + usual));
+    return usual;
+  }
+
+  /** The position of the value, or of the mapping that lacks it. */
+  Position position(String key) {
+    return dynamic.at(key).orElse(dynamic).position();
+  }
+}
