@@ -4,9 +4,9 @@ import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.ObjectiveReader;
-import dev.ordeal.cli.output.RunText;
 import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.UnjudgedPromises;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.AgentDescription;
@@ -239,9 +239,7 @@ public final class TrialOptions {
         return Optional.empty();
       }
     }
-    if (!effective.get().plan().takesReads()) {
-      notes.add(RunText.NO_READS);
-    }
+    UnjudgedPromises.in(effective.get().plan()).ifPresent(each -> notes.add(each.note()));
     TrialSet set =
         TrialSet.of(file, effective.get(), delaysOfSet)
             .on(environment.map(ChosenEnvironment::given));

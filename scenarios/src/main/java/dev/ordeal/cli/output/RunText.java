@@ -4,6 +4,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.UnjudgedPromises;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentDescription;
@@ -19,10 +20,6 @@ import java.util.List;
  * @param effective the same under the chosen agent
  */
 public record RunText(Scenario read, Scenario effective, String world) {
-  /** What is missing where the proxy of a Compose file has no port for reads. */
-  public static final String NO_READS =
-      "the proxy has no port for reads, so promises about reads are not judged";
-
   public List<String> beginning(long seed, Path folder) {
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -30,9 +27,7 @@ public record RunText(Scenario read, Scenario effective, String world) {
             .formatted(TerminalText.line(effective.title()), world, seed, folder));
     lines.add("agent: " + AgentDescription.explained(effective.plan()));
     lines.addAll(replacedTimes());
-    if (!effective.plan().takesReads()) {
-      lines.add("note: " + NO_READS);
-    }
+    UnjudgedPromises.in(effective.plan()).ifPresent(each -> lines.add("note: " + each.note()));
     return lines;
   }
 
