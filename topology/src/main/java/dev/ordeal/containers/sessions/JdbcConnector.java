@@ -10,14 +10,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /** Opens JDBC connections within a hard limit, which the driver's own settings do not give. */
 public final class JdbcConnector {
@@ -49,13 +47,6 @@ public final class JdbcConnector {
    */
   public static Connection open(Endpoint endpoint, Login login, Properties extra, Duration limit)
       throws SQLException {
-    return open(List.of(endpoint), login, extra, limit);
-  }
-
-  /** The same for a list of hosts, among which the driver chooses. */
-  static Connection open(List<Endpoint> hosts, Login login, Properties extra, Duration limit)
-      throws SQLException {
-    String endpoint = hosts.stream().map(Endpoint::toString).collect(Collectors.joining(","));
     FutureTask<Connection> opening =
         new FutureTask<>(
             () -> DriverManager.getConnection(url(endpoint, login), all(login, extra)));
@@ -93,7 +84,7 @@ public final class JdbcConnector {
         });
   }
 
-  private static String url(String endpoint, Login login) {
+  private static String url(Endpoint endpoint, Login login) {
     return "jdbc:postgresql://"
         + endpoint
         + "/"

@@ -35,7 +35,7 @@ class JdbcSessionsTest {
   private static final Entry READS = new Entry.Replicas();
   private static final String TWO = "route: {through: [a, b], writes: [a, b], reads: [b, a]}";
   private static final Login LOGIN =
-      new Login("shop", "app", "", Map.of(WorkloadTables.SCHEMA, "ordeal", "sslmode", "disable"));
+      new Login("shop", "app", "", Map.of(WorkloadTables.SCHEMA, "ordeal", "sslmode", "allow"));
 
   @TempDir Path folder;
   private final Map<String, MockServer> servers = new TreeMap<>();
@@ -114,22 +114,39 @@ class JdbcSessionsTest {
 
   @Test
   void a_silent_proxy_gets_only_its_share_of_the_limit() throws SessionFailure {
-    Sessions sessions = sessions(TWO);
     server("a").silent = true;
-    server("b").statementTime = Duration.ofMillis(1100);
-    // The share is 1 s, and applies to the login alone.
-    assertThat(landing(sessions, WRITES, Duration.ofMillis(3900))).contains("b");
+    assertThat(landing(sessions(TWO), WRITES, Duration.ofSeconds(3))).contains("b");
   }
 
   @Test
-  void after_a_login_without_time_for_the_next_host_that_host_comes_first() throws SessionFailure {
-    Sessions sessions = sessions(TWO);
-    server("a").silent = true;
-    assertThatThrownBy(() -> sessions.open(WRITES, Duration.ofMillis(100)))
-        .hasMessageContaining("no session within");
+  void beside_a_silent_replica_reads_go_to_the_primary() throws SessionFailure {
+    server("east").silent = true;
+    server("west").primary = true;
+    assertThat(landing(sessions("route: direct"), READS, Duration.ofSeconds(4))).contains("west");
+  }
 
-    server("a").silent = false;
-    assertThat(landing(sessions, WRITES, LIMIT)).contains("b");
+  @Test
+  void a_primary_that_needs_more_than_its_share_is_still_found() throws SessionFailure {
+    server("east").primary = true;
+    server("east").loginTime = Duration.ofMillis(2100);
+    assertThat(landing(sessions("route: direct"), WRITES, Duration.ofSeconds(4))).contains("east");
+  }
+
+  @Test
+  void a_login_with_only_silent_hosts_ends_at_its_limit() {
+    server("a").silent = true;
+    server("b").silent = true;
+    assertThatThrownBy(() -> sessions(TWO).open(WRITES, Duration.ofMillis(100)))
+        .hasMessageContaining("no session within");
+  }
+
+  @Test
+  void a_server_that_refuses_the_login_is_quoted_wherever_it_is_listed() {
+    server("east").refusesLogins = true;
+    assertThatThrownBy(() -> sessions("route: direct").open(WRITES, LIMIT))
+        .hasMessageContaining("wrong password")
+        .isInstanceOfSatisfying(
+            SessionFailure.class, failure -> assertThat(failure.error()).isEqualTo("28P01"));
   }
 
   @Test

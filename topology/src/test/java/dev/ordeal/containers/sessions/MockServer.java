@@ -32,7 +32,8 @@ final class MockServer implements AutoCloseable {
 
   volatile boolean primary;
   volatile boolean silent;
-  volatile Duration statementTime = Duration.ZERO;
+  volatile boolean refusesLogins;
+  volatile Duration loginTime = Duration.ZERO;
   volatile @Nullable String address;
   volatile long startTime;
 
@@ -96,13 +97,18 @@ final class MockServer implements AutoCloseable {
     }
   }
 
-  private void logIn(byte[] startup, OutputStream out) throws IOException {
+  private void logIn(byte[] startup, OutputStream out) throws IOException, InterruptedException {
     String[] words = new String(startup, 4, startup.length - 4, UTF_8).split("\0", -1);
     Map<String, String> parameters = new TreeMap<>();
     for (int i = 0; !words[i].isEmpty(); i += 2) {
       parameters.put(words[i], words[i + 1]);
     }
     logins.add(parameters);
+    Thread.sleep(loginTime);
+    if (refusesLogins) {
+      send(out, 'E', "SFATAL\0C28P01\0Mwrong password\0\0");
+      return;
+    }
     send(out, 'R', "\0\0\0\0");
     send(out, 'S', "server_version\0" + "17.0\0");
     send(out, 'S', "application_name\0ordeal\0");
@@ -128,11 +134,7 @@ final class MockServer implements AutoCloseable {
     send(out, 'T', body);
   }
 
-  private void answer(OutputStream out, List<@Nullable String> row)
-      throws IOException, InterruptedException {
-    if (row.size() > 1) {
-      Thread.sleep(statementTime);
-    }
+  private static void answer(OutputStream out, List<@Nullable String> row) throws IOException {
     ByteBuffer body = ByteBuffer.allocate(256).putShort((short) row.size());
     for (String value : row) {
       if (value == null) {
