@@ -21,6 +21,7 @@ import dev.ordeal.containers.runtime.Logins;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.ObservedStart;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
@@ -61,7 +62,14 @@ public final class ContainerEnvironment
   private CompletableFuture<Void> othersStarted = new CompletableFuture<>();
 
   public ContainerEnvironment(EnvironmentPlan plan, World world) {
-    super(plan, world, START_LIMIT);
+    super(plan, world, startLimit(plan));
+  }
+
+  /** The checks of a user's proxy may be slow, and the start waits until they change no more. */
+  private static Duration startLimit(EnvironmentPlan plan) {
+    return ObservedStart.isNeeded(plan)
+        ? START_LIMIT.plus(ObservedStart.routeCheckTime(plan).multipliedBy(2))
+        : START_LIMIT;
   }
 
   @Override

@@ -91,7 +91,7 @@ public record HaproxyCheck(
   }
 
   private static boolean isRule(Line line, String keyword) {
-    return line.is(keyword) && !Set.of("send-state", "disable-on-404").contains(line.text(1));
+    return line.is(keyword) && !line.text(1).matches("send-state|disable-on-404");
   }
 
   /** A section's own rules replace all that it would inherit, including the path. */

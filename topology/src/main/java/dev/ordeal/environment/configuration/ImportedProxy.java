@@ -57,6 +57,11 @@ public record ImportedProxy(
     return JSON.writeValueAsString(new Stored(sha256, model));
   }
 
+  /** Whether the check for reads is one that the primary is meant to pass too. */
+  public boolean readsIncludePrimary() {
+    return model.reads().request().path().contains("read-only");
+  }
+
   /** The longest time that checks which are answered at once need to mark a server up or down. */
   public Duration reactionTime() {
     return model

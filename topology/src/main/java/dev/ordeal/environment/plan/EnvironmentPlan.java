@@ -2,6 +2,7 @@ package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.configuration.ImportedProxy;
 import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.Objects;
@@ -141,7 +142,11 @@ public record EnvironmentPlan(
   public boolean readsIncludePrimary() {
     return switch (route) {
       case ClientRoute.Direct _ -> true;
-      case ClientRoute.Proxied _ -> readsShareAPort();
+      case ClientRoute.Proxied proxied ->
+          readsShareAPort()
+              || proxied.proxies().stream()
+                  .flatMap(proxy -> proxy.imported().stream())
+                  .anyMatch(ImportedProxy::readsIncludePrimary);
       case ClientRoute.Hops hops ->
           hops.readsIncludePrimary()
               || (readsShareAPort()
