@@ -230,7 +230,7 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
         plan.nodes().stream()
             .flatMap(node ->
                 HttpService.of(plan, containers().addresses(), node, ServicePorts.REST).stream())
-            .flatMap(api -> new AgentTimesProbe(api, known.runsPatroni()).read().stream())
+            .flatMap(api -> new AgentTimesProbe(api, known.runsPatroni()).read(CALL_LIMIT).stream())
             .findFirst(),
         known.checks());
   }

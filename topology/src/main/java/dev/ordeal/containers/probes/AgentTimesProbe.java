@@ -17,15 +17,13 @@ import tools.jackson.databind.json.JsonMapper;
  * @param patroni whether the agent is Patroni itself
  */
 public record AgentTimesProbe(HttpService api, boolean patroni) {
-  private static final Duration LIMIT = Duration.ofSeconds(1);
-
   /** Patroni adjusts the times since version 3.2. */
   private static final String WITHOUT_ADJUSTMENT = "([012]|3\\.[01])(\\..*)?";
 
   /** Empty if the agent does not answer, or has no valid configuration. */
-  public Optional<AgentTimes> read() {
+  public Optional<AgentTimes> read(Duration limit) {
     try {
-      HttpService.Response answer = api.get("/config", LIMIT);
+      HttpService.Response answer = api.get("/config", limit);
       JsonNode config = JsonMapper.shared().readTree(answer.body());
       if (answer.status() != HttpURLConnection.HTTP_OK || !config.isObject()) {
         return Optional.empty();
@@ -35,14 +33,14 @@ public record AgentTimesProbe(HttpService api, boolean patroni) {
               time(config, "ttl", 30),
               time(config, "loop_wait", 10),
               time(config, "retry_timeout", 10));
-      return Optional.of(patroni && adjusts() ? adjusted(written) : written);
+      return Optional.of(patroni && adjusts(limit) ? adjusted(written) : written);
     } catch (IOException | JacksonException | NumberFormatException e) {
       return Optional.empty();
     }
   }
 
-  private boolean adjusts() throws IOException {
-    JsonNode status = JsonMapper.shared().readTree(api.get("/patroni", LIMIT).body());
+  private boolean adjusts(Duration limit) throws IOException {
+    JsonNode status = JsonMapper.shared().readTree(api.get("/patroni", limit).body());
     return !status.path("patroni").path("version").asString("").matches(WITHOUT_ADJUSTMENT);
   }
 

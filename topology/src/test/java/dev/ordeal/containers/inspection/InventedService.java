@@ -25,9 +25,13 @@ public final class InventedService implements RunningService {
 
   /** Adds a child of the latest process, with variables as {@code NAME=value}. */
   public InventedService runs(String command, String... environment) {
+    return runsUnder(processes.size(), command, environment);
+  }
+
+  public InventedService runsUnder(int parent, String command, String... environment) {
     int pid = processes.size() + 1;
     processes.add(
-        new RunningProcess(pid, pid - 1, 999, new CommandLine(List.of(command.split(" ")))));
+        new RunningProcess(pid, parent, 999, new CommandLine(List.of(command.split(" ")))));
     environments.put(pid, ProcessSnapshot.variables(List.of(environment)));
     return this;
   }
