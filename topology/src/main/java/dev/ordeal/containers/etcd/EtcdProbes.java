@@ -3,6 +3,7 @@ package dev.ordeal.containers.etcd;
 import static dev.ordeal.containers.etcd.MemberClient.bytes;
 
 import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.containers.inspection.RunningPatroni;
 import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
@@ -26,6 +27,11 @@ final class EtcdProbes implements StoreProbes {
 
   EtcdProbes(List<MemberClient> members) {
     this.members = List.copyOf(members);
+  }
+
+  @Override
+  public void connectLike(RunningPatroni.Store agents) {
+    members.forEach(member -> member.connectLike(agents));
   }
 
   @Override

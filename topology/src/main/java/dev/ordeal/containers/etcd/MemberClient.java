@@ -1,6 +1,9 @@
 package dev.ordeal.containers.etcd;
 
 import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.inspection.ClientTls;
+import dev.ordeal.containers.inspection.Credentials;
+import dev.ordeal.containers.inspection.RunningPatroni;
 import dev.ordeal.containers.probes.ReachRules;
 import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.environment.plan.ConnectionSecurity;
@@ -8,20 +11,26 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.maintenance.StatusResponse;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +40,9 @@ import org.jspecify.annotations.Nullable;
 final class MemberClient implements AutoCloseable {
   private final NodeName name;
   private final Endpoint endpoint;
-  private final String url;
+  private volatile String url;
+  private volatile Optional<Credentials> login = Optional.empty();
+  private volatile Optional<SslContext> tls = Optional.empty();
   private @Nullable Client client;
 
   /** A call on a client that may still be opening its connection. */
@@ -49,9 +60,31 @@ final class MemberClient implements AutoCloseable {
     return name;
   }
 
+  synchronized void connectLike(RunningPatroni.Store agents) {
+    login = agents.login();
+    tls = agents.tls().map(MemberClient::context);
+    if (tls.isPresent()) {
+      url = "https://" + endpoint;
+    }
+    close();
+  }
+
+  private static SslContext context(ClientTls tls) {
+    SslContextBuilder context = GrpcSslContexts.forClient().trustManager(ClientTls.trustManager());
+    Arrays.stream(tls.keyManagers()).findFirst().ifPresent(context::keyManager);
+    try {
+      return context.build();
+    } catch (SSLException e) {
+      throw new IllegalStateException("this Java runtime does not support TLS", e);
+    }
+  }
+
   /** A new client for this member alone, with a limit on every call but watches. */
   Client connect() {
-    return Client.builder()
+    ClientBuilder builder = Client.builder();
+    tls.ifPresent(builder::sslContext);
+    login.ifPresent(each -> builder.user(bytes(each.user())).password(bytes(each.password())));
+    return builder
         .endpoints(url)
         .waitForReady(false)
         .retryMaxAttempts(0)

@@ -172,7 +172,11 @@ public final class LoginSearch {
       return new Accepted(
           login(candidate, database, kept), accepted.database(), accepted.superuser());
     } catch (SQLException e) {
-      String message = String.valueOf(e.getMessage()).strip().replaceAll("\\s*\\R\\s*", " ").replaceFirst("\\.$", "");
+      String message =
+          String.valueOf(e.getMessage())
+              .strip()
+              .replaceAll("\\s*\\R\\s*", " ")
+              .replaceFirst("\\.$", "");
       String state = String.valueOf(e.getSQLState());
       return cause(state, message)
           .<Outcome>map(cause -> new Refused(candidate.user(), cause, message))

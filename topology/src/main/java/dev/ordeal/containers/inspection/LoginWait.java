@@ -56,7 +56,8 @@ public final class LoginWait {
         given
             ? "%s refused the login of user '%s' from the environment file: %s"
                 .formatted(place, refused.user(), refused.message())
-            : "%s refused every login found in the project, such as that of user '%s': %s".formatted(place, refused.user(), refused.message());
+            : "%s refused every login found in the project, such as that of user '%s': %s"
+                .formatted(place, refused.user(), refused.message());
     return missing(reason, hint(refused, "`compose.logins." + key + "`", given), services);
   }
 

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the leader through the best source that has ever named one. The store of a copy may require
- * a login or TLS, or answer without any key because the agents use another of its APIs.
+ * Finds the leader through the best source that has ever named one. The store of a copy may refuse
+ * the login, or answer without any key because the agents use another of its APIs.
  */
 final class LeaderFinder {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

@@ -1,5 +1,6 @@
 package dev.ordeal.containers.probes;
 
+import dev.ordeal.containers.inspection.RunningPatroni;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
@@ -14,6 +15,9 @@ import java.util.function.Consumer;
 public interface StoreProbes extends AutoCloseable {
   /** The value of a key, if it exists, and the store's revision at that time. */
   record Entry(Optional<String> value, long revision) {}
+
+  /** Connects as the agents of a copy do from now on, with their login and their TLS. */
+  void connectLike(RunningPatroni.Store agents);
 
   /** Tries a linearizable write through {@code member}. */
   Reach putThrough(NodeName member, String key, String value, Duration limit);

@@ -185,6 +185,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private EnvironmentClients createClients() {
     Addresses addresses = containers().addresses();
     Logins logins = readLogins();
+    logins.store().ifPresent(store()::connectLike);
     var names = new AgentNames(plan, addresses);
     Optional<AgentKeys> keys = keyPrefix().map(prefix -> new AgentKeys(prefix, names::of));
     var probes =

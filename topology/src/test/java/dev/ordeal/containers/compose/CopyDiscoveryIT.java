@@ -37,23 +37,45 @@ class CopyDiscoveryIT {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final NodeName DOOR = new NodeName("door");
 
-  /** The proxy changes its user and its root directory, and has only a Unix socket. */
+  /**
+   * The store requires a client certificate and a login. The proxy changes its user and its root
+   * directory, and has only a Unix socket.
+   */
   private static final String COMPOSE =
       """
       x-node: &node
-        image: %s
+        image: %1$s
         entrypoint: [tini, --, bash, /start.sh]
         environment: { POSTGRES_PASSWORD: not-the-password }
-        volumes: [./start.sh:/start.sh:ro, /var/lib/postgresql/data]
+        volumes: [./start.sh:/start.sh:ro, /var/lib/postgresql/data, keys:/keys]
+        depends_on: { users: { condition: service_completed_successfully } }
+      volumes: { keys: }
       services:
+        keys:
+          image: %1$s
+          user: root
+          working_dir: /keys
+          volumes: [keys:/keys]
+          entrypoint: [sh, -ec, "openssl genrsa -traditional -out key; chmod a+r key;
+            openssl req -x509 -key key -subj /CN=a -addext subjectAltName=DNS:store -out cert"]
         store:
-          image: %s
-          entrypoint: [etcd, --data-dir=/var/lib/etcd/data, --listen-client-urls=http://0.0.0.0:2379,
-            --advertise-client-urls=http://store:2379]
+          image: %2$s
+          volumes: [keys:/keys]
+          depends_on: { keys: { condition: service_completed_successfully } }
+          entrypoint: [etcd, --data-dir=/var/lib/etcd/data, --bcrypt-cost=4,
+            --listen-client-urls=https://0.0.0.0:2379, --advertise-client-urls=https://store:2379,
+            --cert-file=/keys/cert, --key-file=/keys/key, --trusted-ca-file=/keys/cert]
+        users:
+          image: %2$s
+          volumes: [keys:/keys]
+          depends_on: [store]
+          environment: { ETCDCTL_ENDPOINTS: "https://store:2379", ETCDCTL_CACERT: /keys/cert,
+            ETCDCTL_CERT: /keys/cert, ETCDCTL_KEY: /keys/key, ETCDCTL_COMMAND_TIMEOUT: 1m }
+          entrypoint: [sh, -ec, "etcdctl user add root:of-the-store; etcdctl auth enable"]
         east: { <<: *node, hostname: east }
         west: { <<: *node, hostname: west }
         door:
-          image: %s
+          image: %3$s
           user: root
           entrypoint: [haproxy, -db, -f, /haproxy.cfg]
           volumes: [./haproxy.cfg:/haproxy.cfg:ro]
@@ -76,7 +98,9 @@ class CopyDiscoveryIT {
       name: member-$HOSTNAME
       namespace: /ha
       scope: shop
-      etcd3: { host: store:2379 }
+      etcd3:
+        { host: store:2379, protocol: https, cacert: /keys/cert, cert: /keys/cert, key: /keys/key,
+          username: root, password: of-the-store }
       restapi:
         { listen: 0.0.0.0:8008, connect_address: $HOSTNAME:8008, verify_client: optional,
           certfile: cert.pem, keyfile: key.pem, cafile: cert.pem,

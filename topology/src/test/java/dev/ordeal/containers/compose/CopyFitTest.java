@@ -52,7 +52,8 @@ class CopyFitTest {
     var east = new InventedService("east").runs("postgres").has(CONTROL, "12345678");
     var north = new InventedService("north").runs("repmgrd").runs("postgres");
 
-    assertThatCode(fit(east, north.has(CONTROL, "87654321"))::checkNodes).doesNotThrowAnyException();
+    assertThatCode(fit(east, north.has(CONTROL, "87654321"))::checkNodes)
+        .doesNotThrowAnyException();
     assertThatThrownBy(fit(east, north.has(CONTROL, "12345678"))::checkNodes)
         .isInstanceOf(UnsupportedProject.class);
   }

@@ -57,7 +57,8 @@ class CopyLoginsTest implements CopyLogins.Servers {
         .filter(roles::contains)
         .max((a, b) -> Boolean.compare(a.equals(OWNER), b.equals(OWNER)))
         .<Outcome>map(each ->
-            new Accepted(login(each, databases.getFirst()), databases.getFirst(), each.equals(OWNER)))
+            new Accepted(
+                login(each, databases.getFirst()), databases.getFirst(), each.equals(OWNER)))
         .orElse(new Refused(candidates.getFirst().user(), Cause.PASSWORD, "wrong password"));
   }
 
