@@ -84,7 +84,7 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
         .checkNodes(
             new Wait(world, world.monotonic().plus(INSPECTION_LIMIT), this::checkAbandoned));
     // The helpers' processes would be in the services during the run.
-    inspector().close();
+    inspector().removeIdleHelpers();
   }
 
   private synchronized Inspector inspector() {

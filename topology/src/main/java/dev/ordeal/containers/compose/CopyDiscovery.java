@@ -107,6 +107,7 @@ final class CopyDiscovery implements CopyLogins.Servers {
                     latestLook().found(), latestLook().all(), latestLook().services().mayPool());
           }
           if (missing.isEmpty()) {
+            new CopyFit(latestLook().services()).warnings().forEach(LOG::warning);
             result.add(
                 DiscoveredCopy.of(
                     world, latestLook().services(), containers.addresses(), inspector, logins));

@@ -29,46 +29,45 @@ record CopyFit(InspectedCopy services) {
    * @throws UnsupportedProject if one listens, but not where the file says
    */
   void checkPorts() {
+    List<Optional<String>> wrong = new ArrayList<>();
     for (NodeName node : plan().nodes()) {
-      checkPort(node, ServicePorts.POSTGRESQL, "PostgreSQL", "postgres", "postmaster");
-      checkPort(node, ServicePorts.REST, "Patroni", "patroni");
+      wrong.add(wrongPort(node, ServicePorts.POSTGRESQL, "PostgreSQL", "postgres", "postmaster"));
     }
     for (NodeName proxy : plan().proxyNames()) {
-      checkPort(proxy, ServicePorts.PROXY_PRIMARY, "HAProxy", "haproxy");
-      checkPort(proxy, ServicePorts.PROXY_REPLICAS, "HAProxy", "haproxy");
+      wrong.add(wrongPort(proxy, ServicePorts.PROXY_PRIMARY, "HAProxy", "haproxy"));
+      wrong.add(wrongPort(proxy, ServicePorts.PROXY_REPLICAS, "HAProxy", "haproxy"));
+    }
+    Optional<String> first = wrong.stream().flatMap(Optional::stream).findFirst();
+    if (first.isPresent()) {
+      throw new UnsupportedProject(first.get() + HINT);
     }
   }
 
-  private void checkPort(NodeName member, int purpose, String product, String... programs) {
-    List<Listener> listeners = listeners(member);
-    List<Integer> own =
-        listeners.stream()
-            .filter(each -> List.of(programs).contains(each.process().program()))
-            .map(Listener::port)
-            .distinct()
-            .toList();
-    port(member, purpose)
-        .filter(port -> !own.isEmpty() && listeners.stream().noneMatch(each -> each.port() == port))
-        .filter(_ -> purpose != ServicePorts.REST || !usesRaft(member))
-        .ifPresent(port -> {
-          throw new UnsupportedProject(
-              "the environment file expects %s of %s on port %d, but it listens on %s%s"
-                  .formatted(
-                      product,
-                      member,
-                      port,
-                      own.stream().map(String::valueOf).collect(Collectors.joining(", ")),
-                      HINT));
-        });
+  /** Wrong ports of REST APIs, with which a run is possible. */
+  List<String> warnings() {
+    return plan().nodes().stream()
+        // With Raft, Patroni opens the port for its peers long before that of its REST API.
+        .filter(node ->
+            services.of(node).filter(each -> !RunningPostgres.in(each).isEmpty()).isPresent())
+        .flatMap(node -> wrongPort(node, ServicePorts.REST, "Patroni", "patroni").stream())
+        .map(reason -> reason + ", where no fault reaches it" + HINT)
+        .toList();
   }
 
-  /** Then Patroni opens the port for its peers before that of its REST API. */
-  private boolean usesRaft(NodeName node) {
-    return services
-        .of(node)
-        .flatMap(RunningPatroni::in)
-        .flatMap(patroni -> patroni.text("raft.self_addr"))
-        .isPresent();
+  private Optional<String> wrongPort(
+      NodeName member, int purpose, String product, String... programs) {
+    List<Listener> listeners = listeners(member);
+    String own =
+        listeners.stream()
+            .filter(each -> List.of(programs).contains(each.process().program()))
+            .map(each -> Integer.toString(each.port()))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return port(member, purpose)
+        .filter(port -> !own.isEmpty() && listeners.stream().noneMatch(each -> each.port() == port))
+        .map(port ->
+            "the environment file expects %s of %s on port %d, but it listens on %s"
+                .formatted(product, member, port, own));
   }
 
   /** The proxies that do not listen yet. */

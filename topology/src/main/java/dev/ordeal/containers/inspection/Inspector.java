@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -33,6 +34,8 @@ public final class Inspector implements AutoCloseable {
   /** By the ID of the service's container. */
   private final Map<String, InspectionHelper> helpers = new ConcurrentHashMap<>();
 
+  private final Set<String> relaying = ConcurrentHashMap.newKeySet();
+
   /**
    * @param copy the value of the label {@link ContainerEngine#LABEL} of the copy's containers
    * @param image Toxiproxy's
@@ -41,11 +44,6 @@ public final class Inspector implements AutoCloseable {
     this.engine = engine;
     this.copy = copy;
     this.image = image;
-  }
-
-  /** The present state of a service; empty if its container does not run. */
-  public Optional<RunningService> inspect(String service) {
-    return Optional.ofNullable(inspectAll(service::equals).get(service));
   }
 
   /**
@@ -93,6 +91,7 @@ public final class Inspector implements AutoCloseable {
   public void relay(String service, int port, String target) {
     for (Container container : containers()) {
       if (service(container).equals(service)) {
+        relaying.add(container.getId());
         try {
           helpers
               .computeIfAbsent(container.getId(), this::helper)
@@ -173,11 +172,19 @@ public final class Inspector implements AutoCloseable {
     return new InspectionHelper(engine, container, image, labels);
   }
 
-  /** Removes the helpers. A later look starts a new one. */
+  /** Removes the helpers that run no relay. A later look starts new ones. */
+  public void removeIdleHelpers() {
+    remove(helpers.keySet().stream().filter(each -> !relaying.contains(each)).toList());
+  }
+
   @Override
   public void close() {
+    remove(List.copyOf(helpers.keySet()));
+  }
+
+  private void remove(List<String> containers) {
     Parallel.forEach(
-        List.copyOf(helpers.keySet()),
+        containers,
         container ->
             Optional.ofNullable(helpers.remove(container)).ifPresent(InspectionHelper::remove));
   }

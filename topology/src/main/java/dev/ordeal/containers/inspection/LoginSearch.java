@@ -3,6 +3,7 @@ package dev.ordeal.containers.inspection;
 import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.sessions.JdbcConnector;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
+import dev.ordeal.environment.UnsupportedProject;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -104,6 +105,7 @@ public final class LoginSearch {
    * candidate that got furthest.
    *
    * @param databases not empty
+   * @throws UnsupportedProject if no login can succeed
    */
   public Outcome find(List<Credentials> candidates, List<String> databases) {
     List<Outcome> outcomes = new ArrayList<>();
@@ -178,6 +180,11 @@ public final class LoginSearch {
               .replaceAll("\\s*\\R\\s*", " ")
               .replaceFirst("\\.$", "");
       String state = String.valueOf(e.getSQLState());
+      if (state.equals("22023") && message.contains("TimeZone")) {
+        throw new UnsupportedProject(
+            "could not log in: %s; the server does not know this machine's time zone, so run with TZ=GMT"
+                .formatted(message));
+      }
       return cause(state, message)
           .<Outcome>map(cause -> new Refused(candidate.user(), cause, message))
           .orElseGet(() -> new Unavailable(message, state.matches("0800.|5[37].*")));

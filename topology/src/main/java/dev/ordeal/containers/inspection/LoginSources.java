@@ -22,6 +22,9 @@ record LoginSources(RunningService service, FoundLogins found) {
   private static final Pattern PASSWORD_VARIABLE =
       Pattern.compile("(\\w*?)(?:PASSWORD|PASSWD|PASS)(_\\w+)?");
 
+  private static final Pattern ABOUT_PASSWORDS =
+      Pattern.compile("ALLOW_EMPTY|ENABLE_|_(FILE|PATH|ENCRYPTION|METHOD|TYPE|LENGTH)$");
+
   private static final Pattern DATABASE_VARIABLE =
       Pattern.compile("(\\w+_)?(DB|DB_?NAME|DATABASE)|PGDATABASE");
 
@@ -105,12 +108,10 @@ record LoginSources(RunningService service, FoundLogins found) {
   }
 
   private void pgbouncer(RunningProcess process) {
+    List<String> arguments = new ArrayList<>(process.command().arguments());
+    process.command().option("-u", "--user").ifPresent(arguments::remove);
     String text =
-        text(
-            process,
-            process.command().arguments().reversed().stream()
-                .filter(argument -> !argument.startsWith("-"))
-                .findFirst());
+        text(process, arguments.stream().filter(each -> !each.startsWith("-")).findFirst());
     String section = "";
     for (String line : text.lines().map(String::strip).toList()) {
       if (line.startsWith("[")) {
@@ -163,7 +164,7 @@ record LoginSources(RunningService service, FoundLogins found) {
     SortedMap<String, String> variables = withFiles(given);
     variables.forEach((name, value) -> {
       Matcher password = PASSWORD_VARIABLE.matcher(name);
-      if (password.matches() && !value.isEmpty() && !name.matches(".*(_FILE|ALLOW_EMPTY).*")) {
+      if (password.matches() && !value.isEmpty() && !ABOUT_PASSWORDS.matcher(name).find()) {
         String prefix = password.group(1);
         String suffix = password.group(2) == null ? "" : password.group(2);
         boolean superuser =

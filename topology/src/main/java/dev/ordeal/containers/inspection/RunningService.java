@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * A service of a copy, seen from inside its container. Addresses, processes, sockets and
- * environments are those at the time of {@link Inspector#inspect}. Files and names are read when
+ * environments are those at the time of {@link Inspector#inspectAll}. Files and names are read when
  * they are first asked for, which takes one call to the engine and throws {@link
  * dev.ordeal.environment.EnvironmentFailed} if the container has ended.
  */

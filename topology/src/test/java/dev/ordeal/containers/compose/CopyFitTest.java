@@ -30,6 +30,17 @@ class CopyFitTest {
   }
 
   @Test
+  void a_rest_api_on_another_port_is_only_a_warning() {
+    CopyFit fit = fit(patroni("east", "shop").listens(8009).runs("postgres").listens(5432));
+
+    assertThatCode(fit::checkPorts).doesNotThrowAnyException();
+    assertThat(fit.warnings())
+        .singleElement()
+        .asString()
+        .contains("port 8008, but it listens on 8009");
+  }
+
+  @Test
   void a_server_that_an_image_initializes_and_a_proxy_that_starts_are_awaited() {
     CopyFit fit =
         fit(

@@ -37,6 +37,7 @@ class FoundLoginsTest {
             "POSTGRESQL_PASSWORD=a",
             "POSTGRESQL_POSTGRES_PASSWORD=b",
             "REPMGR_PASSWORD=c",
+            "POSTGRESQL_PASSWORD_ENCRYPTION=scram-sha-256",
             "ALLOW_EMPTY_PASSWORD=no");
 
     assertThat(candidates(node)).contains("shop:a", "postgres:b", "repmgr:c");
@@ -75,7 +76,7 @@ class FoundLoginsTest {
   void the_users_of_poolers_are_tried_with_known_passwords_if_theirs_are_hashed() {
     var pgbouncer =
         new InventedService("pooler")
-            .runs("pgbouncer -u nobody /b.ini")
+            .runs("pgbouncer -u nobody /b.ini -v")
             .has(
                 "/b.ini",
                 "[databases]\nshop = host=door\n;old = x\n[pgbouncer]\nauth_file = /users")

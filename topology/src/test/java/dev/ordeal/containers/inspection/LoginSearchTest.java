@@ -1,12 +1,14 @@
 package dev.ordeal.containers.inspection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.containers.inspection.LoginSearch.Accepted;
 import dev.ordeal.containers.inspection.LoginSearch.Cause;
 import dev.ordeal.containers.inspection.LoginSearch.Outcome;
 import dev.ordeal.containers.inspection.LoginSearch.Refused;
 import dev.ordeal.containers.inspection.LoginSearch.Unavailable;
+import dev.ordeal.environment.UnsupportedProject;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +99,13 @@ class LoginSearchTest {
         });
 
     assertThat(outcome).isInstanceOf(Accepted.class);
+  }
+
+  @Test
+  void an_unknown_time_zone_ends_the_search() {
+    assertThatThrownBy(() -> find(failing("22023", "invalid value for parameter \"TimeZone\"")))
+        .isInstanceOf(UnsupportedProject.class)
+        .hasMessageContaining("TZ=GMT");
   }
 
   private static LoginSearch.Server failing(String state, String message) {
