@@ -5,7 +5,6 @@ import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposeFiles;
-import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.evidence.Sha256;
 import java.io.IOException;
@@ -32,7 +31,7 @@ public final class ProjectHashes {
    * @param path the compose file, as a certificate names files
    */
   static TestedFile of(ComposePlan compose, String path) {
-    var project = new ComposeProject(compose.file(), compose.profiles(), compose.variables());
+    var project = compose.project();
     try {
       return of(ComposeFiles.of(project, project.read().root()), compose.file(), path);
     } catch (ComposeFailed e) {

@@ -3,12 +3,12 @@ package dev.ordeal.containers.compose;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.compose.ComposeCommand;
 import dev.ordeal.environment.compose.ComposeFailed;
+import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.world.DurationText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,62 +18,67 @@ import org.testcontainers.DockerClientFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Starts services by {@code docker compose up}, which honors their dependencies, health checks,
- * builds and secrets. The project is passed through a pipe: it holds passwords.
+ * Runs Compose on a project of Ordeal's making, which is passed through a pipe: it holds passwords.
  *
  * @param id the project's name
- * @param folder the folder of the user's compose file
+ * @param original the user's project, for its folder and its variables
  * @param model the project as JSON
  * @param check called repeatedly while Compose runs; an exception from it terminates Compose
  */
-record ComposeUp(String id, Path folder, String model, Runnable check) {
+record ComposeUp(String id, ComposeProject original, String model, Runnable check) {
   private static final long CHECK_INTERVAL_MILLIS = 100;
 
   /** The time for Compose to cancel its calls to the engine before it is killed. */
   private static final long END_LIMIT_MILLIS = 2_000;
 
+  /** Compose has ended with an error. Its methods fail otherwise when time runs out. */
+  static final class Refused extends EnvironmentFailed {
+    private static final long serialVersionUID = 1L;
+
+    Refused(String reason) {
+      super(reason);
+    }
+  }
+
   /** For {@code model}, the normalized form of the file. */
   static ComposeUp of(ComposePlan compose, String id, JsonNode model, Runnable check) {
-    Path folder = compose.file().toAbsolutePath().resolveSibling("");
-    return new ComposeUp(id, folder, model.toString(), check);
+    return new ComposeUp(id, compose.project(), model.toString(), check);
   }
 
-  /**
-   * Pulls the image of a service.
-   *
-   * @throws EnvironmentFailed with the engine's reason when it cannot be pulled
-   */
+  /** Pulls the image of a service. */
   void pull(Duration limit, String service) {
-    run(limit, List.of("pull", "--quiet", service));
+    run(limit, List.of(service), "pull", "--quiet");
   }
 
-  /**
-   * Creates all containers; builds or pulls what images are missing.
-   *
-   * @throws EnvironmentFailed when Compose refuses, or does not end within {@code limit}
-   */
-  void create(Duration limit) {
-    run(limit, List.of("create", "--no-recreate"));
+  /** Builds the images of {@code services}. */
+  void build(Duration limit, List<String> services) {
+    run(limit, services, "build");
   }
 
-  /**
-   * Creates and starts {@code services} with those on which they depend; all without any. Builds
-   * nothing, so that every trial runs the images that {@link #create} made.
-   *
-   * @throws EnvironmentFailed when Compose refuses, or does not end within {@code limit}
-   */
+  /** Creates the containers of {@code services} and of those on which they depend. */
+  void create(Duration limit, List<String> services) {
+    run(limit, services, "create", "--no-recreate");
+  }
+
+  /** Creates and starts {@code services} with those on which they depend. */
   void start(Duration limit, List<String> services) {
-    List<String> arguments =
-        new ArrayList<>(List.of("up", "--detach", "--no-recreate", "--no-build"));
-    arguments.addAll(services);
-    run(limit, arguments);
+    run(limit, services, "up", "--detach", "--no-recreate");
   }
 
-  private void run(Duration limit, List<String> arguments) {
+  /** Starts a service whatever the state of those on which it depends. */
+  void startAlone(Duration limit, String service) {
+    run(limit, List.of(service), "up", "--detach", "--no-recreate", "--no-deps");
+  }
+
+  private void run(Duration limit, List<String> services, String... arguments) {
     List<String> call = new ArrayList<>(command());
     call.addAll(List.of("--progress", "quiet", "--project-name", id));
-    call.addAll(List.of("--project-directory", folder.toString(), "--file", "-"));
-    call.addAll(arguments);
+    call.addAll(List.of("--project-directory", original.folder().toString(), "--file", "-"));
+    // Secrets and configs may take their content from variables.
+    original.variables().forEach(file -> call.addAll(List.of("--env-file", file.toString())));
+    call.addAll(List.of(arguments));
+    call.add("--");
+    call.addAll(services);
     ProcessBuilder builder = new ProcessBuilder(call);
     builder.environment().keySet().removeIf(name -> name.startsWith("COMPOSE_"));
     // The same engine as everything else here.
@@ -122,7 +127,7 @@ record ComposeUp(String id, Path folder, String model, Runnable check) {
       end(process);
     }
     if (process.exitValue() != 0) {
-      throw new EnvironmentFailed(reason(output.join()));
+      throw new Refused(reason(output.join()));
     }
   }
 

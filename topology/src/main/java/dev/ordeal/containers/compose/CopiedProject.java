@@ -1,17 +1,17 @@
 package dev.ordeal.containers.compose;
 
-import dev.ordeal.environment.compose.AllowedProject;
+import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class CopiedProject {
   static final String TOXIPROXY = "ordeal-toxiproxy";
 
-  /** The helper that takes the snapshots of {@link CopyInputs}. */
+  /** The helper that copies for {@link CopyInputs} what only the engine can read. */
   static final String INPUTS = "ordeal-inputs";
 
   /** The label of containers that are not the user's services; its value is their purpose. */
@@ -56,6 +56,7 @@ final class CopiedProject {
   private final JsonNode original;
   private final Settings settings;
   private final CopyAddresses addresses;
+  private final Dependencies dependencies;
   private final CopyVolumes volumes;
   private final CopyImages images;
   private final Map<String, NodeName> members = new TreeMap<>();
@@ -64,24 +65,35 @@ final class CopiedProject {
    * @param id the name of the copy, the prefix of everything in it
    * @param labels of everything in it
    * @param image Toxiproxy's
-   * @param declaredVolumes the targets for which an image declares a volume
-   * @param hasImage whether the engine has an image
+   * @param inputsFolder the path of the volume of {@link CopyInputs} on the engine's machine
    */
   record Settings(
       String id,
       Map<String, String> labels,
       String image,
-      Function<String, List<String>> declaredVolumes,
-      Predicate<String> hasImage) {}
+      String inputsFolder,
+      CopyRequirements.Resources engine) {}
 
+  /**
+   * @param allowed what the allow-list leaves of the project
+   */
   CopiedProject(
-      EnvironmentPlan plan, AllowedProject allowed, Settings settings, CopyAddresses addresses) {
+      EnvironmentPlan plan, JsonNode allowed, Settings settings, CopyAddresses addresses) {
     this.plan = plan;
-    this.original = allowed.model();
+    this.original = allowed;
     this.settings = settings;
     this.addresses = addresses;
-    this.volumes = new CopyVolumes(original);
-    this.images = new CopyImages(original, settings.hasImage());
+    this.dependencies = new Dependencies(allowed);
+    this.images = new CopyImages(original, settings.engine()::hasImage);
+    this.volumes =
+        new CopyVolumes(
+            original,
+            new CopyVolumes.Settings(
+                settings.inputsFolder(),
+                plan.diskMegabytes(),
+                service -> settings.engine().declaredVolumes(images.of(service)),
+                settings.engine()::hasVolume,
+                plan.compose().orElseThrow().project().folder()));
     plan.compose()
         .orElseThrow()
         .members()
@@ -97,15 +109,45 @@ final class CopiedProject {
     return id + "-" + member;
   }
 
-  /** The service that owns the network namespace of a service. */
+  /** The name of the container of one of the user's services. */
+  String containerOf(String service) {
+    return settings.id() + "-" + suffix(service);
+  }
+
+  /** Whether the start of a service has steps that are Compose's and not the engine's. */
+  boolean needsComposeToStart(String service) {
+    JsonNode definition = original.path("services").path(service);
+    return Stream.of("post_start", "configs", "secrets")
+        .anyMatch(key -> !definition.path(key).isEmpty());
+  }
+
+  /** {@code services} and the helpers that share their processes. */
+  List<String> withHelpers(List<String> services) {
+    return Stream.concat(
+            services.stream(),
+            plan.nodes().stream()
+                .filter(node -> services.contains(addresses.member(node.value()).service()))
+                .map(CopiedProject::processes))
+        .toList();
+  }
+
+  /** The member that runs in the network namespace of a service. */
+  private Optional<NodeName> memberIn(String service) {
+    return members.entrySet().stream()
+        .filter(member -> dependencies.networkOf(member.getKey()).equals(service))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  /** The helper that owns the network namespace of a service. */
   private String network(String service) {
-    NodeName member = members.get(service);
-    return member == null ? "ordeal-side-network-" + service : "ordeal-network-" + member;
+    return memberIn(service)
+        .map(member -> "ordeal-network-" + member)
+        .orElse("ordeal-side-network-" + service);
   }
 
   private String networkSuffix(String service) {
-    NodeName member = members.get(service);
-    return member == null ? "side-network-" + service : member + "-network";
+    return memberIn(service).map(member -> member + "-network").orElse("side-network-" + service);
   }
 
   /** The services with a network namespace of their own. */
@@ -129,7 +171,7 @@ final class CopiedProject {
   List<String> foundation() {
     List<String> services = new ArrayList<>(List.of(TOXIPROXY));
     connected().forEach(service -> services.add(network(service)));
-    if (!volumes.inputs().isEmpty()) {
+    if (volumes.inputs().needsHelper()) {
       services.add(INPUTS);
     }
     return services;
@@ -143,7 +185,7 @@ final class CopiedProject {
       services.set(each.getKey(), service(each.getKey(), (ObjectNode) each.getValue()));
     }
     connected().forEach(service -> services.set(network(service), networkOwner(service)));
-    if (!volumes.inputs().isEmpty()) {
+    if (volumes.inputs().needsHelper()) {
       services.set(INPUTS, inputsHelper());
     }
     for (NodeName node : plan.nodes()) {
@@ -154,9 +196,11 @@ final class CopiedProject {
     addresses
         .ofToxiproxy()
         .keySet()
-        .forEach(network -> networks.set(network, external(networkName(settings.id(), network))));
+        .forEach(
+            network -> networks.set(network, external(CopyNetworks.name(settings.id(), network))));
     ObjectNode all = root.putObject("volumes");
-    ownVolumes().forEach(volume -> all.set(volume, external(settings.id() + "-" + volume)));
+    Stream.concat(volumes.names().stream(), Stream.of(CopyInputs.VOLUME))
+        .forEach(volume -> all.set(volume, external(settings.id() + "-" + volume)));
     volumes
         .inputs()
         .usersVolumes()
@@ -172,18 +216,6 @@ final class CopiedProject {
     return root;
   }
 
-  /** The names of all volumes that {@link #model} needs created, without the copy's prefix. */
-  List<String> ownVolumes() {
-    List<String> names = new ArrayList<>(volumes.names());
-    names.addAll(volumes.inputs().names());
-    return names;
-  }
-
-  /** The engine's name of a network of the file in the copy {@code id}. */
-  static String networkName(String id, String network) {
-    return id + "-" + network;
-  }
-
   private static ObjectNode external(String name) {
     return JSON.objectNode().put("name", name).put("external", true);
   }
@@ -193,15 +225,14 @@ final class CopiedProject {
     copy.remove(NAMES);
     addOwn(copy, suffix(name));
     images.assign(name, copy);
-    ArrayNode mounts =
-        volumes.of(
-            name, definition.path("volumes"), settings.declaredVolumes().apply(images.of(name)));
-    copy.remove("volumes");
-    if (!mounts.isEmpty()) {
-      copy.set("volumes", mounts);
-    }
+    copy.remove("volumes_from");
+    // Compose would fail to create it with an optional one; StartOrder still waits for these.
+    dependencies.of(name).stream()
+        .filter(dependency -> !dependency.required())
+        .forEach(dependency -> copy.withObjectProperty("depends_on").remove(dependency.service()));
+    copy.putArray("volumes").addAll(volumes.of(name));
     if (definition.has("network_mode")) {
-      joinOwner(copy);
+      joinOwner(name, copy);
     } else {
       copy.remove(OF_NETWORK);
       withoutNetworkSysctls(copy);
@@ -222,9 +253,9 @@ final class CopiedProject {
   }
 
   /** A service that shares another's network shares it with the other's helper. */
-  private void joinOwner(ObjectNode copy) {
-    String other = copy.path("network_mode").asString("").replaceFirst("^service:", "");
-    if (!copy.path("network_mode").asString("").equals("none") && connected().contains(other)) {
+  private void joinOwner(String service, ObjectNode copy) {
+    String other = dependencies.networkOf(service);
+    if (connected().contains(other)) {
       copy.put("network_mode", "service:" + network(other));
     }
   }
@@ -275,7 +306,15 @@ final class CopiedProject {
         .filter(setting -> setting.getKey().startsWith("net."))
         .forEach(setting ->
             owner.withObjectProperty("sysctls").set(setting.getKey(), setting.getValue()));
-    owner.set("networks", networks(addresses.ofService(service), aliases(service, definition)));
+    ObjectNode networks = networks(addresses.ofService(service), aliases(service, definition));
+    for (var network : definition.path("networks").properties()) {
+      if (network.getValue().has("priority")) {
+        networks
+            .withObjectProperty(network.getKey())
+            .set("priority", network.getValue().path("priority"));
+      }
+    }
+    owner.set("networks", networks);
     return owner;
   }
 
@@ -291,9 +330,8 @@ final class CopiedProject {
     Map<String, Set<String>> byNetwork = new TreeMap<>();
     for (String network : CopyAddresses.networksOf(definition)) {
       Set<String> names = new LinkedHashSet<>(List.of(service));
-      if (definition.has("container_name")) {
-        names.add(definition.path("container_name").asString());
-      }
+      String usual = original.path("name").asString("compose") + "-" + service + "-1";
+      names.add(definition.path("container_name").asString(usual));
       definition
           .path("networks")
           .path(network)
@@ -346,13 +384,10 @@ final class CopiedProject {
     // Links are told apart by port here, not by address, so no extra range is needed.
     toxiproxy.putObject("environment").put("ORDEAL_LINK_RANGE", "127.0.0.0/8");
     toxiproxy.set("networks", networks(addresses.ofToxiproxy(), Map.of()));
-    if (!volumes.names().isEmpty()) {
-      ArrayNode mounts = toxiproxy.putArray("volumes");
-      // A volume in memory is lost when no running container mounts it.
-      for (String volume : volumes.names()) {
-        mounts.add(CopyInputs.unfilled(volume, "/volumes/" + volume));
-      }
-    }
+    ArrayNode mounts = toxiproxy.putArray("volumes");
+    mounts.add(Mounts.unfilled(CopyInputs.VOLUME, "/" + CopyInputs.VOLUME));
+    // A volume in memory is lost when no running container mounts it.
+    volumes.names().forEach(volume -> mounts.add(Mounts.unfilled(volume, "/volumes/" + volume)));
     return toxiproxy;
   }
 }

@@ -5,13 +5,16 @@ import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.LinkList;
+import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -31,10 +34,13 @@ final class CopyAddresses implements Addresses {
   /** The first port on which links listen; no service of Toxiproxy's container is near it. */
   private static final int FIRST_LINK = 30_001;
 
+  private final EnvironmentPlan plan;
   private final ComposePlan compose;
+  private final Dependencies dependencies;
+  private final SortedMap<String, Ipv4Range> ranges;
 
   /** Addresses by network, by service. */
-  private final Map<String, SortedMap<String, String>> services = new TreeMap<>();
+  private final Map<String, SortedMap<String, String>> services = new ConcurrentHashMap<>();
 
   /** Toxiproxy's addresses by network. */
   private final SortedMap<String, String> toxiproxy = new TreeMap<>();
@@ -47,10 +53,14 @@ final class CopyAddresses implements Addresses {
    * @param ranges by network of the file
    */
   CopyAddresses(EnvironmentPlan plan, JsonNode model, SortedMap<String, Ipv4Range> ranges) {
+    this.plan = plan;
     this.compose = plan.compose().orElseThrow();
+    this.dependencies = new Dependencies(model);
+    this.ranges = ranges;
     ranges.forEach((network, range) -> assign(model.path("services"), network, range));
     for (Link link : LinkList.of(plan)) {
-      sharedNetwork(link)
+      networksOf(link).stream()
+          .findFirst()
           .ifPresent(network ->
               links.put(
                   link,
@@ -86,7 +96,7 @@ final class CopyAddresses implements Addresses {
   }
 
   private SortedMap<String, String> of(String service) {
-    return services.computeIfAbsent(service, _ -> new TreeMap<>());
+    return services.computeIfAbsent(dependencies.networkOf(service), _ -> new TreeMap<>());
   }
 
   /** The networks that a service joins. */
@@ -105,13 +115,54 @@ final class CopyAddresses implements Addresses {
     return service.path("networks").path(network).path("ipv4_address").asString("");
   }
 
-  private Optional<String> sharedNetwork(Link link) {
-    SortedMap<String, String> destination = of(member(link.destination()).service());
+  /** The networks in which a link can be dialed; its own addresses are in the first. */
+  List<String> networksOf(Link link) {
+    Set<String> destination = ofMember(link.destination()).keySet();
     if (link.source().equals(Link.CLIENTS)) {
-      return destination.keySet().stream().findFirst();
+      return destination.isEmpty() ? List.of() : List.of(home(link.destination()));
     }
-    Set<String> source = of(member(link.source()).service()).keySet();
-    return destination.keySet().stream().filter(source::contains).findFirst();
+    return destination.stream().filter(ofMember(link.source())::containsKey).toList();
+  }
+
+  /**
+   * The network in which this machine connects to a member: that with the most proxies, and then
+   * nodes. Its server most likely listens there, and admits connections from there.
+   */
+  String home(String member) {
+    Comparator<String> byProxies =
+        Comparator.comparingLong(network -> count(plan.route().members(), network));
+    return ofMember(member).keySet().stream()
+        .max(byProxies.thenComparingLong(network -> count(plan.nodes(), network)))
+        .orElseThrow(() -> new IllegalArgumentException(member + " is in no network"));
+  }
+
+  private long count(List<NodeName> members, String network) {
+    return members.stream().filter(each -> ofMember(each.value()).containsKey(network)).count();
+  }
+
+  /** The names of all members. */
+  List<String> members() {
+    return List.copyOf(compose.members().keySet());
+  }
+
+  /** A member's address in each of its networks. */
+  SortedMap<String, String> ofMember(String member) {
+    return of(member(member).service());
+  }
+
+  /** A member's address in one of its networks. */
+  String in(String network, String member) {
+    return ofMember(member).getOrDefault(network, "");
+  }
+
+  /** The address of this machine in a network. */
+  String gateway(String network) {
+    return Objects.requireNonNull(ranges.get(network)).address(1);
+  }
+
+  /** The port on which the destination of a link listens. */
+  int port(Link link) {
+    return of(new NodeName(link.destination()), link.port()).port();
   }
 
   /**
@@ -149,10 +200,7 @@ final class CopyAddresses implements Addresses {
 
   @Override
   public String of(NodeName name) {
-    String service = member(name.value()).service();
-    return of(service).values().stream()
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException(name + " is in no network"));
+    return in(home(name.value()), name.value());
   }
 
   @Override
@@ -187,9 +235,8 @@ final class CopyAddresses implements Addresses {
   /** A port of the link's own, so that its destination can tell where the connection is from. */
   @Override
   public Endpoint upstream(Link link) {
-    String network = sharedNetwork(link).orElseThrow();
-    String address = of(member(link.destination()).service()).getOrDefault(network, "");
-    return new Endpoint(address, listen(link).port());
+    int port = listen(link).port();
+    return new Endpoint(in(networksOf(link).getFirst(), link.destination()), port);
   }
 
   @Override
@@ -203,95 +250,5 @@ final class CopyAddresses implements Addresses {
         .filter(member -> of(member.getValue().service()).containsValue(address))
         .map(Map.Entry::getKey)
         .findFirst();
-  }
-
-  /**
-   * The nftables rules that send every new connection of {@code source} to a peer through the
-   * peer's link, whether the source uses the peer's name or its address: a table for its network
-   * namespace.
-   */
-  String redirects(String source) {
-    StringBuilder rules = new StringBuilder();
-    links.forEach((link, endpoint) -> {
-      if (link.source().equals(source)) {
-        ComposePlan.Member destination = member(link.destination());
-        of(destination.service())
-            .forEach((network, address) -> {
-              if (of(member(source).service()).containsKey(network)) {
-                // In the same network: the source has chosen its own address already.
-                rules.append(
-                    "    ip daddr %s tcp dport %d dnat to %s:%d\n"
-                        .formatted(
-                            address,
-                            destination.ports().get(link.port()),
-                            toxiproxy.get(network),
-                            endpoint.port()));
-              }
-            });
-      }
-    });
-    // Before the engine's own rules, which serve names.
-    return table("ordeal_links", chain("output", -150, rules));
-  }
-
-  /**
-   * The nftables rules that make connections through links arrive at the ports and from the
-   * addresses that {@code destination} expects, as its {@code pg_hba.conf} may name its peers: a
-   * table for its network namespace.
-   */
-  String arrivals(String destination) {
-    StringBuilder ports = new StringBuilder();
-    StringBuilder sources = new StringBuilder();
-    for (Link link : links.keySet()) {
-      if (link.destination().equals(destination)) {
-        Endpoint arrival = upstream(link);
-        ports.append(
-            "    ip daddr %s tcp dport %d dnat to %s:%d\n"
-                .formatted(
-                    arrival.address(),
-                    arrival.port(),
-                    arrival.address(),
-                    member(destination).ports().get(link.port())));
-        if (!link.source().equals(Link.CLIENTS)) {
-          sources.append(
-              "    meta l4proto tcp ct original proto-dst %d snat to %s\n"
-                  .formatted(
-                      arrival.port(),
-                      of(member(link.source()).service())
-                          .getOrDefault(sharedNetwork(link).orElseThrow(), "")));
-        }
-      }
-    }
-    return table(
-        "ordeal_arrivals", chain("prerouting", -150, ports) + chain("input", 150, sources));
-  }
-
-  /**
-   * The nftables rules that let each link listen in every network although it has one address: a
-   * table for Toxiproxy's network namespace.
-   */
-  String linksInEveryNetwork() {
-    StringBuilder rules = new StringBuilder();
-    links
-        .values()
-        .forEach(endpoint ->
-            toxiproxy.values().stream()
-                .filter(address -> !address.equals(endpoint.address()))
-                .forEach(address ->
-                    rules.append(
-                        "    ip daddr %s tcp dport %d dnat to %s\n"
-                            .formatted(address, endpoint.port(), endpoint))));
-    return table("ordeal_links", chain("prerouting", -150, rules));
-  }
-
-  /** Replaces the table as a whole, whatever was there. */
-  private static String table(String name, String chains) {
-    return "table ip %1$s {}\ndelete table ip %1$s\ntable ip %1$s {\n%2$s}\n"
-        .formatted(name, chains);
-  }
-
-  private static String chain(String hook, int priority, CharSequence rules) {
-    return "  chain at_%1$s {\n    type nat hook %1$s priority %2$d; policy accept;\n%3$s  }\n"
-        .formatted(hook, priority, rules);
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordeal.containers.compose;
 
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
-import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
 import dev.ordeal.containers.engine.ExecAnswer;
@@ -10,137 +10,101 @@ import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.runtime.ContainerSet;
 import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.compose.AllowedProject;
-import dev.ordeal.environment.compose.ComposeFailed;
+import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.yaml.Problem;
-import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** The containers of a copy with its networks and volumes. */
+/** The containers of a copy with its networks and volumes. It may have no members at all. */
 final class CopyContainers implements ContainerSet {
   private static final Duration CALL_LIMIT = Duration.ofSeconds(30);
-  private static final Duration IMAGE_LIMIT = Duration.ofMinutes(30);
-  private static final int REMOVALS = 5;
+  private static final Duration CREATE_LIMIT = Duration.ofMinutes(5);
   private static final NodeName TOXIPROXY = new NodeName("toxiproxy");
 
+  /** How long a service that no member needs may keep others waiting. */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** The same where any service may turn out to be a member. */
+  private static final Duration PATIENCE_WITHOUT_MEMBERS = Duration.ofMinutes(3);
+
   private final ContainerEngine engine;
+  private final EnvironmentPlan plan;
   private final ComposePlan compose;
   private final String id;
-  private final int diskMegabytes;
-  private final Map<String, OwnNetwork> networks = new LinkedHashMap<>();
+  private final CopyServices services;
+  private final CopyNetworks networks;
   private final List<DataVolume> volumes = new ArrayList<>();
   private final CopyAddresses addresses;
   private final CopiedProject project;
   private final ComposeUp up;
   private final StartWatch watch;
+  private final ListenerWatch listeners;
   private final PasswordMask mask;
+  private volatile boolean created;
 
   /**
-   * Creates networks and volumes; the containers are created when they start.
+   * Pulls and builds missing images, and creates networks and volumes; no container yet.
    *
    * @param checkAbandoned throws if the start was abandoned
    * @throws EnvironmentFailed when the file cannot be copied, with the reason; nothing is left
    */
   CopyContainers(ContainerEngine engine, EnvironmentPlan plan, String id, Runnable checkAbandoned) {
     this.engine = engine;
+    this.plan = plan;
     this.compose = plan.compose().orElseThrow();
     this.id = id;
-    this.diskMegabytes = plan.diskMegabytes();
-    AllowedProject allowed = allowed(read(compose));
-    JsonNode model = allowed.model();
-    var resources = new CopyResources(engine, compose, model);
+    services = new CopyServices(engine, compose, checkAbandoned);
+    JsonNode model = services.model();
     mask = new PasswordMask(compose, model);
     watch = new StartWatch(engine, id, new EndedServices(compose, model), mask);
+    networks = new CopyNetworks(engine, id);
     Map<String, String> labels = ContainerEngine.labels(id);
     try {
-      addresses = new CopyAddresses(plan, model, createNetworks(model, labels));
+      addresses = new CopyAddresses(plan, model, networks.create(model));
+      var inputs = DataVolume.createOnDisk(engine, id + "-" + CopyInputs.VOLUME, labels);
+      volumes.add(inputs);
       var settings =
           new CopiedProject.Settings(
               id,
               labels,
               plan.images().toxiproxy(),
-              resources::declaredVolumes,
-              resources::hasImage);
-      project = new CopiedProject(plan, allowed, settings, addresses);
-      up =
-          ComposeUp.of(
-              compose,
-              id,
-              project.model(),
-              () -> {
-                checkAbandoned.run();
-                watch.check();
-              });
-      for (String volume : project.ownVolumes()) {
-        volumes.add(DataVolume.createForAnyImage(engine, id + "-" + volume, diskMegabytes, labels));
+              inputs.folder(),
+              new CopyResources(engine, compose, model));
+      project = new CopiedProject(plan, model, settings, addresses);
+      for (String volume : project.volumes().names()) {
+        volumes.add(
+            DataVolume.createForAnyImage(engine, id + "-" + volume, plan.diskMegabytes(), labels));
       }
     } catch (RuntimeException e) {
       remove();
       throw e;
     }
-  }
-
-  private static JsonNode read(ComposePlan compose) {
-    try {
-      return CopyRequirements.read(compose);
-    } catch (ComposeFailed e) {
-      throw new EnvironmentFailed(compose.file() + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** Repeats the check: tests and scenarios without {@code --environment} have not run it. */
-  private AllowedProject allowed(JsonNode original) {
-    var problems = new Problems();
-    AllowedProject allowed = CopyRequirements.check(engine, compose, original, problems);
-    if (!problems.isEmpty()) {
-      throw new EnvironmentFailed(
-          problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")));
-    }
-    return allowed;
-  }
-
-  private SortedMap<String, Ipv4Range> createNetworks(JsonNode model, Map<String, String> labels) {
-    SortedMap<String, Ipv4Range> ranges = new TreeMap<>();
-    for (JsonNode service : model.path("services")) {
-      for (String network : CopyAddresses.networksOf(service)) {
-        ranges.computeIfAbsent(network, name -> create(model, name, labels));
-      }
-    }
-    return ranges;
-  }
-
-  /** Addresses that the file fixes may be in other files too, so their network keeps its subnet. */
-  private Ipv4Range create(JsonNode model, String network, Map<String, String> labels) {
-    String name = CopiedProject.networkName(id, network);
-    if (!CopyRequirements.hasFixedAddresses(model, network)) {
-      OwnNetwork created = OwnNetwork.createInternal(engine, name, labels);
-      networks.put(network, created);
-      return created.range();
-    }
-    Ipv4Range range = Ipv4Range.parse(CopyRequirements.subnet(model, network));
-    try {
-      networks.put(network, OwnNetwork.createInternal(engine, name, labels, range));
-    } catch (EnvironmentFailed e) {
-      throw new EnvironmentFailed(
-          "%s: network '%s': %s".formatted(compose.file(), network, e.getMessage()), e);
-    }
-    return range;
+    listeners =
+        new ListenerWatch(
+            addresses,
+            member -> networkOwner(member).exec("root", CALL_LIMIT, "ss", "-Hltn").output(),
+            (member, table) -> load(networkOwner(member).id(), table));
+    up =
+        ComposeUp.of(
+            compose,
+            id,
+            project.model(),
+            () -> {
+              checkAbandoned.run();
+              watch.check();
+            });
   }
 
   @Override
@@ -151,6 +115,20 @@ final class CopyContainers implements ContainerSet {
   @Override
   public CopyAddresses addresses() {
     return addresses;
+  }
+
+  PasswordMask mask() {
+    return mask;
+  }
+
+  /** What the allow-list leaves of the project, without the services that it cannot have. */
+  JsonNode model() {
+    return services.model();
+  }
+
+  /** The services that the copy does not run, with the reason; a start may add some. */
+  SortedMap<String, String> omitted() {
+    return services.omitted();
   }
 
   @Override
@@ -166,12 +144,12 @@ final class CopyContainers implements ContainerSet {
     return container(name);
   }
 
-  PasswordMask mask() {
-    return mask;
+  SharedProcesses processes(NodeName node) {
+    return new SharedProcesses(member(node), processHelper(node));
   }
 
-  SharedProcesses processes(NodeName node) {
-    return new SharedProcesses(member(node), container(new NodeName(node + "-processes")));
+  private MemberContainer processHelper(NodeName node) {
+    return container(new NodeName(node + "-processes"));
   }
 
   NamespacePlug plug(NodeName member) {
@@ -183,8 +161,11 @@ final class CopyContainers implements ContainerSet {
   }
 
   private MemberContainer container(NodeName name) {
-    OwnNetwork any = networks.values().iterator().next();
-    return MemberContainer.existing(engine, any, name, CopiedProject.container(id, name));
+    return MemberContainer.existing(engine, anyNetwork(), name, CopiedProject.container(id, name));
+  }
+
+  private OwnNetwork anyNetwork() {
+    return networks.all().iterator().next();
   }
 
   /** Where Toxiproxy's container mounts the volume that holds {@code folder} of {@code node}. */
@@ -198,40 +179,42 @@ final class CopyContainers implements ContainerSet {
   @Override
   public void checkStart() {
     watch.check();
+    if (created) {
+      listeners.check();
+    }
   }
 
   @Override
   public EnvironmentFailed explained(EnvironmentFailed failure) {
-    return watch.explained(failure);
+    return watch.explained(failure, omitted());
   }
 
   /**
    * Starts Toxiproxy and the owners of the network namespaces, loads their firewall, and takes the
-   * snapshots of read-only mounts. None of the user's services may be running yet.
+   * snapshots of mounts. None of the user's services may be running yet.
    */
   void startFoundation(Duration limit) {
-    up.start(limit, project.foundation());
-    String firewall =
-        CopyFirewall.table(networks.values().stream().map(OwnNetwork::range).toList());
+    Waiting.during("the networks of the copy", () -> up.start(limit, project.foundation()));
+    String firewall = CopyFirewall.table(networks.all().stream().map(OwnNetwork::range).toList());
     Parallel.forEach(project.networkOwners(), owner -> load(owner, firewall));
-    project
-        .volumes()
-        .inputs()
-        .fill(
-            container(new NodeName(CopiedProject.INPUTS)),
-            diskMegabytes,
-            CopyRequirements.memberServices(compose));
+    try (var _ = Waiting.begin("the mounted files to be copied")) {
+      project
+          .volumes()
+          .inputs()
+          .fill(engine, toxiproxy().id(), id + "-" + CopiedProject.INPUTS, services::isNeeded);
+    }
   }
 
   /** Sends the members' connections through the links, which have to listen. */
   void redirect() {
-    load(toxiproxy().id(), addresses.linksInEveryNetwork());
-    Parallel.forEach(
-        List.copyOf(compose.members().keySet()),
-        member ->
-            load(
-                networkOwner(member).id(),
-                addresses.redirects(member) + addresses.arrivals(member)));
+    var rules = new CopyRules(addresses);
+    List<Runnable> work =
+        new ArrayList<>(List.of(() -> load(toxiproxy().id(), rules.linksInEveryNetwork())));
+    for (String member : addresses.members()) {
+      work.add(
+          () -> load(networkOwner(member).id(), rules.redirects(member) + rules.arrivals(member)));
+    }
+    Parallel.forEach(work, Runnable::run);
   }
 
   private void load(String owner, String table) {
@@ -243,35 +226,63 @@ final class CopyContainers implements ContainerSet {
     }
   }
 
-  /** Creates the containers of the user's services, which may take a build of their images. */
+  /** Creates the containers of the user's services, with their volumes as at the first start. */
   void createMembers() {
-    up.create(IMAGE_LIMIT);
+    try (var _ = Waiting.begin("the containers of the copy to be created")) {
+      changeVolumes(project.volumes().reset());
+      services.applyToAll(
+          services.running(),
+          "the engine refused to create its container",
+          some -> up.create(CREATE_LIMIT, project.withHelpers(some)));
+      changeVolumes(project.volumes().fill());
+    }
+    created = true;
   }
 
-  /** Starts the user's services, in the order of their dependencies. */
-  void startMembers(Duration limit) {
-    up.start(limit, List.of());
-  }
-
-  /** Removes the user's services and empties the volumes; their networks stay. */
-  void removeMembers() {
-    Parallel.forEach(
-        all().stream().filter(container -> !isFoundation(container)).toList(),
-        container -> remove(container.getId()));
-    if (!volumes.isEmpty()) {
-      ExecAnswer emptied =
-          toxiproxy().exec("root", CALL_LIMIT, "find", "/volumes", "-mindepth", "2", "-delete");
-      if (!emptied.ok()) {
+  private void changeVolumes(List<String> command) {
+    if (!command.isEmpty()) {
+      ExecAnswer answer = toxiproxy().exec("root", CREATE_LIMIT, command.toArray(String[]::new));
+      if (!answer.ok()) {
         throw new EnvironmentFailed(
-            "could not empty the volumes of the copy: " + emptied.describe());
+            "could not restore the volumes of the copy: " + answer.describe());
       }
     }
   }
 
-  /** Whether it holds a network namespace or snapshots that the services use. */
-  private static boolean isFoundation(Container container) {
-    String purpose = container.getLabels().get(CopiedProject.HELPER);
-    return "network".equals(purpose) || "inputs".equals(purpose);
+  /**
+   * Starts the user's services, in the order of their dependencies. Creates them first if they were
+   * removed.
+   */
+  void startMembers(Duration limit) {
+    if (!created) {
+      createMembers();
+    }
+    var order =
+        new StartOrder(
+            new Dependencies(model()),
+            services.running(),
+            services.needed(),
+            compose.members().isEmpty() ? PATIENCE_WITHOUT_MEMBERS : PATIENCE);
+    try {
+      new ServiceStarter(engine, project, up).start(order, limit);
+    } finally {
+      order.givenUp().forEach((service, reason) -> services.giveUp(service, mask.apply(reason)));
+    }
+    Parallel.forEach(plan.nodes(), this::startProcessHelper);
+  }
+
+  private void startProcessHelper(NodeName node) {
+    try {
+      processHelper(node).start();
+    } catch (DockerException e) {
+      // The node has exited already. If it is restarted, the first use of the helper starts that.
+    }
+  }
+
+  /** Removes the user's services; their networks stay. */
+  void removeMembers() {
+    created = false;
+    removal().removeServices();
   }
 
   /** Writes the logs of the user's services since {@code since}, without passwords. */
@@ -319,31 +330,25 @@ final class CopyContainers implements ContainerSet {
     return name.replaceFirst("^/" + id + "-", "");
   }
 
-  private void remove(String container) {
-    for (OwnNetwork network : networks.values()) {
-      MemberContainer.existing(engine, network, TOXIPROXY, container).leave();
-    }
-    MemberContainer.existing(engine, networks.values().iterator().next(), TOXIPROXY, container)
-        .remove();
+  private CopyRemoval removal() {
+    return new CopyRemoval(
+        this::all,
+        container -> {
+          var settings = container.getNetworkSettings();
+          for (OwnNetwork network : networks.all()) {
+            if (settings != null && settings.getNetworks().containsKey(network.name())) {
+              MemberContainer.existing(engine, network, TOXIPROXY, container.getId()).leave();
+            }
+          }
+          engine.remove(container.getId());
+        });
   }
 
-  /** Removes everything. Members go first: they use the networks and processes of others. */
   @Override
   public void remove() {
-    // The engine may still create what an interrupted start has requested.
-    for (int attempt = 0; attempt < REMOVALS && !networks.isEmpty(); attempt++) {
-      List<Container> all = all();
-      if (all.isEmpty()) {
-        break;
-      }
-      Parallel.forEach(
-          all.stream().filter(container -> !isFoundation(container)).toList(),
-          container -> remove(container.getId()));
-      Parallel.forEach(
-          all.stream().filter(container -> isFoundation(container)).toList(),
-          container -> remove(container.getId()));
-    }
-    Parallel.forEach(volumes, DataVolume::remove);
-    networks.values().forEach(OwnNetwork::close);
+    List<Runnable> rest = new ArrayList<>();
+    volumes.forEach(volume -> rest.add(volume::remove));
+    networks.all().forEach(network -> rest.add(network::close));
+    removal().removeAll(rest);
   }
 }

@@ -3,10 +3,14 @@ package dev.ordeal.containers.compose;
 import dev.ordeal.evidence.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -72,24 +76,47 @@ final class CopyImages {
     return built.getOrDefault(image, image);
   }
 
-  /** Sets the image in the copy of a service, so that Compose changes no tag of the user's. */
-  void assign(String service, ObjectNode copy) {
-    copy.put("image", of(service));
-    if (!isBuilt(service)) {
-      copy.remove("build");
-    }
-    if (!copy.has("build") || !isAlwaysBuilt(copy)) {
-      // Missing images were pulled before; Compose builds a missing one under this policy too.
-      copy.put("pull_policy", "never");
-    }
-    if (copy.path("build").path("additional_contexts") instanceof ObjectNode contexts) {
-      for (var context : contexts.deepCopy().properties()) {
-        String source = context.getValue().asString("");
-        if (source.startsWith(SERVICE) && !isBuilt(source.substring(SERVICE.length()))) {
-          contexts.put(
-              context.getKey(), "docker-image://" + of(source.substring(SERVICE.length())));
+  /** The services whose images have to be built now, one for each image. */
+  List<String> toBuild(Predicate<String> exists) {
+    Set<String> seen = new HashSet<>();
+    return builders().stream()
+        .filter(each -> isAlwaysBuilt(model.path("services").path(each)) || !exists.test(of(each)))
+        .filter(each -> seen.add(of(each)))
+        .toList();
+  }
+
+  private List<String> builders() {
+    return model.path("services").propertyNames().stream()
+        .filter(each -> isBuilt(each) && model.path("services").path(each).has("build"))
+        .toList();
+  }
+
+  /** A project that only builds, under names by which Compose changes no tag of the user's. */
+  ObjectNode buildProject() {
+    ObjectNode project = JsonNodeFactory.instance.objectNode();
+    ObjectNode services = project.putObject("services");
+    for (String service : builders()) {
+      var copy = (ObjectNode) model.path("services").path(service).deepCopy();
+      copy.retain("build", "platform").put("image", of(service));
+      services.set(service, copy);
+      if (copy.path("build").path("additional_contexts") instanceof ObjectNode contexts) {
+        for (var context : contexts.deepCopy().properties()) {
+          String source = context.getValue().asString("");
+          if (source.startsWith(SERVICE) && !isBuilt(source.substring(SERVICE.length()))) {
+            contexts.put(
+                context.getKey(), "docker-image://" + of(source.substring(SERVICE.length())));
+          }
         }
       }
     }
+    if (model.has("secrets")) {
+      project.set("secrets", model.path("secrets").deepCopy());
+    }
+    return project;
+  }
+
+  /** Sets the image in the copy of a service. It was pulled or built before. */
+  void assign(String service, ObjectNode copy) {
+    copy.put("image", of(service)).put("pull_policy", "never").remove("build");
   }
 }

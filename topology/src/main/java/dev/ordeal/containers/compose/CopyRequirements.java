@@ -5,18 +5,21 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposePlaces;
-import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
+import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -49,15 +52,14 @@ public final class CopyRequirements {
   }
 
   private static void check(ComposePlan compose, Problems problems) {
-    ComposePlaces places = ComposePlaces.in(compose.file());
+    ComposePlaces places = ComposePlaces.in(compose.project());
     try {
-      JsonNode model = read(compose);
+      JsonNode model = compose.project().read().root();
       check(ContainerEngine.connect(), compose, model, problems)
           .report(places)
           .forEach(problems::note);
     } catch (ComposeFailed e) {
-      Position start = places.of();
-      problems.add(new Position(start.file(), e.line(), 1), String.valueOf(e.getMessage()), "");
+      problems.add(places.of(e), String.valueOf(e.getMessage()), "");
     }
   }
 
@@ -69,18 +71,17 @@ public final class CopyRequirements {
   static AllowedProject check(
       ContainerEngine engine, ComposePlan compose, JsonNode original, Problems problems) {
     var allowed = new AllowedProject(original);
+    List<String> members = memberServices(compose);
+    allowed.omitServicesOfMachine(members);
     var requirements =
-        new CopyRequirements(allowed.model(), ComposePlaces.in(compose.file()), problems);
-    requirements.checkMembers(memberServices(compose), original);
-    requirements.check(new CopyResources(engine, compose, allowed.model()));
+        new CopyRequirements(allowed.model(), ComposePlaces.in(compose.project()), problems);
+    requirements.checkMembers(members, original);
+    var resources = new CopyResources(engine, compose, allowed.model());
+    requirements
+        .checkImages(resources, new Dependencies(allowed.model()).neededBy(members))
+        .forEach((service, reason) -> allowed.omit(service, "image", reason));
+    requirements.checkSubnets(resources);
     return allowed;
-  }
-
-  /** The project in Compose's normalized form. */
-  static JsonNode read(ComposePlan compose) throws ComposeFailed {
-    return new ComposeProject(compose.file(), compose.profiles(), compose.variables())
-        .read()
-        .root();
   }
 
   /** The services of all nodes, store members and proxies. */
@@ -99,11 +100,18 @@ public final class CopyRequirements {
               + String.join(", ", missing),
           "correct `compose.services` or `compose.profiles` in the environment file");
     }
+    var dependencies = new Dependencies(model);
+    Map<String, String> byNamespace = new HashMap<>();
+    // A member with a namespace of its own is not the one to blame.
+    members.forEach(service -> byNamespace.put(service, service));
     for (String service : members) {
-      String mode = original.path("services").path(service).path("network_mode").asString("");
+      String owner = dependencies.networkOf(service);
+      boolean shared = !byNamespace.computeIfAbsent(owner, _ -> service).equals(service);
+      String blamed = shared ? service : owner;
+      String mode = original.path("services").path(blamed).path("network_mode").asString("");
       if (mode.matches("host|none|.*:.*")) {
         problems.add(
-            places.of("services", service, "network_mode"),
+            places.of("services", blamed, "network_mode"),
             "cannot copy a service with `network_mode: %s`: `%s` needs an address of its own"
                 .formatted(mode, service),
             "connect the service to a network of the project instead");
@@ -121,8 +129,8 @@ public final class CopyRequirements {
     plan.compose()
         .ifPresent(compose -> {
           try {
-            JsonNode model = new AllowedProject(read(compose)).model();
-            new CopyRequirements(model, ComposePlaces.in(compose.file()), problems)
+            JsonNode model = new AllowedProject(compose.project().read().root()).model();
+            new CopyRequirements(model, ComposePlaces.in(compose.project()), problems)
                 .checkDisks(
                     compose.members().entrySet().stream()
                         .filter(member -> plan.nodes().contains(new NodeName(member.getKey())))
@@ -149,41 +157,65 @@ public final class CopyRequirements {
 
   /** Only the running server knows its data directory, so any volume counts. */
   private boolean mayHaveDisk(String service, Resources engine) {
-    JsonNode definition = model.path("services").path(service);
     var images = new CopyImages(model, engine::hasImage);
     String image = images.of(service);
     if (!engine.hasImage(image) && (images.isBuilt(service) || engine.pull(service).isPresent())) {
       return true;
     }
-    var volumes = new CopyVolumes(model);
-    volumes.of(service, definition.path("volumes"), engine.declaredVolumes(image));
-    return volumes.hasVolume(service);
+    // Nothing is copied here, so no folder has to be read.
+    var settings =
+        new CopyVolumes.Settings(
+            "", 0, each -> engine.declaredVolumes(images.of(each)), _ -> false, Path.of(""));
+    return new CopyVolumes(model, settings).hasVolume(service);
   }
 
-  void check(Resources engine) {
+  void checkSubnets(Resources engine) {
     for (String network : model.path("networks").propertyNames()) {
       if (hasFixedAddresses(model, network)) {
         checkSubnet(network, engine.networks());
       }
     }
+  }
+
+  /**
+   * Pulls missing images. One that stays missing is a problem if a service in {@code needed} runs
+   * it.
+   *
+   * @return the other services that have no image, with the reason
+   */
+  Map<String, String> checkImages(Resources engine, Set<String> needed) {
     var images = new CopyImages(model, engine::hasImage);
-    Set<String> seen = new HashSet<>();
+    Map<String, Optional<String>> refusals = new HashMap<>();
+    Set<String> reported = new HashSet<>();
+    Map<String, String> without = new TreeMap<>();
     for (var service : model.path("services").properties()) {
       String name = service.getKey();
       String image = images.of(name);
-      if (images.isBuilt(name) && !service.getValue().has("build")) {
+      if (engine.hasImage(image)) {
         continue;
       }
-      if (seen.add(image) && !engine.hasImage(image)) {
-        if (!images.isBuilt(name)) {
-          checkPull(engine, image, name);
-        } else if (isPulledBeforeBuilding(service.getValue())
-            && !engine.hasImage(CopyImages.inProject(model, name))) {
-          // If this fails, the image is built.
-          engine.pull(name);
+      if (!images.isBuilt(name)) {
+        Optional<String> refusal = refusals.computeIfAbsent(image, _ -> pull(engine, name));
+        if (refusal.isPresent() && !needed.contains(name)) {
+          without.put(
+              name,
+              "its image `%s` is missing and could not be pulled: %s"
+                  .formatted(image, refusal.get()));
+        } else if (refusal.isPresent() && reported.add(image)) {
+          problems.add(
+              places.of("services", name, "image"),
+              "could not pull the missing image `%s` of service `%s`: %s"
+                  .formatted(image, name, refusal.get()),
+              "correct the name, load the image, or add `build`");
         }
+      } else if (service.getValue().has("build")
+          && isPulledBeforeBuilding(service.getValue())
+          && !engine.hasImage(CopyImages.inProject(model, name))) {
+        // If this fails, the image is built.
+        refusals.computeIfAbsent(image, _ -> engine.pull(name));
       }
     }
+    return without;
   }
 
   /** As Compose does. */
@@ -191,17 +223,10 @@ public final class CopyRequirements {
     return service.has("image") && !service.path("pull_policy").asString("").matches("never|build");
   }
 
-  private void checkPull(Resources engine, String image, String service) {
-    boolean never =
-        model.path("services").path(service).path("pull_policy").asString("").equals("never");
-    Optional<String> refusal =
-        never ? Optional.of("`pull_policy: never`") : engine.pull(service).map(Object::toString);
-    refusal.ifPresent(reason ->
-        problems.add(
-            places.of("services", service, "image"),
-            "could not pull the missing image `%s` of service `%s`: %s"
-                .formatted(image, service, reason),
-            "correct the name, load the image, or add `build`"));
+  private Optional<String> pull(Resources engine, String service) {
+    return model.path("services").path(service).path("pull_policy").asString("").equals("never")
+        ? Optional.of("`pull_policy: never`")
+        : engine.pull(service);
   }
 
   private void checkSubnet(String network, Map<String, List<String>> taken) {
@@ -254,6 +279,8 @@ public final class CopyRequirements {
   /** What an engine has. */
   interface Resources {
     boolean hasImage(String image);
+
+    boolean hasVolume(String volume);
 
     /** Pulls the image of {@code service}; why that failed, or empty. */
     Optional<String> pull(String service);

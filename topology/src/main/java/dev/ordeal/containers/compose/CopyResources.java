@@ -4,12 +4,14 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network.Ipam;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.ComposePlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -19,6 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
 record CopyResources(ContainerEngine engine, ComposePlan compose, JsonNode model)
     implements CopyRequirements.Resources {
   private static final Duration PULL_LIMIT = Duration.ofMinutes(30);
+
+  /** Why an image could not be pulled. A registry may take long to refuse, so it is asked once. */
+  private static final Map<String, String> REFUSALS = new ConcurrentHashMap<>();
 
   @Override
   public boolean hasImage(String image) {
@@ -32,14 +37,29 @@ record CopyResources(ContainerEngine engine, ComposePlan compose, JsonNode model
 
   @Override
   public Optional<String> pull(String service) {
-    try {
+    ObjectNode definition = (ObjectNode) model.path("services").path(service).deepCopy();
+    String image = definition.path("image").asString("");
+    if (REFUSALS.containsKey(image)) {
+      return Optional.ofNullable(REFUSALS.get(image));
+    }
+    try (var _ =
+        Waiting.begin("the image %s of service %s to be pulled".formatted(image, service))) {
       ObjectNode project = JsonNodeFactory.instance.objectNode();
-      ObjectNode definition = (ObjectNode) model.path("services").path(service).deepCopy();
       project.putObject("services").set(service, definition.retain("image", "platform"));
       ComposeUp.of(compose, "ordeal", project, () -> {}).pull(PULL_LIMIT, service);
       return Optional.empty();
     } catch (EnvironmentFailed e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      return Optional.of(REFUSALS.computeIfAbsent(image, _ -> String.valueOf(e.getMessage())));
+    }
+  }
+
+  @Override
+  public boolean hasVolume(String volume) {
+    try {
+      engine.client().inspectVolumeCmd(volume).exec();
+      return true;
+    } catch (NotFoundException e) {
+      return false;
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.ordeal.containers.compose;
 
+import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class EndedServices {
   private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
 
   private final List<String> members;
-  private final Set<String> needed = new HashSet<>();
+  private final Set<String> needed;
   private final Map<String, Long> firstSeen = new TreeMap<>();
 
   /**
@@ -48,21 +48,7 @@ final class EndedServices {
    */
   EndedServices(ComposePlan compose, JsonNode model) {
     members = CopyRequirements.memberServices(compose);
-    members.forEach(member -> addNeeded(model.path("services"), member));
-  }
-
-  private void addNeeded(JsonNode services, String service) {
-    if (needed.add(service)) {
-      services
-          .path(service)
-          .path("depends_on")
-          .properties()
-          .forEach(other -> {
-            if (other.getValue().path("required").asBoolean(true)) {
-              addNeeded(services, other.getKey());
-            }
-          });
-    }
+    needed = new Dependencies(model).neededBy(members);
   }
 
   /**

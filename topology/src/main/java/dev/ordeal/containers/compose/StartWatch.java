@@ -7,11 +7,14 @@ import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.containers.compose.EndedServices.Ended;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +49,7 @@ final class StartWatch {
    *
    * @throws EnvironmentFailed when a required service has exited for good
    */
-  void check() {
+  synchronized void check() {
     long now = System.nanoTime();
     if (now - last >= INTERVAL.toNanos()) {
       last = now;
@@ -56,15 +59,22 @@ final class StartWatch {
     }
   }
 
-  /** {@code failure} of a start, with the services that may have caused it. */
-  EnvironmentFailed explained(EnvironmentFailed failure) {
-    return new EnvironmentFailed(
-        "could not start the copy of the Compose project: "
-            + mask.apply(String.valueOf(failure.getMessage()))
-            + services.suspects(ended()).stream()
-                .map(service -> "\n" + describe(service))
-                .collect(Collectors.joining()),
-        failure);
+  /**
+   * {@code failure} of a start, with the services that may have caused it.
+   *
+   * @param omitted the reason for each service that the copy does not run
+   */
+  EnvironmentFailed explained(EnvironmentFailed failure, Map<String, String> omitted) {
+    String message = mask.apply(String.valueOf(failure.getMessage()));
+    if (failure instanceof UnsupportedProject) {
+      return new UnsupportedProject(message);
+    }
+    List<String> lines =
+        new ArrayList<>(List.of("could not start the copy of the Compose project: " + message));
+    omitted.forEach((service, reason) ->
+        lines.add("service `%s` is not copied: %s".formatted(service, mask.apply(reason))));
+    services.suspects(ended()).forEach(service -> lines.add(describe(service)));
+    return new EnvironmentFailed(String.join("\n", lines), failure);
   }
 
   private List<Ended> ended() {

@@ -17,6 +17,7 @@ import java.util.Set;
 final class AllowList {
   private static final String MACHINE = "it gives access to this machine";
   private static final String OWN_NETWORKS = "the copy has isolated networks of its own";
+  private static final String OWN_VOLUMES = "the copy has volumes of its own";
   private static final String OF_A_SERVICE = "service:.+";
 
   /** The engine's default capabilities, and those that act only within the container. */
@@ -47,8 +48,9 @@ final class AllowList {
   private static final Rule LABELS =
       omit("programs on this machine act on labels, such as Traefik and autoheal");
 
-  private static final Rule ONE_CONTAINER =
-      only("[01]", "the copy runs only one container per service");
+  /** {@link Replicas} then makes services of them. */
+  private static final Rule REPLICAS =
+      only("1?\\d", "the copy runs one container of a service with so many");
 
   private static final Rule BUILD =
       keys("context", "dockerfile", "dockerfile_inline", "target", "args", "additional_contexts")
@@ -63,7 +65,7 @@ final class AllowList {
       keys()
           .with(keys("condition", "delay", "max_attempts", "window"), "restart_policy")
           .with(keys().with(keys("cpus", "memory", "pids"), "limits", "reservations"), "resources")
-          .with(ONE_CONTAINER, "replicas")
+          .with(REPLICAS, "replicas")
           .with(LABELS, "labels");
 
   private static final Rule HOOK =
@@ -107,13 +109,15 @@ final class AllowList {
               "pull_policy")
           .with(BUILD, "build")
           .with(DEPLOY, "deploy")
-          .with(ONE_CONTAINER, "scale")
+          .with(REPLICAS, "scale")
           .with(HEALTH_CHECK, "healthcheck")
           .with(each(HOOK), "post_start", "pre_stop")
           .with(each(keys("condition", "required", "restart")), "depends_on")
           .with(each(MOUNT), "volumes")
+          .with(each(only("(?!container:).+", OWN_VOLUMES)), "volumes_from")
           .with(each(keys("source", "target", "uid", "gid", "mode")), "configs", "secrets")
-          .with(each(keys("aliases", "ipv4_address").otherwise(OWN_NETWORKS)), "networks")
+          .with(
+              each(keys("aliases", "ipv4_address", "priority").otherwise(OWN_NETWORKS)), "networks")
           .with(
               only("none|" + OF_A_SERVICE, "the service joins the copy's default network"),
               "network_mode")
@@ -150,8 +154,6 @@ final class AllowList {
           .with(only("bridge", OWN_NETWORKS), "driver")
           .with(IGNORE, "internal", "attachable")
           .otherwise(OWN_NETWORKS);
-
-  private static final String OWN_VOLUMES = "the copy has volumes of its own";
 
   private static final Rule VOLUME =
       keys("name").with(only("local", OWN_VOLUMES), "driver").otherwise(OWN_VOLUMES);

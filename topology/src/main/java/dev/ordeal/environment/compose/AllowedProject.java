@@ -3,23 +3,31 @@ package dev.ordeal.environment.compose;
 import dev.ordeal.environment.compose.Rule.Place;
 import dev.ordeal.yaml.Position;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The part of a compose project that {@link AllowList} permits, and a report on the rest. */
 public final class AllowedProject {
   private final List<Omission> omissions = new ArrayList<>();
+  private final SortedMap<String, Omission> omittedServices = new TreeMap<>();
+  private final JsonNode original;
   private final JsonNode model;
 
   /**
    * @param original the model that Compose resolved from the file
    */
   public AllowedProject(JsonNode original) {
+    this.original = original;
     var top = new Place(List.of(), omissions);
     JsonNode containers = withoutProviders(original, top);
     model = AllowList.PROJECT.apply(containers, top).orElseThrow();
@@ -32,6 +40,59 @@ public final class AllowedProject {
         }
       }
     }
+    Replicas.expand(model);
+  }
+
+  /**
+   * Omits the services that serve this machine, such as its monitoring, unless a member needs them.
+   *
+   * @param members their services. If none are known yet, those stay that could work as members.
+   */
+  public void omitServicesOfMachine(Collection<String> members) {
+    Set<String> needed = new Dependencies(model).neededBy(members);
+    for (var service : original.path("services").properties()) {
+      OmittedServices.needOfMachine(service.getValue())
+          .filter(need -> !needed.contains(service.getKey()))
+          .filter(need -> !members.isEmpty() || !need.mayWork())
+          .ifPresent(need -> omit(service.getKey(), need.key(), "it uses " + need.description()));
+    }
+  }
+
+  /**
+   * Takes a service out of the model, with those that use its namespaces or volumes.
+   *
+   * @param key the setting of the service that is the reason
+   */
+  public void omit(String service, String key, String reason) {
+    if (!model.path("services").has(service)) {
+      return;
+    }
+    OmittedServices.remove(model, service);
+    omissions.removeIf(
+        each -> each.kindOfOwner().equals("service") && each.owner().equals(service));
+    omittedServices.put(service, new Omission(List.of("services", service, key), "", reason));
+    var dependencies = new Dependencies(model);
+    for (String other : List.copyOf(model.path("services").propertyNames())) {
+      if (dependencies.sharedBy(other).contains(service)) {
+        omit(other, "", "it uses a namespace or the volumes of service " + service);
+      }
+    }
+  }
+
+  /** The reason for each service that was omitted. */
+  public SortedMap<String, String> omitted() {
+    SortedMap<String, String> reasons = new TreeMap<>();
+    omittedServices.forEach((service, omission) -> reasons.put(service, omission.reason()));
+    return reasons;
+  }
+
+  /** A line for each service that was omitted, with its place. */
+  public List<String> omittedServices(ComposePlaces places) {
+    return omittedServices.values().stream()
+        .map(each ->
+            "%s: service %s is not copied: %s"
+                .formatted(place(each, places), each.owner(), each.reason()))
+        .toList();
   }
 
   /**
@@ -46,12 +107,7 @@ public final class AllowedProject {
             .below(name)
             .below("provider")
             .omit("", "it runs a program on this machine; the whole service is omitted");
-        ((ObjectNode) model.path("services")).remove(name);
-        for (JsonNode other : model.path("services")) {
-          if (other.path("depends_on") instanceof ObjectNode needed) {
-            needed.remove(name);
-          }
-        }
+        OmittedServices.remove(model, name);
       }
     }
     return model;
@@ -68,8 +124,8 @@ public final class AllowedProject {
   }
 
   /**
-   * A line for each setting that the copy lacks, with the services that have it and the first of
-   * its places.
+   * A line for each service that the copy lacks, and for each setting with the services that have
+   * it and the first of its places.
    */
   public List<String> report(ComposePlaces places) {
     Map<List<String>, List<Omission>> alike = new LinkedHashMap<>();
@@ -79,7 +135,10 @@ public final class AllowedProject {
               List.of(each.kindOfOwner(), each.setting(), each.reason()), _ -> new ArrayList<>())
           .add(each);
     }
-    return alike.values().stream().map(group -> line(group, places)).toList();
+    return Stream.concat(
+            omittedServices(places).stream(),
+            alike.values().stream().map(group -> line(group, places)))
+        .toList();
   }
 
   private static Position place(Omission omission, ComposePlaces places) {

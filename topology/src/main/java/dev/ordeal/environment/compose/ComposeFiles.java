@@ -92,10 +92,12 @@ public final class ComposeFiles {
     for (JsonNode mount : service.path("volumes")) {
       if (mount.path("type").asString("").equals("bind")) {
         Path source = Path.of(ComposeProject.Model.plain(mount.path("source").asString("")));
-        if (Files.isDirectory(source) && mount.path("read_only").asBoolean(false)) {
+        if (!Files.isDirectory(source)) {
+          add(source);
+        } else if (mount.path("read_only").asBoolean(false)) {
           addFolder(source);
         } else {
-          add(source);
+          addWritableFolder(source);
         }
       }
     }
@@ -108,6 +110,17 @@ public final class ComposeFiles {
       } catch (IOException | UncheckedIOException unreadable) {
         // An unreadable folder contributes no files.
       }
+    }
+  }
+
+  /** Logs change without changing the project. */
+  private void addWritableFolder(Path source) {
+    if (source.startsWith(around)) {
+      var content = MountContent.withoutData(source);
+      content.entries().stream()
+          .filter(file -> Files.isRegularFile(file) && !file.toString().matches(".*\\.(log|csv).*"))
+          .limit(MOST_FILES)
+          .forEach(file -> add(source.resolve(content.root().relativize(file))));
     }
   }
 

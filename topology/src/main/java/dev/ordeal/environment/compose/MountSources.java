@@ -1,6 +1,8 @@
 package dev.ordeal.environment.compose;
 
 import dev.ordeal.environment.compose.Rule.Place;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -15,8 +17,8 @@ final class MountSources {
   private MountSources() {}
 
   /**
-   * Changes {@code service}. Compose mounts the files of configs and secrets too: those that are
-   * not known to be regular files become mounts, to which the same rules apply.
+   * Changes {@code service}. Compose mounts the files of configs and secrets too: they become
+   * mounts, to which the same rules apply.
    */
   static void restrict(ObjectNode service, JsonNode model, Place place) {
     ArrayNode mounts = JsonNodeFactory.instance.arrayNode();
@@ -24,17 +26,17 @@ final class MountSources {
         .apply(service.withArrayProperty("volumes"), place.below("volumes"))
         .ifPresent(kept -> kept.forEach(mounts::add));
     for (String kind : List.of("configs", "secrets")) {
-      Rule regularFile =
+      Rule withoutFile =
           (used, at) -> {
             String file = model.path(kind).path(text(used, "source")).path("file").asString("");
-            if (file.isEmpty() || MountSource.of(file) == MountSource.FILE) {
+            if (file.isEmpty()) {
               return Optional.of(used);
             }
             allowed(asMount(kind, used, file), at).ifPresent(mounts::add);
             return Optional.empty();
           };
       if (service.has(kind)) {
-        Rule.each(regularFile)
+        Rule.each(withoutFile)
             .apply(service.path(kind), place.below(kind))
             .ifPresent(kept -> service.set(kind, kept));
       }
@@ -61,7 +63,7 @@ final class MountSources {
     };
   }
 
-  /** A bind mount that stays is not yet what the copy mounts: it replaces all folders. */
+  /** A bind mount that stays is not yet what the copy mounts: that is a snapshot. */
   private static Optional<JsonNode> allowedBind(JsonNode mount, Place place) {
     String source = text(mount, "source");
     String path = ComposeProject.Model.plain(source);
@@ -75,9 +77,26 @@ final class MountSources {
     } else if (kind == MountSource.MISSING && readOnly) {
       place.omit(path, "it does not exist" + EMPTY_FOLDER);
     } else if (kind == MountSource.FOLDER && !readOnly) {
-      place.omit(path, "it is writable" + EMPTY_FOLDER);
+      reportWritable(Path.of(path), place);
     }
     return Optional.of(mount);
+  }
+
+  private static void reportWritable(Path folder, Place place) {
+    var content = MountContent.withoutData(folder);
+    if (content.isTooLarge()) {
+      place.omit(
+          folder.toString(),
+          "it is writable and larger than %d MB%s; mount it with `:ro` if the service needs its files"
+              .formatted(MountContent.WRITABLE_MEGABYTES, EMPTY_FOLDER));
+      return;
+    }
+    for (Path data : content.data()) {
+      place.omit(
+          folder.resolve(content.root().relativize(data)).toString(),
+          (Files.isReadable(data) ? "it holds data" : "it is closed to this user, as data is")
+              + EMPTY_FOLDER);
+    }
   }
 
   private static String text(JsonNode node, String key) {

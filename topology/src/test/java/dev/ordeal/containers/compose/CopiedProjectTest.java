@@ -53,11 +53,12 @@ class CopiedProjectTest {
             "ordeal-shop-1",
             Map.of("dev.ordeal", "ordeal-shop-1"),
             "toxiproxy",
-            image -> image.equals("patroni3:1") ? List.of("/data") : List.of(),
-            image -> !image.startsWith("missing"));
-    var allowed = new AllowedProject(original);
-    return new CopiedProject(
-        PLAN, allowed, settings, new CopyAddresses(PLAN, allowed.model(), ranges));
+            "/inputs",
+            new InventedResources(
+                image -> !image.startsWith("missing"),
+                image -> image.equals("patroni3:1") ? List.of("/data") : List.of()));
+    JsonNode allowed = new AllowedProject(original).model();
+    return new CopiedProject(PLAN, allowed, settings, new CopyAddresses(PLAN, allowed, ranges));
   }
 
   @Test
@@ -87,8 +88,7 @@ class CopiedProjectTest {
   }
 
   @Test
-  void what_could_be_written_is_an_empty_volume_and_configuration_is_only_read()
-      throws IOException {
+  void what_could_be_written_belongs_to_the_copy() throws IOException {
     Path file = Files.writeString(folder.resolve("patroni.yml"), "scope: demo\n");
     Path socket = folder.resolve("docker.sock");
     try (var listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -108,7 +108,7 @@ class CopiedProjectTest {
       JsonNode services = project.model().path("services");
       assertThat(mounts(services.path("patroni1")))
           .containsExactly(
-              "bind " + file + " /p.yml true",
+              "bind /inputs/input1-writable /p.yml false",
               "volume volume1 /db false",
               "volume volume2 /wal false");
       assertThat(mounts(services.path("patroni2")))
@@ -159,15 +159,22 @@ class CopiedProjectTest {
     add("haproxy", "{'pull_policy': 'always', 'build': {'context': '/c'}}");
 
     JsonNode services = project().model().path("services");
+    var images =
+        new CopyImages(new AllowedProject(original).model(), each -> !each.startsWith("missing"));
+    JsonNode builds = images.buildProject().path("services");
 
-    assertThat(services.valueStream().filter(each -> each.has("build")))
+    assertThat(services.valueStream()).noneMatch(each -> each.has("build"));
+    assertThat(services.at("/patroni1/image")).isEqualTo(builds.at("/patroni1/image"));
+    assertThat(images.toBuild(_ -> false)).containsExactly("patroni1", "patroni3");
+    assertThat(images.toBuild(_ -> true)).as("`pull_policy: build`").containsExactly("patroni1");
+    assertThat(builds.valueStream())
         .hasSize(2)
         .allMatch(each -> each.path("image").asString().startsWith("ordeal-copy/"))
         .noneMatch(each -> each.path("build").has("tags"));
     assertThat(services.at("/patroni2/image")).isEqualTo(services.at("/patroni1/image"));
     assertThat(services.at("/haproxy/image").asString()).isEqualTo("haproxy:1");
     assertThat(services.at("/haproxy/pull_policy").asString()).isEqualTo("never");
-    assertThat(services.at("/patroni3/build/additional_contexts/base").asString())
+    assertThat(builds.at("/patroni3/build/additional_contexts/base").asString())
         .isEqualTo("docker-image://haproxy:1");
   }
 
@@ -228,17 +235,69 @@ class CopiedProjectTest {
 
     assertThat(mounts(copy.at("/services/haproxy")))
         .containsExactly(
-            "volume input1 /conf true",
-            "volume input2 /sockets true",
+            "bind /inputs/input1 /conf true",
+            "bind /inputs/input2 /sockets true",
             "volume volume1 /host true",
             "volume volume2 /key true");
     assertThat(mounts(copy.at("/services/ordeal-inputs")))
-        .containsExactly(
-            "bind " + folder + " /from/input1 true",
-            "volume input1 /to/input1 false",
-            "volume input2-original /from/input2 true",
-            "volume input2 /to/input2 false");
+        .as("only what cannot be sent from here")
+        .containsExactly("volume input2-original /from/input2 true", "volume inputs /inputs false");
     assertThat(copy.at("/volumes/input2-original/name").asString()).isEqualTo("shop_sockets");
     assertThat(copy.findValuesAsString("create_host_path")).containsOnly("false");
+  }
+
+  @Test
+  void what_one_service_writes_another_reads() throws IOException {
+    Files.writeString(folder.resolve("ca.crt"), "text");
+    add(
+        "setup",
+        "{'image': 'a', 'volumes': [{'type': 'bind', 'source': 'FOLDER', 'target': '/out'}]}");
+    add(
+        "patroni1",
+        "{'volumes': [{'type': 'bind', 'source': 'FOLDER', 'target': '/in', 'read_only': true}]}");
+
+    CopiedProject project = project();
+
+    assertThat(mounts(project.model().at("/services/setup")))
+        .containsExactly("volume volume1 /out false");
+    assertThat(mounts(project.model().at("/services/patroni1")))
+        .containsExactly("volume volume1 /in true");
+    assertThat(project.volumes().fill()).endsWith("exact", "volume1", "input1");
+  }
+
+  @Test
+  void volumes_from_shares_the_volumes_of_the_copy() {
+    add("backup", "{'image': 'patroni3:1', 'volumes_from': ['patroni3:ro', 'container:db']}");
+
+    JsonNode services = project().model().path("services");
+
+    assertThat(mounts(services.path("patroni3"))).containsExactly("volume volume1 /data false");
+    assertThat(mounts(services.path("backup"))).containsExactly("volume volume1 /data true");
+    assertThat(services.path("backup").has("volumes_from")).isFalse();
+  }
+
+  @Test
+  void a_volume_that_the_engine_lacks_is_the_copy_s_own() {
+    add(
+        "haproxy",
+        "{'volumes': [{'type': 'volume', 'source': 'new', 'target': '/new', 'read_only': true}]}");
+
+    assertThat(mounts(project().model().at("/services/haproxy")))
+        .containsExactly("volume volume1 /new true");
+  }
+
+  @Test
+  void a_member_gets_the_links_of_the_namespace_in_which_it_runs() {
+    add("pod", "{'image': 'pause'}");
+    add("patroni1", "{'network_mode': 'service:pod'}");
+
+    JsonNode services = project().model().path("services");
+
+    assertThat(services.at("/patroni1/network_mode").asString())
+        .isEqualTo(services.at("/pod/network_mode").asString())
+        .isEqualTo("service:ordeal-network-patroni1");
+    assertThat(services.at("/ordeal-network-patroni1/networks/default/aliases").valueStream())
+        .extracting(JsonNode::asString)
+        .containsExactly("pod", "shop-pod-1");
   }
 }

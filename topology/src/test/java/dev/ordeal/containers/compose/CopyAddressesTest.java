@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,7 +31,7 @@ class CopyAddressesTest {
     assertThat(addresses.listen(REPLICATION).address()).isEqualTo(addresses.toxiproxy());
     Endpoint server = addresses.of(new NodeName("patroni2"), 5432);
     assertThat(addresses.memberAt(server.address())).contains("patroni2");
-    assertThat(addresses.redirects("patroni1"))
+    assertThat(new CopyRules(addresses).redirects("patroni1"))
         .contains(
             "ip daddr %s tcp dport 5432 dnat to %s\n"
                 .formatted(server.address(), addresses.listen(REPLICATION)))
@@ -43,7 +44,7 @@ class CopyAddressesTest {
   void a_server_sees_its_peers_behind_the_links() {
     CopyAddresses addresses = addresses(plan, "{}", Map.of("default", "198.18.64.0/22"));
     Endpoint arrival = addresses.upstream(REPLICATION);
-    assertThat(addresses.arrivals("patroni2"))
+    assertThat(new CopyRules(addresses).arrivals("patroni2"))
         .contains(
             "ip daddr %s tcp dport %d dnat to %s:5432\n"
                 .formatted(arrival.address(), arrival.port(), arrival.address()))
@@ -71,7 +72,7 @@ class CopyAddressesTest {
             Map.of("default", "172.28.0.0/24"));
     assertThat(addresses.of(new NodeName("patroni2"), 5432))
         .isEqualTo(new Endpoint("172.28.0.3", 6432));
-    assertThat(addresses.redirects("patroni1"))
+    assertThat(new CopyRules(addresses).redirects("patroni1"))
         .contains("ip daddr 172.28.0.3 tcp dport 6432 dnat to");
     assertThat(addresses.links()).doesNotContain(new Link("patroni1", "patroni2", 8008));
     assertThatThrownBy(() -> addresses.of(new NodeName("patroni2"), 8008))
@@ -106,14 +107,61 @@ class CopyAddressesTest {
             Map.of("default", "198.18.64.0/22", "replication", "198.18.68.0/22"));
     int port = addresses.listen(REPLICATION).port();
     String other = addresses.ofToxiproxy().get("replication");
-    assertThat(addresses.redirects("patroni1"))
+    assertThat(new CopyRules(addresses).redirects("patroni1"))
         .contains(
             "ip daddr %s tcp dport 5432 dnat to %s:%d\n"
                 .formatted(addresses.ofService("patroni2").get("replication"), other, port));
-    assertThat(addresses.linksInEveryNetwork())
+    assertThat(new CopyRules(addresses).linksInEveryNetwork())
         .contains(
             "ip daddr %s tcp dport %d dnat to %s\n"
                 .formatted(other, port, addresses.listen(REPLICATION)));
+  }
+
+  @Test
+  void a_connection_arrives_in_the_network_in_which_it_was_dialed() {
+    CopyAddresses addresses = inTwoNetworks();
+    Endpoint arrival = addresses.upstream(REPLICATION);
+    String server = addresses.in("replication", "patroni2");
+
+    assertThat(new CopyRules(addresses).linksInEveryNetwork())
+        .contains("tcp dport @dialed2 ip dscp set 2\n");
+    assertThat(new CopyRules(addresses).arrivals("patroni2"))
+        .containsSubsequence(
+            "ip dscp 2 ip daddr %s tcp dport %d dnat to %s:5432\n"
+                .formatted(arrival.address(), arrival.port(), server),
+            "tcp dport %d dnat to %s:5432\n".formatted(arrival.port(), arrival.address()),
+            "ip daddr %s meta l4proto tcp ct original proto-dst %d snat to %s\n"
+                .formatted(server, arrival.port(), addresses.in("replication", "patroni1")));
+  }
+
+  @Test
+  void this_machine_is_led_to_the_address_at_which_a_server_listens() {
+    CopyAddresses addresses = inTwoNetworks();
+    String home = addresses.of(new NodeName("patroni2"));
+    String other = addresses.in("replication", "patroni2");
+    String sockets = "LISTEN 0 5 %s:5432 0.0.0.0:*\nLISTEN 0 5 [::]:8008 [::]:*\n";
+    Map<String, String> loaded = new ConcurrentHashMap<>();
+
+    new ListenerWatch(addresses, _ -> sockets.formatted(other), loaded::put).check();
+
+    assertThat(home).as("in the proxy's network").isEqualTo(addresses.in("default", "patroni2"));
+    assertThat(loaded).containsOnlyKeys("patroni2");
+    assertThat(loaded.get("patroni2"))
+        .contains(
+            "ip saddr 198.18.64.1 ip daddr %s tcp dport 5432 dnat to %s:5432\n"
+                .formatted(home, other),
+            "tcp dport %d dnat to %s:5432\n"
+                .formatted(
+                    addresses.listen(new Link(Link.CLIENTS, "patroni2", 5432)).port(), other))
+        .doesNotContain("8008");
+  }
+
+  private CopyAddresses inTwoNetworks() {
+    String both = "{\"networks\":{\"default\":null,\"replication\":null}}";
+    return addresses(
+        plan,
+        Map.of("patroni1", both, "patroni2", both),
+        Map.of("default", "198.18.64.0/22", "replication", "198.18.68.0/22"));
   }
 
   private EnvironmentPlan with(ComposePlan compose) {

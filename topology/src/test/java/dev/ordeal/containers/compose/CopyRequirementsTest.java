@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -52,7 +53,10 @@ class CopyRequirementsTest {
       String model, List<String> images, Optional<String> refusal, Map<String, List<String>> taken)
       throws IOException {
     var problems = new Problems();
-    requirements(model, problems).check(engine(images, refusal, taken, List.of()));
+    var requirements = requirements(model, problems);
+    var engine = engine(images, refusal, taken, List.of());
+    assertThat(requirements.checkImages(engine, Set.of("db1", "db2", "proxy"))).isEmpty();
+    requirements.checkSubnets(engine);
     return problems.inOrder().stream().map(Problem::toString).toList();
   }
 
@@ -67,28 +71,7 @@ class CopyRequirementsTest {
       Optional<String> refusal,
       Map<String, List<String>> taken,
       List<String> declaredVolumes) {
-    return new CopyRequirements.Resources() {
-      @Override
-      public boolean hasImage(String image) {
-        return images.contains(image);
-      }
-
-      @Override
-      public Optional<String> pull(String service) {
-        pulled.add(service);
-        return refusal;
-      }
-
-      @Override
-      public List<String> declaredVolumes(String image) {
-        return declaredVolumes;
-      }
-
-      @Override
-      public Map<String, List<String>> networks() {
-        return taken;
-      }
-    };
+    return new InventedResources(images::contains, _ -> declaredVolumes, refusal, taken, pulled);
   }
 
   private List<String> problemsOfFilling(String model, List<String> declaredVolumes)
@@ -135,6 +118,31 @@ class CopyRequirementsTest {
         .containsExactly(
             "compose.yml:3:5: could not pull the missing image `team/patroni:4` of service `db1`:"
                 + " manifest unknown; correct the name, load the image, or add `build`");
+  }
+
+  @Test
+  void a_missing_image_is_no_problem_for_services_that_no_member_needs() throws IOException {
+    var problems = new Problems();
+    var engine = engine(List.of(), Optional.of("denied"), Map.of(), List.of());
+
+    assertThat(requirements(MODEL, problems).checkImages(engine, Set.of()))
+        .containsOnlyKeys("db1", "db2")
+        .containsValue("its image `team/patroni:4` is missing and could not be pulled: denied");
+    assertThat(problems.inOrder()).isEmpty();
+    assertThat(pulled).hasSize(1);
+  }
+
+  @Test
+  void a_member_may_share_the_network_of_a_service_that_is_no_member() throws IOException {
+    String shared = MODEL.replace("\"db2\": {", "\"db2\": {\"network_mode\": \"service:proxy\", ");
+    var original = JsonMapper.shared().readTree(shared);
+    var problems = new Problems();
+
+    requirements(shared, problems).checkMembers(List.of("db1", "db2"), original);
+    assertThat(problems.inOrder()).isEmpty();
+
+    requirements(shared, problems).checkMembers(List.of("db2", "proxy"), original);
+    assertThat(problems.inOrder()).singleElement().asString().contains("`db2` needs an address");
   }
 
   @Test

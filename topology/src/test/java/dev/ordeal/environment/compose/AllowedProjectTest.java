@@ -71,12 +71,12 @@ class AllowedProjectTest {
           'logging': {'driver': 'syslog'}                | /logging             | logging
           'labels': {'autoheal': 'true'}                 | /labels              | labels
           'pull_policy': 'always'                        | /pull_policy         | pull_policy: always
-          'volumes_from': ['container:db']               | /volumes_from        | volumes_from
+          'volumes_from': ['container:db']               | /volumes_from/0      | volumes_from: container:db
           'post_start': [{'privileged': true}]           | /post_start/0/privileged | post_start.privileged
           'build': {'tags': ['db:1']}                    | /build/tags          | build.tags
           'build': {'cache_to': ['type=local']}          | /build/cache_to      | build.cache_to
           'build': {'network': 'office'}                 | /build/network       | build.network: office
-          'deploy': {'replicas': 3}                      | /deploy/replicas     | deploy.replicas: 3
+          'deploy': {'replicas': 300}                    | /deploy/replicas     | deploy.replicas: 300
           'deploy': {'resources': {'reservations': {'devices': [{'count': 1}]}}} | /deploy/resources/reservations/devices | deploy.resources.reservations.devices
           'networks': {'lan': {'mac_address': '2:0:0:0:0:1'}} | /networks/lan/mac_address | networks.lan.mac_address
           'volumes': [{'type': 'npipe', 'target': '/p'}] | /volumes/0           | volumes: /p
@@ -172,13 +172,69 @@ class AllowedProjectTest {
                    'secrets': {'a': {'file': 'FOLDER/file'}, 'b': {'file': 'FOLDER/socket'}, 'c': {'file': 'FOLDER/gone'}}}
                   """));
 
-      assertThat(project.model().at("/services/db/secrets")).isEqualTo(json("[{'source': 'a'}]"));
+      assertThat(project.model().at("/services/db/secrets")).isEmpty();
       assertThat(project.model().at("/services/db/volumes").findValuesAsString("target"))
-          .containsExactly("/run/secrets/c");
+          .containsExactly("/run/secrets/a", "/run/secrets/c");
       assertThat(report(project))
           .satisfiesExactly(
               line -> assertThat(line).contains("/socket`", "it is a socket"),
               line -> assertThat(line).contains("/gone`", "it does not exist"));
     }
+  }
+
+  @Test
+  void each_container_of_a_scaled_service_is_a_service() {
+    JsonNode services =
+        new AllowedProject(
+                json(
+                    """
+                    {'name': 'shop', 'services': {
+                      'db': {'image': 'db:1', 'deploy': {'replicas': 2}, 'networks': {'lan': null}},
+                      'base': {'image': 'db:1', 'build': {'context': '/a'}, 'scale': 0},
+                      'proxy': {'depends_on': {'base': {}, 'db': {'condition': 'service_healthy'}}}}}
+                    """))
+            .model()
+            .path("services");
+
+    assertThat(services.propertyNames()).containsExactlyInAnyOrder("db", "db-2", "proxy");
+    assertThat(services.findValues("replicas")).isEmpty();
+    assertThat(services.at("/db-2/networks/lan/aliases")).isEqualTo(json("['db']"));
+    assertThat(services.at("/db-2/build/context").asString()).isEqualTo("/a");
+    assertThat(services.at("/proxy/depends_on").propertyNames()).containsExactly("db", "db-2");
+  }
+
+  private AllowedProject withMonitoring(String... members) {
+    var project =
+        new AllowedProject(
+            json(
+                """
+                {'services': {
+                  'db': {'pid': 'host', 'depends_on': {'setup': {}}},
+                  'setup': {'use_api_socket': true},
+                  'logs': {'volumes': [{'type': 'bind', 'source': 'FOLDER/docker.sock'}]},
+                  'metrics': {'network_mode': 'host', 'privileged': true},
+                  'sidecar': {'network_mode': 'service:metrics'},
+                  'graphs': {'depends_on': {'metrics': {}}}}}
+                """));
+    project.omitServicesOfMachine(List.of(members));
+    return project;
+  }
+
+  @Test
+  void services_that_serve_this_machine_are_omitted_unless_a_member_needs_them() {
+    AllowedProject project = withMonitoring("db");
+
+    assertThat(project.model().path("services").propertyNames())
+        .containsExactly("db", "setup", "graphs");
+    assertThat(project.model().at("/services/graphs/depends_on")).isEmpty();
+    assertThat(report(project))
+        .contains(
+            "compose.yml:1:1: service metrics is not copied: it uses the network of this machine")
+        .noneMatch(line -> line.contains("privileged"));
+  }
+
+  @Test
+  void what_could_be_a_member_stays_while_the_members_are_unknown() {
+    assertThat(withMonitoring().omitted()).containsOnlyKeys("metrics", "sidecar");
   }
 }

@@ -39,6 +39,7 @@ class ComposeFilesTest {
             "etc/haproxy.cfg",
             "shop/.env",
             "shop/common.yml",
+            "shop/conf/pgbouncer.ini",
             "shop/docker-compose.yml",
             "shop/more.env",
             "shop/node.env",
@@ -47,6 +48,7 @@ class ComposeFilesTest {
       write(file);
     }
     write("shop/data/PG_VERSION");
+    write("shop/conf/pgbouncer.log");
     write("shop/names.txt");
     write("shop/password");
     Path file = Files.writeString(top.resolve("shop/docker-compose.yml"), COMPOSE);
@@ -56,6 +58,7 @@ class ComposeFilesTest {
           {"type": "bind", "source": "TOP/shop/patroni.yml"},
           {"type": "bind", "source": "TOP/etc", "read_only": true},
           {"type": "bind", "source": "TOP/shop/data"},
+          {"type": "bind", "source": "TOP/shop/conf"},
           {"type": "bind", "source": "/etc/hostname", "read_only": true},
           {"type": "volume", "source": "data"}]}}}
         """

@@ -1,0 +1,141 @@
+package dev.ordeal.environment.compose;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a copy gets of a file or folder that a project mounts: files, folders and symbolic links,
+ * but no socket, pipe or device.
+ */
+public final class MountContent {
+  /** Each trial restores a writable folder, and configuration is small. */
+  static final int WRITABLE_MEGABYTES = 32;
+
+  private static final long MEGABYTE = 1L << 20;
+
+  /** What an entry takes even if it is empty; this bounds the number of entries. */
+  private static final long ENTRY_BYTES = 4096;
+
+  private final Path root;
+  private final boolean writable;
+  private final List<Path> entries = new ArrayList<>();
+  private final List<Path> unreadable = new ArrayList<>();
+  private final List<Path> data = new ArrayList<>();
+  private long bytesLeft;
+
+  private MountContent(Path source, boolean writable, long bytes) {
+    this.root = real(source);
+    this.writable = writable;
+    this.bytesLeft = bytes;
+    add(root);
+    if (isTooLarge()) {
+      entries.subList(1, entries.size()).clear();
+      unreadable.clear();
+    }
+  }
+
+  /**
+   * A single file of any size, or a folder that the project only reads.
+   *
+   * @param megabytes a larger folder is empty
+   */
+  public static MountContent whole(Path source, int megabytes) {
+    return new MountContent(
+        source, false, Files.isDirectory(source) ? megabytes * MEGABYTE : Long.MAX_VALUE);
+  }
+
+  /** A folder that the project may write, without the data of databases and stores in it. */
+  public static MountContent withoutData(Path folder) {
+    return new MountContent(folder, true, WRITABLE_MEGABYTES * MEGABYTE);
+  }
+
+  private static Path real(Path source) {
+    try {
+      return source.toRealPath();
+    } catch (IOException gone) {
+      return source;
+    }
+  }
+
+  private void add(Path path) {
+    try {
+      var attributes =
+          Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      if (attributes.isDirectory()) {
+        addFolder(path);
+      } else if (!attributes.isOther()) {
+        (attributes.isSymbolicLink() || Files.isReadable(path) ? entries : unreadable).add(path);
+        bytesLeft -= Math.max(ENTRY_BYTES, attributes.size());
+      }
+    } catch (NoSuchFileException e) {
+      // The user's own project may be running, and has deleted it.
+    } catch (IOException e) {
+      unreadable.add(path);
+    }
+  }
+
+  private void addFolder(Path folder) {
+    entries.add(folder);
+    bytesLeft -= ENTRY_BYTES;
+    List<Path> children;
+    try (Stream<Path> listed = Files.list(folder)) {
+      children = listed.sorted().toList();
+    } catch (IOException | UncheckedIOException e) {
+      // A data directory belongs to the server's user, and is closed to all others.
+      (writable ? data : unreadable).add(folder);
+      return;
+    }
+    if (writable && DataFolders.holdsData(folder, children)) {
+      data.add(folder);
+      return;
+    }
+    for (Path child : children) {
+      if (!isTooLarge()) {
+        add(child);
+      }
+    }
+  }
+
+  /** The source without symbolic links; all other paths are at or below it. */
+  public Path root() {
+    return root;
+  }
+
+  /** What this user can read, each folder before its content. */
+  public List<Path> entries() {
+    return List.copyOf(entries);
+  }
+
+  /** What only the engine can read, such as a key that belongs to the server's user. */
+  public List<Path> unreadable() {
+    return List.copyOf(unreadable);
+  }
+
+  /** The folders that are empty in the copy because they hold data, or may do so. */
+  List<Path> data() {
+    return List.copyOf(data);
+  }
+
+  /** Whether it is one that is {@link #withoutData}. */
+  public boolean isWritable() {
+    return writable;
+  }
+
+  /** Whether the copy gets an empty folder because of its size. */
+  public boolean isTooLarge() {
+    return bytesLeft < 0;
+  }
+
+  /** Whether the copy gets nothing but an empty folder. */
+  public boolean isEmpty() {
+    return entries.size() <= 1 && unreadable.isEmpty();
+  }
+}

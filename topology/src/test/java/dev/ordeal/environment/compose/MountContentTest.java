@@ -1,0 +1,81 @@
+package dev.ordeal.environment.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A copy gets the configuration in a writable folder, and never the data. */
+class MountContentTest {
+  @TempDir private Path folder;
+
+  private Path write(String file) throws IOException {
+    Files.createDirectories(folder.resolve(file).getParent());
+    return Files.writeString(folder.resolve(file), "text");
+  }
+
+  private static List<String> names(MountContent content) {
+    return content.entries().stream()
+        .map(each -> content.root().relativize(each).toString())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "PG_VERSION",
+        "000000010000000000000003.gz",
+        "00000002.history",
+        "member/snap/db",
+        "version-2/log.1",
+        "node-id",
+        "db1:2222.journal",
+        "archive.info",
+        "pg_autoctl.state"
+      })
+  void a_folder_with_data_is_empty(String mark) throws IOException {
+    write("patroni.yml");
+    write("data/other");
+    write("data/" + mark);
+
+    assertThat(names(MountContent.withoutData(folder))).containsExactly("", "data", "patroni.yml");
+    assertThat(MountContent.withoutData(folder.resolve("data")).isEmpty()).isTrue();
+    assertThat(names(MountContent.whole(folder, 1))).as("only read").contains("data/" + mark);
+  }
+
+  @Test
+  void links_are_not_followed_and_sockets_are_left_out() throws IOException {
+    write("conf/file");
+    Path conf = folder.resolve("conf");
+    Files.createSymbolicLink(conf.resolve("up"), folder);
+    Path link = Files.createSymbolicLink(folder.resolve("link"), conf);
+    try (var listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      listening.bind(UnixDomainSocketAddress.of(conf.resolve("socket")));
+
+      assertThat(names(MountContent.whole(link, 1))).containsExactly("", "file", "up");
+    }
+  }
+
+  @Test
+  void a_large_folder_is_empty_and_a_large_file_is_not() throws IOException {
+    Path large = write("large");
+    try (var sparse = new RandomAccessFile(large.toFile(), "rw")) {
+      sparse.setLength(100L << 20);
+    }
+
+    assertThat(MountContent.withoutData(folder).isTooLarge()).isTrue();
+    assertThat(names(MountContent.whole(folder, 99))).containsExactly("");
+    assertThat(names(MountContent.whole(folder, 101))).containsExactly("", "large");
+    assertThat(MountContent.whole(large, 1).isTooLarge()).isFalse();
+  }
+}
