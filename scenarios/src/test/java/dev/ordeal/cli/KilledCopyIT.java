@@ -1,5 +1,6 @@
 package dev.ordeal.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -88,11 +89,7 @@ class KilledCopyIT {
         .withDriverOpts(Map.of("type", "none", "o", "bind", "device", volume.toString()))
         .exec();
     var range = new Ipam.Config().withSubnet("198.18.181.0/24");
-    engine
-        .createNetworkCmd()
-        .withName(USERS)
-        .withIpam(new Ipam().withConfig(range))
-        .exec();
+    engine.createNetworkCmd().withName(USERS).withIpam(new Ipam().withConfig(range)).exec();
   }
 
   @AfterEach
@@ -129,7 +126,7 @@ class KilledCopyIT {
         .withLabelFilter(Map.of("com.docker.compose.project.working_dir", folder.toString()))
         .exec()
         .stream()
-        .filter(each -> each.getLabels().get("com.docker.compose.service").matches("db\\d"))
+        .filter(each -> each.getNames()[0].matches(".*-db\\d"))
         .filter(each ->
             ContainerEngine.connect()
                 .exec(each.getId(), "root", LIMIT, "grep", "changed", "/new/file")
@@ -152,7 +149,8 @@ class KilledCopyIT {
               .until(this::writers, writers -> writers.size() == 2)
               .getFirst();
       images.add(writer.getImage());
-      remains = new LeftoverResources(writer.getLabels().get(ContainerEngine.LABEL));
+      remains =
+          new LeftoverResources(requireNonNull(writer.getLabels().get(ContainerEngine.LABEL)));
       assertThat(whatTheUserHas()).isEqualTo(before);
       ordeal.kill();
     }

@@ -82,6 +82,27 @@ class NeededFilesTest {
   }
 
   @Test
+  void a_compose_project_comes_with_its_folders_and_without_its_data() throws Exception {
+    Files.writeString(
+        project.resolve("other/compose.yaml"),
+        "volumes: [ ../tests/environments:/a, ../tests/one.yaml:/b, ../:/c ] # ../unrelated\n");
+    for (String data : List.of("db/PG_VERSION", "db/base/1/PG_VERSION", "etcd/member/snap/db")) {
+      Files.createDirectories(project.resolve("other/" + data).getParent());
+      Files.writeString(project.resolve("other/" + data), data);
+    }
+
+    assertThat(packed("adopt", "other/compose.yaml"))
+        .containsExactly(
+            "other/compose.yaml",
+            "other/db/PG_VERSION",
+            "tests/environments/mine.yaml",
+            "tests/one.yaml");
+    assertThat(Files.readAllLines(folder.resolve("files.tar.directories")))
+        .anyMatch(path -> path.endsWith("/other/etcd/member/snap"))
+        .noneMatch(path -> path.contains("/db/base"));
+  }
+
+  @Test
   void old_runs_stay_unless_the_call_reads_them() throws Exception {
     assertThat(packed("run", "server-crashes", "--runs", "runs")).isEmpty();
     assertThat(packed("judge", "runs/old")).containsExactly("runs/old/events.jsonl");
