@@ -103,6 +103,11 @@ class NeededFilesTest {
   }
 
   @Test
+  void adopt_without_a_file_gets_the_current_folder() throws Exception {
+    assertThat(packed("adopt", "--start", "--output", "tests/one.yaml")).contains("unrelated/data");
+  }
+
+  @Test
   void old_runs_stay_unless_the_call_reads_them() throws Exception {
     assertThat(packed("run", "server-crashes", "--runs", "runs")).isEmpty();
     assertThat(packed("judge", "runs/old")).containsExactly("runs/old/events.jsonl");

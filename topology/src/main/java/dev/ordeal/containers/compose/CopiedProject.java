@@ -159,7 +159,12 @@ final class CopiedProject {
 
   /** The names of the containers that own the network namespaces of the user's services. */
   List<String> networkOwners() {
-    return connected().stream().map(each -> settings.id() + "-" + networkSuffix(each)).toList();
+    return connected().stream().map(this::networkOwner).toList();
+  }
+
+  /** The name of the container that owns the network namespace of a service. */
+  String networkOwner(String service) {
+    return settings.id() + "-" + networkSuffix(dependencies.networkOf(service));
   }
 
   /** The service that shares the process namespace of a node. */
@@ -184,7 +189,7 @@ final class CopiedProject {
     for (var each : original.path("services").properties()) {
       services.set(each.getKey(), service(each.getKey(), (ObjectNode) each.getValue()));
     }
-    connected().forEach(service -> services.set(network(service), networkOwner(service)));
+    connected().forEach(service -> services.set(network(service), networkHelper(service)));
     if (volumes.inputs().needsHelper()) {
       services.set(INPUTS, inputsHelper());
     }
@@ -292,7 +297,7 @@ final class CopiedProject {
     return helper;
   }
 
-  private ObjectNode networkOwner(String service) {
+  private ObjectNode networkHelper(String service) {
     JsonNode definition = original.path("services").path(service);
     ObjectNode owner = helper(networkSuffix(service), "network");
     sleepForever(owner);

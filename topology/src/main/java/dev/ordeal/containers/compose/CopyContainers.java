@@ -31,6 +31,7 @@ import tools.jackson.databind.JsonNode;
 final class CopyContainers implements ContainerSet {
   private static final Duration CALL_LIMIT = Duration.ofSeconds(30);
   private static final Duration CREATE_LIMIT = Duration.ofMinutes(5);
+  private static final int LOG_LINES = 20;
   private static final NodeName TOXIPROXY = new NodeName("toxiproxy");
 
   /** How long a service that no member needs may keep others waiting. */
@@ -158,6 +159,16 @@ final class CopyContainers implements ContainerSet {
 
   private MemberContainer networkOwner(String member) {
     return container(new NodeName(member + "-network"));
+  }
+
+  /** The helper that owns the network namespace of any service. */
+  MemberContainer networkOwnerOf(String service) {
+    return MemberContainer.existing(engine, anyNetwork(), TOXIPROXY, project.networkOwner(service));
+  }
+
+  /** The end of a container's log, without passwords. */
+  List<String> lastLines(String container) {
+    return watch.lastLines(container, LOG_LINES);
   }
 
   private MemberContainer container(NodeName name) {

@@ -109,7 +109,7 @@ final class StartWatch {
   }
 
   private String describe(Ended service) {
-    List<String> lines = lastLines(service.container());
+    List<String> lines = lastLines(service.container(), LINES);
     return service.description()
         + (lines.isEmpty()
             ? "; its log is empty"
@@ -117,7 +117,8 @@ final class StartWatch {
                 + lines.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
   }
 
-  private List<String> lastLines(String container) {
+  /** The end of a container's log, without passwords. */
+  List<String> lastLines(String container, int lines) {
     var text = new ByteArrayOutputStream();
     try (var log =
         engine
@@ -125,7 +126,7 @@ final class StartWatch {
             .logContainerCmd(container)
             .withStdOut(true)
             .withStdErr(true)
-            .withTail(LINES)
+            .withTail(lines)
             .exec(
                 new ResultCallback.Adapter<Frame>() {
                   @Override
