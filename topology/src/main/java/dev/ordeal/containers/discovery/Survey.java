@@ -1,17 +1,47 @@
 package dev.ordeal.containers.discovery;
 
+import dev.ordeal.containers.compose.SurveyCopy;
+import dev.ordeal.containers.discovery.Assessment.Complete;
+import dev.ordeal.containers.discovery.Assessment.Pending;
+import dev.ordeal.containers.discovery.Assessment.Refused;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.observed.ObservedProject;
 import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.world.DurationText;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Starts an isolated copy of a Compose project, waits until its cluster is healthy, and observes
  * it. Closing removes the copy; a signal handler may do that while {@link #observe} runs.
  */
 public final class Survey implements AutoCloseable {
+  /** As for the start of a copy in a run. */
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  /** A look takes CPU time from the starting services. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private static final Duration PAUSE_WHEN_HEALTHY = Duration.ofMillis(300);
+
+  /** A look fails if a container ends meanwhile; the next one shows that it has. */
+  private static final int MOST_FAILED_LOOKS = 5;
+
+  private final World world;
+  private final SurveyCopy copy;
+  private final SurveyLogins logins;
+  private final CopyObserver observer;
+  private final RouteSampler sampler;
+  private final Assessment assessment = new Assessment();
+  private int failedLooks;
+
   /**
    * @param logins those that the user has given; they are tried before any that are found
    * @param diskMegabytes the size of each volume of the copy
@@ -19,16 +49,84 @@ public final class Survey implements AutoCloseable {
   public record Request(
       ComposeProject project, Optional<ComposePlan.Logins> logins, int diskMegabytes) {}
 
-  public Survey(Request request, World world) {}
+  /** Starts nothing yet. */
+  public Survey(Request request, World world) {
+    ComposePlan.Logins given = request.logins().orElse(ComposePlan.Logins.NONE);
+    this.world = world;
+    copy = new SurveyCopy(request.project(), given, request.diskMegabytes());
+    logins = new SurveyLogins(given, copy::hide);
+    observer = new CopyObserver(copy, logins);
+    sampler = new RouteSampler(observer, logins);
+  }
 
   /**
-   * @throws dev.ordeal.environment.UnsupportedProject when the project cannot be judged
+   * @throws UnsupportedProject when the project cannot be judged
    * @throws EnvironmentFailed when Ordeal itself could not run
    */
   public ObservedProject observe() {
-    throw new EnvironmentFailed("the survey is not available yet");
+    copy.start(LIMIT);
+    Moment start = world.monotonic();
+    try (var waiting = Waiting.begin("the cluster of the copy")) {
+      while (true) {
+        switch (assess(start)) {
+          case Complete complete -> {
+            return complete.project(world.monotonic().since(start));
+          }
+          case Refused(Obstacle obstacle) ->
+              throw refusal(obstacle.reason(), obstacle.service(), obstacle.advice());
+          case Pending(List<Obstacle> obstacles) -> {
+            String missing =
+                obstacles.stream().map(Obstacle::reason).collect(Collectors.joining("; "));
+            waiting.detail(copy.masked(missing));
+            if (!obstacles.isEmpty() && world.monotonic().isAfter(start.plus(LIMIT))) {
+              throw refusal(
+                  "the cluster is not healthy after %s: %s"
+                      .formatted(DurationText.of(LIMIT), missing),
+                  obstacles.stream().flatMap(each -> each.service().stream()).findFirst(),
+                  Startup.CHECK_PROJECT);
+            }
+          }
+        }
+        world.sleep(assessment.isHealthy() ? PAUSE_WHEN_HEALTHY : PAUSE);
+      }
+    }
+  }
+
+  private Assessment.Outcome assess(Moment start) {
+    boolean allStarted = copy.hasStarted();
+    Duration now = world.monotonic().since(start);
+    try {
+      List<SeenService> services = observer.look(assessment.isHealthy());
+      Assessment.Outcome outcome = assessment.assess(services, allStarted, now, sampler::sample);
+      failedLooks = 0;
+      return outcome;
+    } catch (EnvironmentFailed e) {
+      if (++failedLooks > MOST_FAILED_LOOKS || world.monotonic().isAfter(start.plus(LIMIT))) {
+        throw e;
+      }
+      return new Pending(List.of(Obstacle.step(String.valueOf(e.getMessage()))));
+    }
+  }
+
+  private UnsupportedProject refusal(String reason, Optional<String> service, String hint) {
+    Optional<String> line = service.filter(_ -> knowsPasswords()).flatMap(copy::lastError);
+    return copy.refusal(
+        service, reason + line.map(text -> "; its log says: " + text).orElse(""), hint);
+  }
+
+  /** Reads the passwords of the running services, so that a line of a log can be masked. */
+  private boolean knowsPasswords() {
+    try {
+      logins.lookAt(copy.inspect(_ -> true).values());
+      logins.found();
+      return true;
+    } catch (EnvironmentFailed e) {
+      return false;
+    }
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    copy.close();
+  }
 }
