@@ -75,6 +75,9 @@ final class Refusals {
       return Optional.of(
           "give a valid user and password in compose.logins of the environment file");
     }
+    if (state.equals("22023") && message.contains("TimeZone")) {
+      return Optional.of("the server does not know this machine's time zone; run with TZ=GMT");
+    }
     if (state.equals("42501")) {
       return Optional.of(
           "add compose.logins.superuser to the environment file, or grant the clients' user CONNECT"

@@ -199,6 +199,7 @@ class ObservedStartTest {
           login  | 28P01 | password authentication failed for user "app" | valid user and password
           login  | 28000 | no pg_hba.conf entry for host "198.18.0.1"    | allow that address
           login  | 3D000 | database "shop" does not exist                | name an existing database
+          login  | 22023 | invalid value for parameter "TimeZone"        | run with TZ=GMT
           tables | 42501 | permission denied for database shop           | CREATE on the database
           route  | 08P01 | SASL authentication failed                    | valid user and password
           route  | 08P01 | no such database: shop                        | name an existing database

@@ -79,13 +79,17 @@ final class LeaderFinder {
 
   Result find(Duration limit) {
     improveSource(limit);
+    return find(reported, limit);
+  }
+
+  private Result find(ReportedLeader history, Duration limit) {
     return switch (source) {
       case STORE ->
           key(limit)
               .map(key -> Result.of(key.value().map(names::nodeOrName)))
               .orElse(Result.unknown(List.of()));
-      case AGENTS -> reported.next(Reports.ofAgents(probes, withAgents, limit));
-      case SERVERS -> reported.next(Reports.ofServers(probes, nodes, limit));
+      case AGENTS -> history.next(Reports.ofAgents(probes, withAgents, limit));
+      case SERVERS -> history.next(Reports.ofServers(probes, nodes, limit));
     };
   }
 
@@ -108,9 +112,11 @@ final class LeaderFinder {
     group.spawn(
         "poll",
         () -> {
+          // Polls of other callers overlap with these, and may end out of order.
+          var history = new ReportedLeader();
           var leader = new PolledLeader();
           while (true) {
-            Result result = find(POLL_LIMIT);
+            Result result = find(history, POLL_LIMIT);
             if (result.known()) {
               leader.seen(result.leader()).forEach(changes::put);
             }
