@@ -2,26 +2,22 @@ package dev.ordeal.containers;
 
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.Waiting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
- * A script of the installation that builds what is missing. When it takes long, a message on
- * standard error names the file with its output.
+ * A script of the installation that builds what is missing. When it takes long, the report on the
+ * wait names the file with its output.
  *
  * @param path absolute, or relative to the installation folder
  */
 record InstallationScript(String path) {
-  /** A script that finds everything in place ends sooner, and needs no message. */
-  private static final Duration QUIET_TIME = Duration.ofSeconds(4);
-
   private static final int LAST_LINES = 20;
 
   /** Whether the installation has the script. */
@@ -42,18 +38,11 @@ record InstallationScript(String path) {
   void run(String what) {
     try {
       Path output = Files.createTempFile("ordeal-", ".log");
-      long begin = System.nanoTime();
       Process process = start(output, List.of(), Map.of());
       process.getOutputStream().close();
-      if (!process.waitFor(QUIET_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
-        report("building " + what + ", which may take some minutes; see the progress in " + output);
+      try (var waiting = Waiting.begin(what + " to be built")) {
+        waiting.detail("this may take some minutes; see the progress in " + output);
         process.waitFor();
-        report(
-            "%s %s after %d s"
-                .formatted(
-                    process.exitValue() == 0 ? "built" : "could not build",
-                    what,
-                    Duration.ofNanos(System.nanoTime() - begin).toSeconds()));
       }
       String lastLines = lastLines(output);
       Files.delete(output);

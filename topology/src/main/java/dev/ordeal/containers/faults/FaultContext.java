@@ -9,6 +9,7 @@ import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.World;
 import java.util.Optional;
@@ -50,6 +51,9 @@ public record FaultContext(
 
   /** The agents' keys in the store. */
   AgentKeys agentKeys() throws FaultUnavailable {
+    if (keys.isPresent() && probes.leaderSource() != LeaderSource.STORE) {
+      throw new FaultUnavailable("the agents' keys cannot be read in this store");
+    }
     return keys.orElseThrow(() ->
         new FaultUnavailable(
             "the agents' key prefix is unknown; set `compose.keys` in the environment file"));
