@@ -5,6 +5,7 @@ import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event.AgentSample;
 import dev.ordeal.evidence.Event.ClientOperation;
 import dev.ordeal.evidence.LeaderSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 interface LeaderOfWrites {
   long USUAL_WATCH_DELAY_NS = 100_000_000;
   long LONGEST_WATCH_DELAY_NS = 1_000_000_000;
+  long LONGEST_BUSY_NS = 5_000_000_000L;
   int LEADER_STATUS = 200;
 
   enum Answer {
@@ -45,7 +47,8 @@ interface LeaderOfWrites {
 
   /**
    * Yes if its agent said so in the last answer before the write or the first after it; no if it
-   * denied it in both, or if another agent claimed it in both.
+   * denied it in both, or if another agent claimed it in both. An uncontested claim counts for up
+   * to 5 s, since a busy agent misses samples.
    */
   private static LeaderOfWrites byAgents(Run run) {
     Map<String, TreeMap<Long, Boolean>> claims = new TreeMap<>();
@@ -59,29 +62,42 @@ interface LeaderOfWrites {
                         .computeIfAbsent(sample.node(), _ -> new TreeMap<>())
                         .put(sample.atNs(), status == LEADER_STATUS)));
     return (node, write) -> {
-      Around own = Around.of(claims.getOrDefault(node, new TreeMap<>()), write);
-      if (own.before().orElse(false) || own.after().orElse(false)) {
+      TreeMap<Long, Boolean> own = claims.getOrDefault(node, new TreeMap<>());
+      Around near = Around.of(own, write, Findings.MAX_SILENCE_NS);
+      if (near.hasClaim()) {
         return Answer.YES;
       }
-      boolean isDenied =
-          own.areBoth(false)
-              || claims.values().stream().anyMatch(each -> Around.of(each, write).areBoth(true));
-      return isDenied ? Answer.NO : Answer.UNKNOWN;
+      List<Around> all =
+          claims.values().stream()
+              .map(each -> Around.of(each, write, Findings.MAX_SILENCE_NS))
+              .toList();
+      if (near.areBoth(false) || all.stream().anyMatch(each -> each.areBoth(true))) {
+        return Answer.NO;
+      }
+      return all.stream().noneMatch(Around::hasClaim)
+              && Around.of(own, write, LONGEST_BUSY_NS).hasClaim()
+          ? Answer.YES
+          : Answer.UNKNOWN;
     };
   }
 
   /** The claims of an agent next to a write; empty if there was none for too long. */
   record Around(Optional<Boolean> before, Optional<Boolean> after) {
-    static Around of(TreeMap<Long, Boolean> claims, ClientOperation write) {
+    static Around of(TreeMap<Long, Boolean> claims, ClientOperation write, long withinNs) {
       return new Around(
-          near(Optional.ofNullable(claims.floorEntry(write.atNs())), write.sentNs()),
-          near(Optional.ofNullable(claims.higherEntry(write.atNs())), write.atNs()));
+          near(Optional.ofNullable(claims.floorEntry(write.atNs())), write.sentNs(), withinNs),
+          near(Optional.ofNullable(claims.higherEntry(write.atNs())), write.atNs(), withinNs));
     }
 
-    private static Optional<Boolean> near(Optional<Map.Entry<Long, Boolean>> claim, long ns) {
+    private static Optional<Boolean> near(
+        Optional<Map.Entry<Long, Boolean>> claim, long ns, long withinNs) {
       return claim
-          .filter(each -> Math.abs(each.getKey() - ns) <= Findings.MAX_SILENCE_NS)
+          .filter(each -> Math.abs(each.getKey() - ns) <= withinNs)
           .map(Map.Entry::getValue);
+    }
+
+    boolean hasClaim() {
+      return before.orElse(false) || after.orElse(false);
     }
 
     boolean areBoth(boolean claim) {

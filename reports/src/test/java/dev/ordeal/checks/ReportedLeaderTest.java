@@ -108,6 +108,18 @@ class ReportedLeaderTest {
   }
 
   @Test
+  void a_busy_agent_may_miss_samples_for_a_few_seconds() {
+    var run =
+        withoutAgents(LeaderSource.AGENTS)
+            .replicaStatus("node1", 0, 7_000, LEADS)
+            .replicaStatus("node2", 16_000, 20_000, LEADS);
+
+    Runs.passes(NOT_MISROUTED, run);
+    Runs.cannotSay(
+        NOT_MISROUTED, run.replicaStatus("node2", 9_000, 9_100, LEADS), "did not report");
+  }
+
+  @Test
   void a_session_may_have_outlived_the_key_for_longer_than_the_polls_show() {
     var run =
         failover(LeaderSource.AGENTS).session(100, "long1", "node1").sessionClosed(14_000, "long1");

@@ -9,6 +9,7 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.names.Role;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -21,8 +22,10 @@ import java.util.Optional;
  * the login, or answer without any key because the agents use another of its APIs.
  */
 final class LeaderFinder {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final Duration POLL_LIMIT = Duration.ofMillis(500);
+  /** No figure depends on the time of a report, and each request costs an agent a query. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  private static final Duration POLL_LIMIT = Duration.ofSeconds(1);
 
   private final World world;
   private final List<NodeName> nodes;
@@ -79,7 +82,17 @@ final class LeaderFinder {
 
   Result find(Duration limit) {
     improveSource(limit);
-    return find(reported, limit);
+    Result result = find(reported, limit);
+    if (result.known() || source != LeaderSource.AGENTS) {
+      return result;
+    }
+    // A busy agent answers later than its server.
+    return reported
+        .last()
+        .filter(result.silent()::contains)
+        .filter(node -> probes.server(node, limit).role().equals(Optional.of(Role.PRIMARY)))
+        .map(node -> Result.of(Optional.of(node)))
+        .orElse(result);
   }
 
   private Result find(ReportedLeader history, Duration limit) {

@@ -98,6 +98,11 @@ final class ReportedLeader {
     return Result.of(newest.map(Claim::node));
   }
 
+  /** The node that was last known to be the leader. */
+  synchronized Optional<NodeName> last() {
+    return last.map(Claim::node);
+  }
+
   /** Forgets the last leader, whose cluster was replaced. */
   synchronized void reset() {
     last = Optional.empty();
