@@ -60,14 +60,16 @@ class LeaderOfCopyTest {
     Addresses addresses =
         fake(
             Addresses.class,
-            (_, _, arguments) ->
-                new Endpoint(
-                    LOOPBACK.getHostAddress(),
-                    arguments[1].equals(ServicePorts.REST)
-                        ? Objects.requireNonNull(agents.get((NodeName) arguments[0]))
-                            .getAddress()
-                            .getPort()
-                        : refusing.getLocalPort()));
+            (_, method, arguments) ->
+                method.getName().equals("tls")
+                    ? Optional.empty()
+                    : new Endpoint(
+                        LOOPBACK.getHostAddress(),
+                        arguments[1].equals(ServicePorts.REST)
+                            ? Objects.requireNonNull(agents.get((NodeName) arguments[0]))
+                                .getAddress()
+                                .getPort()
+                            : refusing.getLocalPort()));
     StoreProbes store =
         fake(
             StoreProbes.class,
