@@ -320,7 +320,24 @@ final class CopiedProject {
       }
     }
     owner.set("networks", networks);
+    nameGateways(owner, service);
     return owner;
+  }
+
+  /**
+   * Ordeal's own connections come from the gateways. A server with {@code log_hostname}, or with
+   * host names in {@code pg_hba.conf}, would wait for a reverse lookup that gets no answer.
+   */
+  private void nameGateways(ObjectNode owner, String service) {
+    int number = 0;
+    for (String network : addresses.ofService(service).keySet()) {
+      String name = "ordeal-client-" + ++number;
+      if (owner.path("extra_hosts") instanceof ObjectNode hosts) {
+        hosts.put(name, addresses.gateway(network));
+      } else {
+        owner.withArrayProperty("extra_hosts").add(name + ":" + addresses.gateway(network));
+      }
+    }
   }
 
   private static void withoutNetworkSysctls(ObjectNode copy) {

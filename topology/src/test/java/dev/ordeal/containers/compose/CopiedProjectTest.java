@@ -88,6 +88,17 @@ class CopiedProjectTest {
   }
 
   @Test
+  void the_address_of_ordeals_own_connections_has_a_name_beside_the_users_hosts() {
+    service("patroni1").putArray("extra_hosts").add("backup=198.18.9.9");
+
+    JsonNode hosts = project().model().at("/services/ordeal-network-patroni1/extra_hosts");
+
+    assertThat(hosts).hasSize(2);
+    assertThat(hosts.path(0).asString()).isEqualTo("backup=198.18.9.9");
+    assertThat(hosts.path(1).asString()).matches("ordeal-client-1:[\\d.]+\\.1");
+  }
+
+  @Test
   void what_could_be_written_belongs_to_the_copy() throws IOException {
     Path file = Files.writeString(folder.resolve("patroni.yml"), "scope: demo\n");
     Path socket = folder.resolve("docker.sock");
