@@ -96,14 +96,22 @@ record Cluster(List<SeenService> nodes) {
           "remove `standby_cluster` from their configuration to judge them");
     }
     return services.stream()
-        .filter(each -> each.state().hasFailed() || each.state().omission().isPresent())
-        .filter(each -> servers(services).isEmpty() || ClusterPrograms.anyOfNode(each.commanded()))
-        .min(Comparator.comparing(each -> each.state().omission().isPresent()))
+        .filter(each -> !each.state().runs())
+        .filter(each ->
+            isMeantAsNode(each) || (each.state().hasFailed() && servers(services).isEmpty()))
+        .min(
+            Comparator.comparing((SeenService each) -> each.state().omission().isPresent())
+                .thenComparing(each -> !isMeantAsNode(each)))
         .map(Startup::exit)
-        .orElseGet(() -> tooFew(servers(services)));
+        .orElseGet(() -> tooFew(servers(services), omissions(services)));
   }
 
-  private static Obstacle tooFew(List<SeenService> servers) {
+  /** As the first process, Patroni exits with code 0 whatever has happened. */
+  private static boolean isMeantAsNode(SeenService service) {
+    return ClusterPrograms.anyOfNode(service.commanded());
+  }
+
+  private static Obstacle tooFew(List<SeenService> servers, String omissions) {
     String reason =
         switch (servers.size()) {
           case 0 -> "no service runs a PostgreSQL server that other services can reach";
@@ -113,10 +121,23 @@ record Cluster(List<SeenService> nodes) {
                   .formatted(names(servers));
         };
     return Obstacle.refusal(
-        reason,
+        reason + omissions,
         FOR_ANOTHER_SERVER,
         "a failover needs a primary and a streaming replica; enable their profile with --profile,"
             + " if they have one");
+  }
+
+  /** What an omitted service would have run is unknown, so it may be the reason. */
+  private static String omissions(List<SeenService> services) {
+    return services.stream()
+        .flatMap(each ->
+            each
+                .state()
+                .omission()
+                .map(why -> ", and `%s` is not copied: %s".formatted(each.name(), why))
+                .stream())
+        .findFirst()
+        .orElse("");
   }
 
   static String names(List<SeenService> services) {

@@ -162,10 +162,11 @@ final class Startup {
           if (store.targets().isEmpty() && service.connections().isEmpty()) {
             return Optional.of(
                 Obstacle.refusal(
-                    "the store of `%s` (%s: %s) is not a service of the project, and a copy cannot reach anything outside"
-                        .formatted(service.name(), store.section(), hosts),
-                    Duration.ofSeconds(3),
-                    "add the store to the project, for example with a second Compose file"));
+                        "the store of `%s` (%s: %s) is not a service of the project, and a copy cannot reach anything outside"
+                            .formatted(service.name(), store.section(), hosts),
+                        Duration.ofSeconds(3),
+                        "add the store to the project, for example with a second Compose file")
+                    .withLogOf(service));
           }
           return service.ports().stream().anyMatch(port -> port.program().equals("patroni"))
               ? Optional.empty()

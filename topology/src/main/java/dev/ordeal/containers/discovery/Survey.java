@@ -104,7 +104,7 @@ public final class Survey implements AutoCloseable {
       if (++failedLooks > MOST_FAILED_LOOKS || world.monotonic().isAfter(start.plus(LIMIT))) {
         throw e;
       }
-      return new Pending(List.of(Obstacle.step(String.valueOf(e.getMessage()))));
+      return new Pending(List.of(Obstacle.step("a container could not be inspected")));
     }
   }
 

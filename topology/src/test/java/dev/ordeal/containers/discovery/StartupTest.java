@@ -123,10 +123,11 @@ class StartupTest {
         new Project()
             .with(
                 Service.store("store"),
-                new Service("east").exited(255, PATRONI),
+                new Service("agent").exited(1, "exporter"),
+                new Service("east").exited(0, PATRONI),
                 new Service("west").exited(255, PATRONI));
 
-    assertThat(project.refusal()).isEqualTo("service `east` exited with exit code 255");
+    assertThat(project.refusal()).isEqualTo("service `east` exited with exit code 0");
   }
 
   @Test
