@@ -70,7 +70,9 @@ final class Assessment {
     healthySince = healthySince.or(() -> Optional.of(now));
     var graph = new RouteGraph(services, cluster.get(), Map.of());
     var route = new RouteChoice(services, cluster.get(), sampler.apply(graph));
-    all = all.and(settling.judge(route.doubts(), now));
+    List<Obstacle> doubts =
+        Stream.concat(route.doubts().stream(), Startup.afterHealthy(services).stream()).toList();
+    all = all.and(settling.judge(doubts, now));
     all =
         all.and(routing.judge(all.isClear() ? route.refusal().stream().toList() : List.of(), now));
     return all.isClear()

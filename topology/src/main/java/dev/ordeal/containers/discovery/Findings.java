@@ -64,15 +64,8 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
         .toList();
   }
 
-  /** Whether clients connect to the nodes: to their servers, or to a pooler in each of them. */
-  private boolean isDirect() {
-    return route.isHostList()
-        && hops().isEmpty()
-        && route.writes().stream().allMatch(port -> alias(port).isEmpty());
-  }
-
   private Route route(List<SeenService> hops) {
-    return isDirect()
+    return route.isDirect()
         ? Route.DIRECT
         : new Route(
             hops.stream().map(this::hop).toList(),
@@ -147,7 +140,7 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
     portOf(service, route.writes(), isNode)
         .ifPresent(port -> ports.put(ServicePorts.PROXY_PRIMARY, port));
     portOf(service, route.reads(), isNode)
-        .filter(_ -> !isDirect())
+        .filter(_ -> !route.isDirect())
         .ifPresent(port -> ports.put(ServicePorts.PROXY_REPLICAS, port));
     if (!isNode || !ports.isEmpty()) {
       service

@@ -37,7 +37,7 @@ final class RouteChoice {
     roles = new PortRoles(graph, cluster);
     candidates = graph.candidates();
     List<ProxyPort> following = forWrites();
-    writes = following.isEmpty() ? onePerNode() : following;
+    writes = following.isEmpty() ? poolersInNodes() : following;
     reads = following.isEmpty() ? writes : forReads();
   }
 
@@ -108,6 +108,17 @@ final class RouteChoice {
     return graph.service(port).state().definition().published().contains(port.port());
   }
 
+  /** Clients with a list of the nodes can use a pooler in each, if it keeps the database's name. */
+  private List<ProxyPort> poolersInNodes() {
+    List<ProxyPort> pinned = onePerNode();
+    boolean usable =
+        pinned.stream()
+            .allMatch(port ->
+                graph.nodes(port).contains(port.service())
+                    && session(port).requested().equals(session(port).database()));
+    return usable ? pinned : List.of();
+  }
+
   /** A pooler for each node, among which clients find the primary themselves; or none. */
   private List<ProxyPort> onePerNode() {
     List<ProxyPort> pinned =
@@ -119,8 +130,8 @@ final class RouteChoice {
     return nodes == cluster.nodes().size() ? pinned : List.of();
   }
 
-  /** Whether clients have a list of hosts, each of which leads to one node. */
-  boolean isHostList() {
+  /** Whether clients connect to the nodes: to their servers, or to a pooler in each of them. */
+  boolean isDirect() {
     return writes.stream().allMatch(graph::isPinned);
   }
 
@@ -130,7 +141,7 @@ final class RouteChoice {
   }
 
   boolean readsIncludePrimary() {
-    return !isHostList() && reads.stream().anyMatch(port -> roles.of(port) != Role.READS);
+    return reads.stream().anyMatch(port -> roles.of(port) != Role.READS);
   }
 
   /** Empty unless clients connect to the balancers themselves, and all have the same. */
@@ -187,7 +198,7 @@ final class RouteChoice {
   /** Why clients cannot write, once there are no {@link #doubts}; empty if they can. */
   Optional<Obstacle> refusal() {
     List<ProxyPort> ports = having(role -> role != Role.ELSEWHERE);
-    if (!writes.isEmpty()) {
+    if (!writes.isEmpty() || !onePerNode().isEmpty()) {
       return Optional.empty();
     }
     if (ports.isEmpty()) {

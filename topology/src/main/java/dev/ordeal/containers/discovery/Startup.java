@@ -23,6 +23,7 @@ final class Startup {
 
   private static final Duration FOR_STORE = Duration.ofMinutes(1);
   private static final Duration FOR_SCRIPT = Duration.ofMinutes(1);
+  private static final Duration FOR_WAITING_SCRIPT = Duration.ofSeconds(10);
   private static final Duration FOR_PORT = Duration.ofSeconds(30);
   private static final Duration FOR_ANY_PROGRAM = Duration.ofSeconds(5);
 
@@ -53,6 +54,19 @@ final class Startup {
                   : "not started yet: " + String.join(", ", left)));
     }
     return obstacles;
+  }
+
+  /** A script that has waited long for the cluster gets a little more time once that is healthy. */
+  static List<Obstacle> afterHealthy(List<SeenService> services) {
+    return services.stream()
+        .filter(
+            service -> service.server().isEmpty() && ClusterPrograms.anyOfNode(service.upcoming()))
+        .map(service -> Obstacle.doubt(mayStartServer(service), FOR_WAITING_SCRIPT, ""))
+        .toList();
+  }
+
+  private static String mayStartServer(SeenService service) {
+    return "`%s` may still start a server".formatted(service.name());
   }
 
   private Optional<Obstacle> obstacle(SeenService service) {
@@ -182,12 +196,13 @@ final class Startup {
 
   private Optional<Obstacle> missingServer(SeenService service) {
     String name = service.name();
-    boolean clones = ClusterPrograms.anyClones(service.programs());
+    if (ClusterPrograms.anyClones(service.programs())) {
+      return Optional.of(
+          Obstacle.step("`%s` is copying the primary".formatted(name)).withLogOf(service));
+    }
     if (isConfiguredAgent(service) || isExpectedNode(service)) {
       Obstacle obstacle;
-      if (clones) {
-        obstacle = Obstacle.step("`%s` is copying the primary".formatted(name));
-      } else if (service.server().isEmpty() && services.stream().anyMatch(Startup::leads)) {
+      if (service.server().isEmpty() && services.stream().anyMatch(Startup::leads)) {
         String reason = "`%s` has not joined the running primary".formatted(name);
         obstacle = Obstacle.refusal(reason, FOR_NODE, CHECK_PROJECT);
       } else {
@@ -196,10 +211,10 @@ final class Startup {
       return Optional.of(obstacle.withLogOf(service));
     }
     boolean prepares =
-        clones || service.server().isPresent() || ClusterPrograms.anyOfNode(service.upcoming());
+        service.server().isPresent() || ClusterPrograms.anyOfNode(service.upcoming());
     return Optional.of(
             Obstacle.doubt(
-                "`%s` may still start a server".formatted(name),
+                mayStartServer(service),
                 FOR_SCRIPT,
                 "`%s` seemed to prepare a PostgreSQL server, but none accepted connections"
                     .formatted(name)))

@@ -76,7 +76,10 @@ public final class Survey implements AutoCloseable {
               throw refusal(obstacle.reason(), obstacle.service(), obstacle.advice());
           case Pending(List<Obstacle> obstacles) -> {
             String missing =
-                obstacles.stream().map(Obstacle::reason).collect(Collectors.joining("; "));
+                obstacles.stream()
+                    .map(Obstacle::reason)
+                    .distinct()
+                    .collect(Collectors.joining("; "));
             waiting.detail(copy.masked(missing));
             if (!obstacles.isEmpty() && world.monotonic().isAfter(start.plus(LIMIT))) {
               throw refusal(

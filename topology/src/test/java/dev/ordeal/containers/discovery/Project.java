@@ -118,7 +118,8 @@ final class Project {
       outcome = look();
     }
     assertThat(outcome).isInstanceOf(Assessment.Pending.class);
-    return ((Assessment.Pending) outcome).obstacles().stream().map(Obstacle::reason).toList();
+    return ((Assessment.Pending) outcome)
+        .obstacles().stream().map(Obstacle::reason).distinct().toList();
   }
 
   private Assessment.Outcome end() {

@@ -302,6 +302,21 @@ class RouteChoiceTest {
   }
 
   @Test
+  void a_separate_pooler_for_each_node_without_a_proxy_is_bypassed_with_a_note() {
+    Project project = Project.ofTwoNodes();
+    for (String node : List.of("east", "west")) {
+      project
+          .with(new Service(node + "-pool").pgbouncer("*", node + ":5432"))
+          .lands(node + "-pool:6432", node);
+    }
+
+    ObservedProject result = project.result();
+
+    assertThat(result.route()).isEqualTo(Route.DIRECT);
+    assertThat(result.notes()).hasSize(2).allMatch(note -> note.contains("clients bypass it"));
+  }
+
+  @Test
   void a_pooler_that_shares_the_network_of_a_node_counts_as_part_of_it() {
     Project project = Project.ofTwoNodes();
     for (String node : List.of("east", "west")) {

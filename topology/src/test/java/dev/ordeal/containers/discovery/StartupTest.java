@@ -81,6 +81,21 @@ class StartupTest {
   }
 
   @Test
+  void a_script_that_waits_for_a_slow_cluster_is_awaited_after_that() {
+    var reports = new Service("reports");
+    reports.scripted.add("pg_basebackup");
+    Project project = Project.ofTwoNodes().with(reports);
+    project.allStarted = false;
+    project.awaitedAfter(100);
+
+    project.allStarted = true;
+    assertThat(project.awaitedAfter(5)).containsExactly("`reports` may still start a server");
+
+    reports.programs.add("pg_basebackup");
+    assertThat(project.awaitedAfter(100)).containsExactly("`reports` is copying the primary");
+  }
+
+  @Test
   void an_idle_client_is_awaited_only_for_its_first_seconds() {
     ObservedProject result = Project.ofTwoNodes().with(new Service("psql-client")).result();
 
