@@ -1,5 +1,6 @@
 package dev.ordeal.containers.compose;
 
+import dev.ordeal.containers.inspection.Inspector;
 import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
@@ -31,7 +32,7 @@ final class CopiedProject {
   static final String INPUTS = "ordeal-inputs";
 
   /** The label of containers that are not the user's services; its value is their purpose. */
-  static final String HELPER = "dev.ordeal.helper";
+  static final String HELPER = Inspector.HELPER;
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

@@ -98,7 +98,7 @@ final class CopyDiscovery implements CopyLogins.Servers {
     List<DiscoveredCopy> result = new ArrayList<>();
     poll(
         wait,
-        "the clients' login",
+        "the route to accept a login",
         () -> {
           List<String> missing = new CopyFit(latestLook().services()).startingProxies();
           if (missing.isEmpty()) {

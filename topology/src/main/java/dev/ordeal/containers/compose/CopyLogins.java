@@ -128,7 +128,12 @@ final class CopyLogins {
             .or(compose::database)
             .map(List::of)
             .orElseGet(() -> first(known.orElseThrow().database(), found.databases()));
-    List<String> missing = new ArrayList<>();
+    List<String> missing =
+        new ArrayList<>(pooled ? startingNodes(candidates.getFirst()) : List.of());
+    if (!missing.isEmpty()) {
+      refusals.reset();
+      return missing;
+    }
     Optional<Map.Entry<String, Refused>> refusal = Optional.empty();
     List<Link> direct = Link.between(Link.CLIENTS, plan.nodes(), List.of(ServicePorts.POSTGRESQL));
     for (Link entry : pooled ? plan.writeLinks() : direct) {
@@ -151,6 +156,18 @@ final class CopyLogins {
     return List.of(
         refusals.refused(
             refused.getKey(), refused.getValue(), "clients", given.isPresent(), services));
+  }
+
+  /** Pgpool may detach a node for good if a client arrives while the node is still starting. */
+  private List<String> startingNodes(Credentials login) {
+    List<String> database = List.of(superuser().map(Login::database).orElse("postgres"));
+    List<String> starting = new ArrayList<>();
+    for (NodeName node : plan.nodes()) {
+      if (servers.atNode(node, List.of(login), database) instanceof Unavailable unavailable) {
+        starting.add(node + ": " + unavailable.message());
+      }
+    }
+    return starting;
   }
 
   private List<String> done() {

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** East accepts the superuser and the application; the pooler only the application, as "alias". */
+/** Nodes accept the superuser and the application; the pooler only the application, as "alias". */
 class CopyLoginsTest implements CopyLogins.Servers {
   private static final Credentials OWNER = new Credentials("postgres", "owner");
   private static final Credentials APPLICATION = new Credentials("app", "application");
@@ -44,13 +44,13 @@ class CopyLoginsTest implements CopyLogins.Servers {
           .given("APP_USER=app", "APP_PASSWORD=application", "APP_DB=alias");
   private final List<RunningService> services = new ArrayList<>(List.of(east));
   private List<Credentials> roles = List.of(OWNER, APPLICATION);
-  private boolean starting;
+  private List<String> starting = List.of("west");
 
   @TempDir private Path folder;
 
   @Override
   public Outcome atNode(NodeName node, List<Credentials> candidates, List<String> databases) {
-    if (starting || !node.value().equals("east")) {
+    if (starting.contains(node.value())) {
       return new Unavailable("is starting", true);
     }
     return candidates.stream()
@@ -79,7 +79,13 @@ class CopyLoginsTest implements CopyLogins.Servers {
   @Test
   void behind_a_pooler_the_clients_get_its_user_and_the_probes_the_real_database() {
     simulate(world -> {
-      Logins logins = find(logins(world, ""), true);
+      CopyLogins search = logins(world, "");
+      FoundLogins found = FoundLogins.in(services);
+      search.trySuperuser(found, services);
+      assertThat(search.tryClients(found, services, true)).containsExactly("west: is starting");
+
+      starting = List.of();
+      Logins logins = find(search, true);
 
       assertThat(logins.workload()).hasToString("app@alias");
       assertThat(logins.probes()).hasToString("postgres@shop");
@@ -133,10 +139,10 @@ class CopyLoginsTest implements CopyLogins.Servers {
   @Test
   void nothing_is_final_while_the_server_starts_or_patroni_runs_a_script() {
     simulate(world -> {
-      starting = true;
+      starting = List.of("east", "west");
       assertThat(refusalWithin(world, logins(world, WRONG), 100)).isEmpty();
 
-      starting = false;
+      starting = List.of();
       east.runsUnder(2, "bash /post_init.sh");
       assertThat(refusalWithin(world, logins(world, WRONG), 100)).isEmpty();
     });
