@@ -200,7 +200,9 @@ public record CertificationPlan(
     }
     // Another version writes other fields into a configuration; its source files are compared.
     return !ordeal.equals(other.ordeal)
-        && (now.path().endsWith(TestedSetup.CONFIGURATION) || TestedFiles.isReworded(now, before));
+        && (now.path().endsWith(TestedSetup.CONFIGURATION)
+            || TakenOverFiles.areSameIn(now, before)
+            || TestedFiles.isReworded(now, before));
   }
 
   private static boolean isSameFile(TestedFile one, TestedFile other) {

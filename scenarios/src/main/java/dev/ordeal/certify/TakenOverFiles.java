@@ -38,6 +38,15 @@ public final class TakenOverFiles {
     return file.kind() == FileKind.CONFIGURATION && file.path().endsWith(SUFFIX);
   }
 
+  /** Whether both are texts with settings that come from the same configuration files. */
+  static boolean areSameIn(TestedFile one, TestedFile other) {
+    return areIn(one) && areIn(other) && origins(one).equals(origins(other));
+  }
+
+  private static List<String> origins(TestedFile file) {
+    return HASH.matcher(file.text()).results().map(MatchResult::group).toList();
+  }
+
   /**
    * The configuration files that {@code environment} names.
    *

@@ -50,6 +50,8 @@ class OwnHaproxyIT {
         server first east.invalid:5433 check
       """;
 
+  private static final String CALM = "{ after: 1s, expect: { leader: the-same-node }, within: 5s }";
+
   @TempDir Path folder;
 
   private Called run(String expectation, String step) throws IOException {
@@ -66,7 +68,6 @@ class OwnHaproxyIT {
         steps: [ %s ]
         promises:
           writes-misrouted: { at-most: 0 }
-          reads-misrouted: { at-most: 0 }
         """
             .formatted(step));
     return Called.with(
@@ -78,11 +79,9 @@ class OwnHaproxyIT {
 
   @Test
   void a_check_that_every_server_passes_breaks_a_promise() throws IOException {
-    Called run = run("http-check expect status 200,503", "{ wait: 1s }");
+    Called run = run("http-check expect status 200,503", CALM);
 
-    assertThat(run.output())
-        .contains("writes-misrouted: broken.")
-        .doesNotContain("reads-misrouted: ");
+    assertThat(run.output()).contains("writes-misrouted: broken.").doesNotContain("sends reads to");
     assertThat(run.exitCode()).as(run.output() + run.error()).isEqualTo(1);
 
     Path kept;
@@ -96,7 +95,7 @@ class OwnHaproxyIT {
             .doesNotContain("not-to-be-copied", ".invalid");
       }
     }
-    assertThat(kept.resolve("report.html"))
+    assertThat(kept.resolve("page.html"))
         .content()
         .contains("--environment " + folder.resolve("mine.yaml"));
     Called ofCopy =
@@ -124,7 +123,7 @@ class OwnHaproxyIT {
   @Test
   @Tag("full")
   void a_file_that_haproxy_refuses_is_bad_input() throws IOException {
-    Called run = run("http-check expect staus 200", "{ wait: 1s }");
+    Called run = run("http-check expect staus 200", CALM);
 
     assertThat(run.output() + run.error())
         .contains(folder.resolve("haproxy.cfg") + ":23:3: HAProxy refuses this configuration: ")

@@ -55,8 +55,8 @@ class TakenOverConfigurationTest {
     assertThat(called.exitCode()).isZero();
     assertThat(called.output())
         .contains("note: " + folder.resolve("etc/patroni.yml") + ": imported: ttl 30, ")
-        .contains("note: " + folder.resolve("etc/haproxy.cfg") + ": ignored: ");
-    assertThat(called.output().lines()).hasSize(7);
+        .contains("note: " + folder.resolve("etc/haproxy.cfg") + ": removed: ");
+    assertThat(called.output().lines()).hasSize(8);
   }
 
   @Test
@@ -92,7 +92,7 @@ class TakenOverConfigurationTest {
 
     assertThat(run.error()).isEmpty();
     assertThat(run.output())
-        .contains("reference:30/10/10", "/etc/haproxy.cfg: imported: servers 3, inter 3s");
+        .contains("reference:30/10/10", "/etc/haproxy.cfg: imported: ", "servers 3, inter 3s");
     assertThat(run.exitCode()).as(run.output()).isZero();
 
     Files.delete(folder.resolve("etc/patroni.yml"));

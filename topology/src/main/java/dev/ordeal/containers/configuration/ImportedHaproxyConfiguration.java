@@ -175,8 +175,8 @@ public final class ImportedHaproxyConfiguration {
   private String server(String backend, String name, int index, String options) {
     NodeName node = nodes.get(index);
     servers.computeIfAbsent(backend, _ -> new LinkedHashMap<>()).put(name, node);
-    return "server %s %s:%d %s %s"
-        .formatted(quoted(name), node, ServicePorts.POSTGRESQL, options, overrides.ofServers());
+    String rest = (options + " " + overrides.ofServers()).strip();
+    return "server %s %s:%d %s".formatted(quoted(name), node, ServicePorts.POSTGRESQL, rest);
   }
 
   /** The words of {@code line} with the ports of Ordeal's nodes and the limit on the lag. */

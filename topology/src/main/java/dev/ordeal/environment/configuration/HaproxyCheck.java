@@ -6,6 +6,7 @@ import dev.ordeal.environment.configuration.HaproxyFile.Word;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,8 +73,7 @@ public record HaproxyCheck(
             .orElse("");
     return switch (option) {
       case "" -> without(Kind.TCP, Optional.empty());
-      case "httpchk" ->
-          http(rules(section, line -> line.is("option", "httpchk") || isRule(line, "http-check")));
+      case "httpchk" -> http(section);
       case "tcp-check" -> tcp(rules(section, line -> isRule(line, "tcp-check")));
       case "pgsql-check" -> without(Kind.POSTGRESQL, Optional.empty());
       case "external-check" -> without(Kind.EXTERNAL, Optional.empty());
@@ -117,23 +117,19 @@ public record HaproxyCheck(
         .flatMap(line -> line.after("port", 2));
   }
 
-  /** A single argument of {@code option httpchk} is the path, even if it reads {@code GET}. */
-  private static HaproxyCheck http(List<Line> rules) {
-    Optional<Line> option = named(rules, "httpchk").reversed().stream().findFirst();
+  private static HaproxyCheck http(Section section) {
+    List<Line> rules =
+        rules(section, line -> line.is("option", "httpchk") || isRule(line, "http-check"));
     List<Line> sends = named(rules, "send");
-    Optional<Line> send = sends.stream().findFirst();
-    Optional<Line> withMethod = option.filter(line -> line.words().size() > 3);
-    String method =
-        send.flatMap(line -> line.after("meth", 2))
-            .or(() -> withMethod.flatMap(line -> line.word(2)))
-            .map(Word::text)
-            .orElse("OPTIONS");
-    String path =
-        send.flatMap(line -> line.after("uri", 2).or(() -> line.after("uri-lf", 2)))
-            .or(() -> withMethod.flatMap(line -> line.word(3)))
-            .or(() -> option.flatMap(line -> line.word(2)))
-            .map(Word::text)
-            .orElse("/");
+    List<Line> requests =
+        rules.stream().filter(line -> line.is("option") || sends.indexOf(line) == 0).toList();
+    if (requests.isEmpty()) {
+      // Only the inherited option had a request, so HAProxy waits for an answer to nothing.
+      String meant = section.last("option", "httpchk").flatMap(HaproxyCheck::path).orElse("/");
+      return new HaproxyCheck(Kind.HTTP, port(rules), meant, List.of(), true);
+    }
+    String method = latest(requests, HaproxyCheck::method).orElse("OPTIONS");
+    String path = latest(requests, HaproxyCheck::path).orElse("/");
     List<Line> expects = named(rules, "expect");
     Optional<List<Integer>> passing =
         expects.isEmpty() ? Optional.of(List.of(200)) : HaproxyExpectations.passing(expects);
@@ -144,6 +140,25 @@ public record HaproxyCheck(
             && sends.size() <= 1
             && named(rules, "connect").size() <= 1;
     return new HaproxyCheck(Kind.HTTP, port(rules), path, passing.orElse(List.of(200)), isSimple);
+  }
+
+  private static Optional<String> latest(List<Line> lines, Function<Line, Optional<String>> part) {
+    return lines.reversed().stream().flatMap(line -> part.apply(line).stream()).findFirst();
+  }
+
+  private static Optional<String> method(Line request) {
+    return (request.is("option")
+            ? request.word(2).filter(_ -> request.words().size() > 3)
+            : request.after("meth", 2))
+        .map(Word::text);
+  }
+
+  /** A single argument of {@code option httpchk} is the path, even if it reads {@code GET}. */
+  private static Optional<String> path(Line request) {
+    return (request.is("option")
+            ? request.word(3).or(() -> request.word(2))
+            : request.after("uri", 2).or(() -> request.after("uri-lf", 2)))
+        .map(Word::text);
   }
 
   private static HaproxyCheck tcp(List<Line> rules) {

@@ -2,6 +2,8 @@ package dev.ordeal.environment.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +17,7 @@ class ConfigurationFilesTest {
     String text =
         """
         agent: { configuration-file: %1$s/patroni.yml, ttl: 40s }
-        proxy: { configuration-file: %1$s/haproxy.cfg }
+        proxy: { configuration-file: %1$s/haproxy.cfg, rise: 1 }
         """
             .formatted(source);
 
@@ -26,6 +28,26 @@ class ConfigurationFilesTest {
         .startsWith("# With the settings of patroni.yml, SHA-256 ")
         .contains("\n# With the settings of haproxy.cfg, SHA-256 ")
         .doesNotContain("not-to-be-copied", "198.18.", "/var/", "configuration-file");
+  }
+
+  @Test
+  void damaged_settings_of_a_kept_proxy_are_bad_input() {
+    assertThat(
+            ConfiguredPlan.of("proxy: { imported: { sha256: x, model: { writes: 3 } } }").errors())
+        .containsExactly(
+            "mine.yaml:1:20: the imported settings of the proxy are damaged;"
+                + " replace them by `configuration-file`");
+  }
+
+  @Test
+  void plans_differ_if_only_the_text_of_the_proxy_does(@TempDir Path folder) throws IOException {
+    String text = Files.readString(ConfiguredPlan.FILES.resolve("percona/haproxy.cfg"));
+    String environment = "proxy: { configuration-file: haproxy.cfg }";
+    Files.writeString(folder.resolve("haproxy.cfg"), text);
+    var before = ConfiguredPlan.of(folder, environment).plan();
+    Files.writeString(folder.resolve("haproxy.cfg"), text + "option nolinger\n");
+
+    assertThat(ConfiguredPlan.of(folder, environment).plan()).isNotEqualTo(before);
   }
 
   @Test

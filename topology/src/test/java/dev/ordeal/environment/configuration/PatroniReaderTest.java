@@ -17,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PatroniReaderTest {
+  private static final String FILE = "agent: { configuration-file: patroni.yml }\n";
+
   @TempDir Path folder;
 
   private static ConfiguredPlan read(String file) {
@@ -47,6 +49,7 @@ class PatroniReaderTest {
             Map.of(
                 "wal_level", "replica",
                 "hot_standby", "on",
+                "max_connections", "100",
                 "max_wal_senders", "10",
                 "max_replication_slots", "10"));
   }
@@ -129,7 +132,7 @@ class PatroniReaderTest {
   void the_guide_of_percona_is_taken_over() {
     ConfiguredPlan read = read("percona/patroni.yml");
 
-    assertThat(read.plan().parameters()).containsEntry("max_wal_senders", "5").hasSize(5);
+    assertThat(read.plan().parameters()).containsEntry("max_wal_senders", "5").hasSize(6);
     assertThat(read.notes().getLast()).endsWith(", watchdog");
   }
 
@@ -156,6 +159,115 @@ class PatroniReaderTest {
     assertThat(agent.timeToLive()).isEqualTo(Duration.ofSeconds(30));
     assertThat(agent.loopWait()).isEqualTo(Duration.ofSeconds(10));
     assertThat(agent.retryTimeout()).isEqualTo(Duration.ofSeconds(10));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          use_pg_rewind: no      | "use_pg_rewind": false
+          use_pg_rewind:         | "use_pg_rewind": false
+          use_pg_rewind: On      | "use_pg_rewind": true
+          use_pg_rewind: "false" | "use_pg_rewind": true
+          use_slots: "off"       | "use_slots": false
+          use_slots:             | "use_slots": false
+          """)
+  void switches_have_the_values_that_patroni_gives_them(String line, String expected)
+      throws IOException {
+    AgentPlan agent = written("failsafe_mode: off\npostgresql:\n  " + line, FILE).plan().agent();
+
+    assertThat(agent.configuration().get("postgresql")).contains(expected);
+    assertThat(agent.configuration()).containsEntry("failsafe_mode", "false");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {ttl: 10, loop_wait: 2, retry_timeout: 3} | 20 | 2 | 3  | ttl from 10 to 20
+          {ttl: 25}                                 | 25 | 5 | 10 | loop_wait from 10 to 5
+          {ttl: 20, retry_timeout: 20}              | 20 | 1 | 9  | loop_wait from 10 to 1, retry_timeout from 20 to 9
+          {loop_wait: 0, retry_timeout: 1}          | 30 | 1 | 3  | loop_wait from 0 to 1, retry_timeout from 1 to 3
+          """)
+  void times_are_adjusted_as_patroni_does(
+      String configuration, int ttl, int loopWait, int retryTimeout, String note)
+      throws IOException {
+    ConfiguredPlan read = written(configuration, FILE);
+
+    AgentPlan agent = read.plan().agent();
+    assertThat(agent.timeToLive()).hasSeconds(ttl);
+    assertThat(agent.loopWait()).hasSeconds(loopWait);
+    assertThat(agent.retryTimeout()).hasSeconds(retryTimeout);
+    assertThat(read.notes()).contains("patroni.yml: adjusted as Patroni does: " + note);
+  }
+
+  @Test
+  void the_reference_agent_keeps_short_times() throws IOException {
+    String environment = "agent: { configuration-file: patroni.yml, kind: reference }";
+
+    assertThat(
+            written("{ttl: 10, loop_wait: 2, retry_timeout: 3}", environment)
+                .plan()
+                .agent()
+                .timeToLive())
+        .hasSeconds(10);
+  }
+
+  @Test
+  void a_time_in_the_environment_is_refused_and_not_adjusted() throws IOException {
+    assertThat(written("ttl: 30", "agent: { configuration-file: patroni.yml, ttl: 10s }").errors())
+        .containsExactly(
+            "mine.yaml:1:48: Patroni does not accept a ttl of less than 20s; use at least 20s");
+  }
+
+  @Test
+  void a_lag_with_a_unit_is_ignored_as_by_patroni() throws IOException {
+    ConfiguredPlan read = written("maximum_lag_on_failover: 16MB", FILE);
+
+    assertThat(read.plan().replication().maximumLagOnFailoverBytes()).isEqualTo(1 << 20);
+    assertThat(read.notes().getLast()).endsWith("from 16MB to 1048576 (it takes no unit)");
+  }
+
+  @Test
+  void a_priority_of_zero_is_a_tag_and_nofailover_false_overrides_it() throws IOException {
+    String environment = "nodes: [n, m, o]\n" + FILE;
+    var node = new NodeName("n");
+
+    assertThat(
+            written("{name: n, tags: {failover_priority: 0}}", environment)
+                .plan()
+                .agent()
+                .tagsOf(node))
+        .isEqualTo(Map.of("failover_priority", "0"));
+    assertThat(
+            written("{name: n, tags: {failover_priority: 0, nofailover: no}}", environment)
+                .plan()
+                .agent()
+                .tagsOf(node))
+        .isEqualTo(Map.of("failover_priority", "0", "nofailover", "false"));
+  }
+
+  @Test
+  void keys_of_the_environment_replace_placeholders() throws IOException {
+    EnvironmentPlan plan =
+        written(
+                """
+                ttl: ${LEASE}
+                maximum_lag_on_failover: __LAG__
+                synchronous_mode: on
+                synchronous_node_count: $COUNT
+                """,
+                """
+                agent: { configuration-file: patroni.yml, ttl: 40s }
+                replication: { standbys: 2, maximum-lag-on-failover: 2MB }
+                """)
+            .plan();
+
+    assertThat(plan.agent().timeToLive()).hasSeconds(40);
+    assertThat(plan.replication())
+        .isEqualTo(new Replication(Replication.Mode.SYNCHRONOUS, 2, 2 << 20));
   }
 
   @Test
@@ -187,7 +299,8 @@ class PatroniReaderTest {
         .containsEntry("failsafe_mode", "false")
         .containsEntry("check_timeline", "true");
     assertThat(plan.replication().mode()).isEqualTo(Replication.Mode.ASYNCHRONOUS);
-    assertThat(plan.parameters()).isEqualTo(Map.of("work_mem", "8MB", "fsync", "off"));
+    assertThat(plan.parameters())
+        .isEqualTo(Map.of("work_mem", "8MB", "fsync", "off", "max_connections", "100"));
     assertThat(read.notes().getFirst()).doesNotContain("ttl", "synchronous_mode", "failsafe");
   }
 
@@ -196,9 +309,7 @@ class PatroniReaderTest {
       delimiter = '|',
       textBlock =
           """
-          ttl: 10                                 | patroni.yml:1:6: Patroni does not accept a ttl of less than 20s; use at least 20s
           ttl: __TTL__                            | patroni.yml:1:6: expected a whole number for `ttl`; use a value such as 30
-          '{ttl: 30, retry_timeout: 20}'          | patroni.yml:1:7: the ttl is shorter than loop-wait + 2 * retry-timeout, which Patroni would change; use a ttl of at least 50s, or lower the other two
           '{synchronous_mode: on, synchronous_node_count: 3}' | patroni.yml:1:48: 3 synchronous standbys are too many for 3 nodes; use at most 2
           services: {}                            | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
           just words                              | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`

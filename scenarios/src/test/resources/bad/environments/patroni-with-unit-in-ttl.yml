@@ -1,4 +1,4 @@
 scope: main
 bootstrap:
   dcs:
-    ttl: 15
+    ttl: 15s

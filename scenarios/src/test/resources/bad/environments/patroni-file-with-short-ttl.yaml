@@ -1,1 +1,0 @@
-agent: { configuration-file: patroni-with-short-ttl.yml, kind: patroni }

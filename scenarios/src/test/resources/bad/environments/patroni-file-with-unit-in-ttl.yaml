@@ -1,0 +1,1 @@
+agent: { configuration-file: patroni-with-unit-in-ttl.yml, kind: patroni }
