@@ -82,12 +82,22 @@ final class Client {
     inbox.put(new Reconnect(log.nowNs()));
   }
 
-  /** The work of the task; it ends, and closes the session, when its group is killed. */
-  void run() {
+  /** Logs in ahead of the first operation; called before the client's task starts. */
+  void connect() {
+    reopen(new Reconnect(log.nowNs()));
+  }
+
+  /**
+   * The work of the task; it ends, and closes the session, when its group is killed.
+   *
+   * @param idleLimit how long an unused session is kept; empty for no limit
+   */
+  void run(Optional<Duration> idleLimit) {
     try {
       while (true) {
-        Optional<Command> command = inbox.take(IDLE);
+        Optional<Command> command = inbox.take(idleLimit.orElse(IDLE));
         if (command.isEmpty()) {
+          idleLimit.ifPresent(_ -> drop());
           continue;
         }
         switch (command.get()) {

@@ -3,6 +3,7 @@ package dev.ordeal.workload;
 import dev.ordeal.evidence.Recorder;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -22,7 +23,8 @@ final class ClientPool {
   private final long spreadIntervalNs;
   private final ClientFactory factory;
   private final ConcurrentLinkedQueue<Client> idleRegulars = new ConcurrentLinkedQueue<>();
-  private final ConcurrentLinkedQueue<Client> idleExtra = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedDeque<Client> idleExtra = new ConcurrentLinkedDeque<>();
+  private final boolean shrinks;
   private final AtomicInteger busyExtra = new AtomicInteger();
   private long lastSpreadNs = Long.MIN_VALUE / 2;
 
@@ -58,9 +60,16 @@ final class ClientPool {
 
   /**
    * @param limit the time after which a stalled client gives up
+   * @param shrinks whether the extra client used last is preferred, so that the others stay idle
    */
   ClientPool(
-      Recorder clock, int regulars, ExtraClients extra, Duration limit, ClientFactory factory) {
+      Recorder clock,
+      int regulars,
+      ExtraClients extra,
+      Duration limit,
+      boolean shrinks,
+      ClientFactory factory) {
+    this.shrinks = shrinks;
     this.clock = clock;
     this.extra = extra;
     this.spreadIntervalNs = limit.toNanos() / Math.max(1, extra.spread());
@@ -88,7 +97,7 @@ final class ClientPool {
       lastSpreadNs = now;
     }
     busyExtra.incrementAndGet();
-    Client waiting = idleExtra.poll();
+    Client waiting = shrinks ? idleExtra.pollLast() : idleExtra.pollFirst();
     if (waiting != null) {
       return Optional.of(waiting);
     }

@@ -19,6 +19,7 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -35,6 +36,16 @@ public final class Workload {
 
   /** Readers reconnect regularly, as applications do, so that load balancing can be measured. */
   private static final int READS_PER_SESSION = 40;
+
+  /** Where sessions are scarce, an extra client gives up its own after this time without work. */
+  private static final Duration EXTRA_IDLE_LIMIT = Duration.ofSeconds(1);
+
+  /**
+   * Where sessions are scarce, the regular clients of a pool log in one by one before its schedule
+   * begins, for this long at most. Otherwise the first operations would call in every extra client,
+   * and all those logins together could take longer than any client waits.
+   */
+  private static final Duration FIRST_LOGINS_LIMIT = Duration.ofSeconds(2);
 
   private static final int ONE_SESSION = Integer.MAX_VALUE;
   private static final double BESIDE_PER_SECOND = 10;
@@ -158,11 +169,14 @@ public final class Workload {
     List<Client> all = new CopyOnWriteArrayList<>();
     boolean allAtOnce = plan.reconnect() == WorkloadPlan.Reconnect.ALL_AT_ONCE;
     var logins = new Logins(world, sessions, allAtOnce ? () -> reconnect(entry, all) : () -> {});
+    boolean scarce = sessions.areScarce();
+    Moment endOfFirstLogins = world.monotonic().plus(FIRST_LOGINS_LIMIT);
     return new ClientPool(
         recorder,
         regulars,
         extra,
         plan.statementLimit(),
+        scarce,
         idle -> {
           int index = created.getAndIncrement();
           Mailbox<Client.Command> inbox = world.mailbox();
@@ -180,7 +194,13 @@ public final class Workload {
                   inbox,
                   idle);
           all.add(client);
-          group.spawn(entry.path() + " client " + (index + 1), client::run);
+          boolean isRegular = index < regulars;
+          if (scarce && isRegular && world.monotonic().isBefore(endOfFirstLogins)) {
+            client.connect();
+          }
+          Optional<Duration> idleLimit =
+              Optional.of(EXTRA_IDLE_LIMIT).filter(_ -> scarce && !isRegular);
+          group.spawn(entry.path() + " client " + (index + 1), () -> client.run(idleLimit));
           return client;
         });
   }

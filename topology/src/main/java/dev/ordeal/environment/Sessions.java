@@ -17,6 +17,14 @@ public interface Sessions {
    */
   Session open(Entry entry, Duration limit) throws SessionFailure;
 
+  /**
+   * Whether logins may be expensive and sessions few, as in a user's project: Pgpool-II admits 32
+   * by default, and lets further clients wait.
+   */
+  default boolean areScarce() {
+    return false;
+  }
+
   /** The endpoint to which a client connects. */
   sealed interface Entry {
     /** The word for {@code ClientOperation.path}. */

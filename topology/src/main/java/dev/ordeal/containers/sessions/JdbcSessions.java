@@ -65,14 +65,19 @@ public final class JdbcSessions implements Sessions {
             new ServingNodes(
                 addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login)),
             login);
-    boolean takesReads = plan.takesReads();
-    return (entry, limit) -> {
+    return new OfRoute(sessions, plan.takesReads(), plan.compose().isPresent());
+  }
+
+  private record OfRoute(Sessions sessions, boolean takesReads, boolean areScarce)
+      implements Sessions {
+    @Override
+    public Session open(Entry entry, Duration limit) throws SessionFailure {
       if (entry instanceof Entry.Replicas && !takesReads) {
         throw new SessionFailure(
             ClientOutcome.DEFINITE, "no-port", "the proxy has no port for reads", null);
       }
       return sessions.open(entry, limit);
-    };
+    }
   }
 
   /** The login as clients use it on {@code link}, which may lead to a pooler. */

@@ -68,7 +68,12 @@ public record ComposePlan(
     return files.getFirst();
   }
 
-  /** The first of {@link #variableFiles}. */
+  /**
+   * The first file with variables.
+   *
+   * @deprecated there may be several {@link #variableFiles}
+   */
+  @Deprecated
   public Optional<Path> variables() {
     return variableFiles.stream().findFirst();
   }
@@ -111,7 +116,9 @@ public record ComposePlan(
      * The login of the clients.
      *
      * @throws java.util.NoSuchElementException if none is given
+     * @deprecated the {@link #workload} may be left to discovery
      */
+    @Deprecated
     public DatabaseLogin clients() {
       return workload.orElseThrow();
     }

@@ -105,15 +105,15 @@ class ComposeReaderTest {
                 """)
             .logins();
 
-    assertThat(logins.clients()).isEqualTo(new DatabaseLogin("shop", "app", "from a file"));
+    assertThat(logins.workload()).contains(new DatabaseLogin("shop", "app", "from a file"));
     assertThat(logins.superuser()).contains(new DatabaseLogin("postgres", "postgres", "a: b"));
     assertThat(logins.restApi()).isEmpty();
   }
 
   @Test
   void without_a_user_of_their_own_clients_are_the_superuser() throws IOException {
-    assertThat(compose("compose: {file: docker-compose.yml, " + LOGIN + "}").logins().clients())
-        .isEqualTo(new DatabaseLogin("postgres", "postgres", "secret"));
+    assertThat(compose("compose: {file: docker-compose.yml, " + LOGIN + "}").logins().workload())
+        .contains(new DatabaseLogin("postgres", "postgres", "secret"));
   }
 
   @Test

@@ -1,0 +1,67 @@
+package dev.ordeal.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.environment.Session;
+import dev.ordeal.environment.SessionFailure;
+import dev.ordeal.environment.Sessions;
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.Event.ClientOperation;
+import dev.ordeal.language.WorkloadPlan;
+import dev.ordeal.workload.MemoryDatabase.Mode;
+import dev.ordeal.world.SimulatedWorld;
+import dev.ordeal.world.SimulationLimits;
+import dev.ordeal.world.World;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The workload spares a route that has few sessions and slow logins, such as Pgpool-II. */
+class ScarceSessionsTest {
+  private static final int WRITERS = 4;
+  private static final WorkloadPlan PLAN =
+      new WorkloadPlan(100, WRITERS, 0, 0, 0, 0, 0, Duration.ofSeconds(2), false);
+
+  private record SlowLogins(World world, MemoryDatabase database, boolean areScarce)
+      implements Sessions {
+    @Override
+    public Session open(Entry entry, Duration limit) throws SessionFailure {
+      world.sleep(Duration.ofMillis(200));
+      return database.open(entry, limit);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void only_scarce_sessions_are_opened_ahead_and_given_back(boolean scarce) {
+    SimulatedWorld.run(
+        7,
+        SimulationLimits.USUAL,
+        world -> {
+          var database = new MemoryDatabase(world, Duration.ofMillis(2));
+          var recorder = new MemoryRecorder(world);
+          var workload =
+              new Workload(world, recorder, new SlowLogins(world, database, scarce), PLAN);
+          workload.start(List.of());
+          world.sleep(Duration.ofMillis(900));
+          assertThat(database.open() == WRITERS)
+              .as("no extra client at the start")
+              .isEqualTo(scarce);
+          assertThat(
+                  recorder.of(ClientOperation.class).stream()
+                      .allMatch(each -> each.outcome() == ClientOutcome.OK))
+              .as("no write is given up at the start")
+              .isEqualTo(scarce);
+
+          database.setMode(Mode.SILENT);
+          world.sleep(Duration.ofSeconds(5));
+          database.setMode(Mode.WELL);
+          world.sleep(Duration.ofSeconds(6));
+          assertThat(database.open() == WRITERS)
+              .as("no extra session after an outage")
+              .isEqualTo(scarce);
+          workload.stop();
+        });
+  }
+}
