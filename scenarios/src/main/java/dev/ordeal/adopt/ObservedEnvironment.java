@@ -134,6 +134,8 @@ public final class ObservedEnvironment {
             .reads()
             .services()
             .equals(services(serving(route.through(), ServicePorts.PROXY_REPLICAS)))
+        // `proxy` without `balance` means round-robin.
+        && (route.balance().isPresent() || route.reads().services().isEmpty())
         && databases().isEmpty()
         && !route.readsIncludePrimary();
   }

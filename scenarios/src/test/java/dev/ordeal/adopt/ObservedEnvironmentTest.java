@@ -159,6 +159,13 @@ class ObservedEnvironmentTest {
   }
 
   @Test
+  void an_unknown_balance_does_not_become_round_robin() throws IOException {
+    var route = new Route(List.of(LB), at("lb"), at("lb"), false, Optional.empty());
+
+    assertThat(readBack(route).route().balance()).isEmpty();
+  }
+
+  @Test
   void a_pooler_before_two_proxies() throws IOException {
     database = "orders";
     var route =
