@@ -152,4 +152,29 @@ class EveryNodeStreamsAgainTest {
     Runs.passes(check, streamedBefore.apply(false));
     Runs.fails(check, streamedBefore.apply(true), "node4 was still not streaming");
   }
+
+  @Test
+  void a_standby_that_hides_its_timeline_is_judged_by_its_position() {
+    var check = new EveryNodeStreamsAgain(Duration.ofSeconds(2));
+    Function<String, EvidenceBuilder> at =
+        lsn -> {
+          var run = Runs.failover().nodes("node1", "node2", "node3", "node4");
+          for (long ns = 15_000_000_000L; ns < 20_000_000_000L; ns += 100_000_000) {
+            run.add(
+                new Event.ServerSample(
+                    ns,
+                    ns,
+                    "node4",
+                    Reach.ANSWERED,
+                    Optional.of("REPLICA"),
+                    Optional.empty(),
+                    Optional.of(lsn),
+                    Optional.of(true)));
+          }
+          return run;
+        };
+
+    Runs.passes(check, at.apply("0/3000000"));
+    Runs.fails(check, at.apply("0/2000000"), "node4 was still not streaming");
+  }
 }

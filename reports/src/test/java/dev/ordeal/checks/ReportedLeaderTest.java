@@ -8,6 +8,7 @@ import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Range;
+import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
 import java.util.List;
@@ -126,5 +127,34 @@ class ReportedLeaderTest {
 
     Runs.cannotSay(new OldSessionsClosed(Duration.ofSeconds(1)), run, "unknown when node1 lost");
     Runs.passes(new OldSessionsClosed(Duration.ofSeconds(5)), run);
+  }
+
+  @Test
+  void without_a_proxy_there_is_no_routing_phase() {
+    var run =
+        failover(LeaderSource.AGENTS)
+            .run(old ->
+                new RunDescription(
+                    old.schema(),
+                    old.scenario(),
+                    old.scenarioFile(),
+                    old.scenarioSha256(),
+                    old.incident(),
+                    old.environment(),
+                    old.agent(),
+                    old.world(),
+                    old.seed(),
+                    old.startedAt(),
+                    old.nodes(),
+                    old.storeMembers(),
+                    List.of(),
+                    0,
+                    old.balance(),
+                    old.agentTiming(),
+                    old.versions(),
+                    old.machine()));
+
+    assertThat(WRITES_OUT.judge(run.build()).figures()).noneMatch(f -> f.name().equals("routing"));
+    assertThat(Runs.figure(WRITES_OUT, run, "client")).isEqualTo(0.4);
   }
 }

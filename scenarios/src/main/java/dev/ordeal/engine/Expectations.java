@@ -8,6 +8,7 @@ import dev.ordeal.language.StepAction.Expectation.Holder;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Evaluates the conditions that steps wait for. */
 record Expectations(RunContext run, TargetResolver resolver) {
@@ -82,11 +83,12 @@ record Expectations(RunContext run, TargetResolver resolver) {
    *
    * @param silent the nodes that did not report whether they are the leader
    */
-  private StepResult unknownLeader(Holder expected, List<NodeName> silent) {
+  static StepResult unknownLeader(
+      Holder expected, List<NodeName> silent, Predicate<NodeName> isUnderFault) {
     if (silent.isEmpty()) {
       return KEY_NOT_READ;
     }
-    return expected == Holder.ANOTHER_NODE && silent.stream().allMatch(resolver::isUnderFault)
+    return expected == Holder.ANOTHER_NODE && silent.stream().allMatch(isUnderFault)
         ? new Missed("no other node reported to be the leader")
         : new Unknown(silent.getFirst() + " did not report whether it is the leader");
   }
@@ -97,7 +99,8 @@ record Expectations(RunContext run, TargetResolver resolver) {
     return () -> {
       ClusterView cluster = resolver.cluster();
       if (cluster.unknown().leader()) {
-        return unknownLeader(expectation.holder(), cluster.unknown().standbys());
+        return unknownLeader(
+            expectation.holder(), cluster.unknown().standbys(), resolver::isUnderFault);
       }
       if (cluster.leader().isEmpty()) {
         return expectation.holder() == Holder.NOBODY ? StepResult.met() : NO_LEADER;

@@ -82,15 +82,19 @@ public final class Screen implements WaitReporter.Listener {
   @Override
   public synchronized void update(Optional<WaitReporter.Report> next, Moment now) {
     if (live) {
-      show(next.map(each -> fitted(TerminalText.line(each.text()))).orElse(""));
+      show(next.map(this::fitted).orElse(""));
     } else {
       lines.update(next, now);
     }
   }
 
-  /** A line in the last column would wrap, and could not be cleared. */
-  private String fitted(String line) {
+  /** A line in the last column would wrap, and could not be cleared. The detail matters most. */
+  private String fitted(WaitReporter.Report next) {
     int most = width.getAsInt() - 1;
+    String line = TerminalText.line(next.text());
+    if (line.length() > most && !next.detail().isEmpty()) {
+      line = TerminalText.line("waiting (" + next.elapsed().toSeconds() + " s): " + next.detail());
+    }
     return line.length() <= most ? line : line.substring(0, most - 1) + "…";
   }
 

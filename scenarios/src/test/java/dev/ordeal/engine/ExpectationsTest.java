@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.language.StepAction.Expectation.Holder;
+import dev.ordeal.names.NodeName;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,5 +45,18 @@ final class ExpectationsTest {
 
     assertThat(verdict.outcome()).as(verdict.words()).isEqualTo(outcome);
     assertThat(verdict.words()).contains(words);
+  }
+
+  @Test
+  void without_a_store_a_failover_is_missed_only_if_all_other_nodes_answered() {
+    var off = new NodeName("node1");
+    var busy = new NodeName("node2");
+
+    assertThat(Expectations.unknownLeader(Holder.ANOTHER_NODE, List.of(off), off::equals))
+        .isInstanceOf(StepResult.Missed.class);
+    assertThat(Expectations.unknownLeader(Holder.ANOTHER_NODE, List.of(off, busy), off::equals))
+        .isInstanceOf(StepResult.Unknown.class);
+    assertThat(Expectations.unknownLeader(Holder.NOBODY, List.of(off), off::equals))
+        .isInstanceOf(StepResult.Unknown.class);
   }
 }

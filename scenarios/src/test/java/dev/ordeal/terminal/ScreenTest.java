@@ -31,8 +31,8 @@ class ScreenTest {
     var printer = new EscapingPrinter(screen.out(), false);
     printer.print("trial 1: ");
 
-    screen.update(report("node2 is not streaming"), NOW);
-    assertThat(visible()).containsExactly("waiting for the start (6 s): node2 is …");
+    screen.update(report("node2 is not streaming from node1"), NOW);
+    assertThat(visible()).containsExactly("waiting (6 s): node2 is not streaming …");
 
     printer.print("held\ntrial 2: old");
     printer.clearLine();

@@ -129,6 +129,8 @@ public final class ObservedStart {
   }
 
   /**
+   * Returns the steady state once it is reached.
+   *
    * @throws UnsupportedProject when a login or a right is missing
    * @throws EnvironmentFailed when {@code wait} ends before the environment is steady
    */

@@ -26,6 +26,8 @@ public final class WaitReporter implements AutoCloseable {
   @FunctionalInterface
   public interface Listener {
     /**
+     * Shows the current state.
+     *
      * @param report empty while no wait has lasted long enough
      */
     void update(Optional<Report> report, Moment now);
