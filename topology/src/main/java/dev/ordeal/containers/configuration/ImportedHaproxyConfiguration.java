@@ -48,6 +48,7 @@ public final class ImportedHaproxyConfiguration {
     this.route = file.route().orElseThrow(ImportedHaproxyConfiguration::notKept);
     this.overridden = file.overridden();
     this.overrides = new OverridingDirectives(proxy, overridden);
+    addOwnGlobal();
     route.sections().forEach(this::add);
     addOwnSections();
   }
@@ -207,12 +208,16 @@ public final class ImportedHaproxyConfiguration {
             .isPresent();
   }
 
-  private void addOwnSections() {
+  /** It comes first, since {@code log global} takes the targets that are known at its line. */
+  private void addOwnGlobal() {
     lines.add("global");
     addOwn("log stdout format raw local0 info");
     addOwn("stats socket ipv4@0.0.0.0:" + RUNTIME_PORT + " level admin");
     // The user's maxconn may need more file descriptors than a container has.
     addOwn("no strict-limits");
+  }
+
+  private void addOwnSections() {
     lines.add("defaults");
     addOwn("mode tcp");
     var complete = OverridingDirectives.all(proxy);

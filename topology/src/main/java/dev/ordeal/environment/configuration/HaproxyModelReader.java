@@ -184,7 +184,9 @@ final class HaproxyModelReader {
             problems.none(
                 word.position(),
                 "invalid HAProxy time `" + word.text() + "`",
-                "use a value such as 3s or 500ms"));
+                word.text().isEmpty()
+                    ? "give the variable a default, as in \"${NAME-3s}\""
+                    : "use a value such as 3s or 500ms"));
   }
 
   private Optional<Integer> count(Optional<Word> word, int least) {

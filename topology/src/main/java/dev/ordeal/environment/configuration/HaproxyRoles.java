@@ -5,8 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the sections whose servers are meant for writes and for reads. A check can be wrong, so a
@@ -24,14 +27,19 @@ final class HaproxyRoles {
 
   /** The section for writes; the first of those that fit equally. */
   static Optional<Section> writes(List<Section> sections) {
+    List<Section> candidates = candidates(sections);
+    boolean anyAsksAgents =
+        candidates.stream()
+            .anyMatch(each -> HaproxyCheck.of(each).kind() == HaproxyCheck.Kind.HTTP);
     return best(
-        candidates(sections),
+        candidates,
         section -> {
           HaproxyCheck check = HaproxyCheck.of(section);
           boolean byCheck =
               check.asksForPrimary() || (check.hasPathOfPrimary() && !check.asksForReplicas());
           int fit = fit(byCheck, section, NAME_FOR_WRITES, NAME_FOR_READS);
-          return fit == 0 && !check.asksForReplicas() && isOnPostgresqlPort(section) ? 1 : fit;
+          boolean isPossible = isOnPostgresqlPort(section) || !anyAsksAgents;
+          return fit == 0 && isPossible && !check.asksForReplicas() ? 1 : fit;
         });
   }
 
@@ -70,13 +78,33 @@ final class HaproxyRoles {
         .reduce((best, next) -> fit.applyAsInt(next) > fit.applyAsInt(best) ? next : best);
   }
 
-  /** A section in front of the agents' REST API has the same checks, but carries no SQL. */
+  /**
+   * Omits other services of the same proxy. A section in front of the agents' REST API has the same
+   * checks, but carries no SQL.
+   */
   private static List<Section> candidates(List<Section> sections) {
-    return HaproxyFile.withServers(sections)
-        .filter(section -> section.last("disabled").isEmpty())
-        .filter(section -> isOnPostgresqlPort(section) || !isHttp(section))
-        .filter(section -> !hasPort(section, "8008|2379"))
+    List<Section> possible =
+        HaproxyFile.withServers(sections)
+            .filter(section -> section.last("disabled").isEmpty())
+            .filter(section -> isOnPostgresqlPort(section) || !isHttp(section))
+            .filter(section -> !hasPort(section, "8008|2379"))
+            .toList();
+    Set<Optional<Integer>> ports =
+        possible.stream()
+            .filter(section -> isOnPostgresqlPort(section) || namesRole(HaproxyCheck.of(section)))
+            .flatMap(HaproxyRoles::ports)
+            .collect(Collectors.toSet());
+    return possible.stream()
+        .filter(section -> ports.isEmpty() || ports(section).anyMatch(ports::contains))
         .toList();
+  }
+
+  private static boolean namesRole(HaproxyCheck check) {
+    return check.hasPathOfReplicas() || (check.hasPathOfPrimary() && !check.path().equals("/"));
+  }
+
+  private static Stream<Optional<Integer>> ports(Section section) {
+    return HaproxyServer.of(section).stream().map(server -> server.address().port());
   }
 
   private static boolean isHttp(Section section) {
@@ -90,8 +118,8 @@ final class HaproxyRoles {
   }
 
   private static boolean hasPort(Section section, String pattern) {
-    return HaproxyServer.of(section).stream()
-        .flatMap(server -> server.address().port().stream())
+    return ports(section)
+        .flatMap(Optional::stream)
         .anyMatch(port -> port.toString().matches(pattern));
   }
 }

@@ -55,14 +55,14 @@ class ImportedHaproxyConfigurationTest {
     ImportedHaproxyConfiguration file = of(WRITES + "  balanse first\n", FILE);
 
     assertThat(lines(file))
-        .startsWith(
+        .containsSequence(
             "listen rw",
             "bind 0.0.0.0:5000",
             "option httpchk GET /primary",
             "server a node1:5432 check port 8008",
             "server b node2:5432",
             "balanse first",
-            "global");
+            "defaults");
     assertThat(file.serversOf(file.writes()))
         .isEqualTo(Map.of("a", new NodeName("node1"), "b", new NodeName("node2")));
     assertThat(file.serversOf(file.reads())).hasSize(2);
@@ -203,7 +203,7 @@ class ImportedHaproxyConfigurationTest {
     String log =
         """
         [NOTICE]   (1) : haproxy version is 3.0.11
-        [ALERT]    (1) : config : parsing [/etc/haproxy/haproxy.cfg:6] : unknown keyword 'balanse' in 'listen' section
+        [ALERT]    (1) : config : parsing [/etc/haproxy/haproxy.cfg:10] : unknown keyword 'balanse' in 'listen' section
         [ALERT]    (1) : config : Fatal errors found in configuration.
         """;
 

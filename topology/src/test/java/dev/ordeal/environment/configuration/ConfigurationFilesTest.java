@@ -31,6 +31,14 @@ class ConfigurationFilesTest {
   }
 
   @Test
+  void a_stored_copy_of_an_environment_stays_readable() throws IOException {
+    String stored = Files.readString(ConfiguredPlan.FILES.resolve("edb/kept-environment.yaml"));
+
+    assertThat(ConfiguredPlan.of(stored).plan())
+        .isEqualTo(ConfiguredPlan.of("proxy: { configuration-file: edb/haproxy.cfg }").plan());
+  }
+
+  @Test
   void damaged_settings_of_a_kept_proxy_are_bad_input() {
     assertThat(
             ConfiguredPlan.of("proxy: { imported: { sha256: x, model: { writes: 3 } } }").errors())

@@ -174,6 +174,7 @@ class HaproxyReaderTest {
           """
           inter 3sec  | haproxy.cfg:3:24: invalid HAProxy time `3sec`; use a value such as 3s or 500ms
           inter ${I}  | haproxy.cfg:3:24: invalid HAProxy time `${I}`; use a value such as 3s or 500ms
+          inter "$I"  | haproxy.cfg:3:24: invalid HAProxy time ``; give the variable a default, as in "${NAME-3s}"
           inter 0     | haproxy.cfg:3:24: a duration must be greater than zero; use a value such as 5s or 250ms
           fall 0      | haproxy.cfg:3:23: expected a whole number, not `0`; valid values are from 1 to 100
           fall "3     | haproxy.cfg:3:23: unterminated quoted string; add the closing quote
@@ -185,6 +186,24 @@ class HaproxyReaderTest {
             + "  server a a:5432 check port 8008\n  server b b:5432 check port 8008\n";
 
     assertThat(written(configuration).errors()).contains(expected);
+  }
+
+  @Test
+  void other_services_of_the_same_proxy_are_not_taken_for_postgresql() throws IOException {
+    String others =
+        """
+        listen web
+          option httpchk
+          server a a:443 check port 80
+        listen cache_replica
+          server a a:6379 check
+        listen agents
+          option httpchk /primary
+          server a a:8008 check
+        """;
+
+    assertThat(written(others + listen("pg", "option httpchk")).notes().getFirst())
+        .contains("`pg` for writes, servers 2");
   }
 
   @Test
