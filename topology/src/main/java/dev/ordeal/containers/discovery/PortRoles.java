@@ -90,18 +90,11 @@ record PortRoles(RouteGraph graph, Cluster cluster) {
       return Role.READS_ANYWHERE;
     }
     if (allWrote(port) && selection != Selection.REPLICAS) {
-      return reachesReplica(port) || keepsAllConnections(port)
+      return reachesReplica(port) || (graph.isPgpool(port) && graph.nodes(port).size() > 1)
           ? Role.WRITES_AND_READS
           : Role.WRITES;
     }
     return reachesPrimary(port) ? Role.READS_ANYWHERE : Role.READS;
-  }
-
-  /** Pgpool chooses a session's node for queries at random, so a few sessions may miss replicas. */
-  private boolean keepsAllConnections(ProxyPort port) {
-    return graph.forward(port).isEmpty()
-        && graph.service(port).programs().contains("pgpool")
-        && graph.nodes(port).size() > 1;
   }
 
   private boolean allWrote(ProxyPort port) {
@@ -131,8 +124,10 @@ record PortRoles(RouteGraph graph, Cluster cluster) {
       boolean checks = graph.forward(port).filter(each -> each.settling().isPositive()).isPresent();
       boolean innerFails = graph.next(port).stream().anyMatch(next -> of(next) == Role.FAILED);
       Duration patience = checks || innerFails ? settling : FOR_POOLER;
-      if (refused) {
-        patience = graph.mayGetLogin(port) ? FOR_POOLER : FOR_LOGIN;
+      if (graph.hasWorkingSibling(port) && !innerFails) {
+        patience = FOR_LOGIN;
+      } else if (refused) {
+        patience = graph.isInitializing() ? FOR_POOLER : FOR_LOGIN;
       }
       return Optional.of(Obstacle.doubt(port + " accepts no session", patience, ""));
     }
@@ -148,7 +143,7 @@ record PortRoles(RouteGraph graph, Cluster cluster) {
       return false;
     }
     return switch (of(port)) {
-      case PINNED -> true;
+      case PINNED, WRITES_AND_READS -> true;
       case ELSEWHERE -> sessions(port).stream().allMatch(each -> graph.server(each).isPresent());
       default ->
           switch (selection(port)) {

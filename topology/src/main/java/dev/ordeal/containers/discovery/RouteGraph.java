@@ -18,6 +18,9 @@ final class RouteGraph {
   /** Programs that rewrite a configuration when the leader changes. */
   private static final List<String> TEMPLATING = List.of("confd", "consul-template");
 
+  /** A balancer that chooses at random rarely sends so many to the same server. */
+  private static final int SESSIONS_OF_ANY_BALANCER = 8;
+
   private final SequencedMap<String, SeenService> services = new LinkedHashMap<>();
   private final SequencedMap<ProxyPort, Optional<Forward>> ports = new LinkedHashMap<>();
   private final Cluster cluster;
@@ -62,12 +65,34 @@ final class RouteGraph {
                     each -> each.number() == port.port() && each.protocol() == Protocol.PROXY));
   }
 
-  /** Whether a script may still create the user or the database that {@code port} lacks. */
-  boolean mayGetLogin(ProxyPort port) {
-    return services.values().stream().anyMatch(SeenService::initializing)
-        && samples.entrySet().stream()
-            .filter(each -> each.getKey().service().equals(port.service()))
-            .allMatch(each -> each.getValue().sessions().isEmpty());
+  /** Whether a script may still be creating users or databases. */
+  boolean isInitializing() {
+    return services.values().stream().anyMatch(SeenService::initializing);
+  }
+
+  /** Whether the same port accepts sessions for another database. */
+  boolean hasWorkingSibling(ProxyPort port) {
+    return samples.entrySet().stream()
+        .filter(each ->
+            each.getKey().service().equals(port.service()) && each.getKey().port() == port.port())
+        .anyMatch(each -> !each.getValue().sessions().isEmpty());
+  }
+
+  /** How many sessions show everywhere that {@code port} leads. */
+  int sessionsNeeded(ProxyPort port) {
+    if (isPgpool(port)) {
+      return 1;
+    }
+    return forward(port)
+        .filter(each -> each.targets().size() == 1 || each.selection() != Forward.Selection.UNKNOWN)
+        .map(each -> Math.max(1, each.targets().size()))
+        .orElse(Math.max(SESSIONS_OF_ANY_BALANCER, cluster.nodes().size()));
+  }
+
+  /** Pgpool connects each session to all nodes, and chooses one for its queries at random. */
+  boolean isPgpool(ProxyPort port) {
+    return service(port).ports().stream()
+        .anyMatch(each -> each.number() == port.port() && each.program().equals("pgpool"));
   }
 
   SeenService service(ProxyPort port) {

@@ -14,10 +14,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Opens sessions through the proxies of a copy to see where they land. */
+/**
+ * Opens sessions through the proxies of a copy to see where they land. The sessions of a port stay
+ * open until the last has landed, since a balancer may count connections.
+ */
 final class RouteSampler {
-  /** Enough for a balancer to use each server; they stay open, in case it counts connections. */
-  private static final int SESSIONS = 8;
 
   private final CopyObserver observer;
   private final SurveyLogins logins;
@@ -70,7 +71,7 @@ final class RouteSampler {
     Optional<Failure> failure = Optional.empty();
     try {
       try {
-        while (sessions.size() < SESSIONS) {
+        while (sessions.size() < graph.sessionsNeeded(port)) {
           open.add(new ProbeSession(endpoint, login));
           sessions.add(open.getLast().landing());
         }

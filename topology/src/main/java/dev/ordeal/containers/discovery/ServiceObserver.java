@@ -157,7 +157,10 @@ final class ServiceObserver {
     }
     Optional<Protocol> answer =
         ask(listener, new PortProbe(endpoint(service, listener).orElseThrow()));
-    boolean isProxy = ClusterPrograms.anyOfProxy(List.of(program(listener.process())));
+    // Once a proxy has answered on one port, its silence on another is not for lack of time.
+    boolean isProxy =
+        ClusterPrograms.anyOfProxy(List.of(program(listener.process())))
+            && !protocols.containsValue(Protocol.PROXY);
     if (answer.isPresent()
         ? answer.get() != Protocol.CLOSED
         : !isProxy && silences.merge(listener, 1, Integer::sum) >= MOST_SILENCES) {

@@ -15,6 +15,7 @@ import dev.ordeal.environment.plan.ComposePlan;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -46,13 +47,22 @@ final class SurveyLogins {
     databases.addIfAbsent(database);
   }
 
-  /** Starts a new look, in which the services are read again if no known login works. */
+  /**
+   * Starts a new look. The services are read again only if a program has opened or closed a port.
+   */
   synchronized void lookAt(Collection<RunningService> running) {
+    List<?> before = listeners();
     services =
         running.stream()
             .sorted(Comparator.comparing(service -> RunningPostgres.in(service).isEmpty()))
             .toList();
-    found = null;
+    if (!listeners().equals(before)) {
+      found = null;
+    }
+  }
+
+  private List<Map.Entry<String, List<RunningService.Listener>>> listeners() {
+    return services.stream().map(each -> Map.entry(each.name(), each.listeners())).toList();
   }
 
   synchronized FoundLogins found() {
@@ -70,7 +80,8 @@ final class SurveyLogins {
     var search = LoginSearch.at(endpoint);
     if (!known.isEmpty()) {
       Outcome outcome = search.find(known, database.map(List::of).orElse(databases));
-      if (!(outcome instanceof Refused)) {
+      if (!(outcome instanceof Refused refused)
+          || (database.isPresent() && refused.cause() == LoginSearch.Cause.DATABASE)) {
         return outcome;
       }
     }

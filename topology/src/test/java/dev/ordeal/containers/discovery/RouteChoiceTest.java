@@ -226,6 +226,19 @@ class RouteChoiceTest {
   }
 
   @Test
+  void a_database_of_a_pooler_that_does_not_exist_is_not_awaited_for_long() {
+    ObservedProject result =
+        Project.withHaproxy()
+            .with(new Service("pooler").pgbouncer("*", "door:6001").pgbouncer("gone", "door:6002"))
+            .lands("pooler:6432", "east")
+            .sample("pooler:6432:gone", CLOSED)
+            .result();
+
+    assertThat(result.route().writes().services()).containsExactly("pooler");
+    assertThat(result.elapsed().discovery()).hasSeconds(2);
+  }
+
+  @Test
   void a_refused_login_is_awaited_while_a_script_may_create_the_user() {
     var job = new Service("job");
     job.initializing = true;
