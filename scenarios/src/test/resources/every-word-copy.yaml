@@ -3,6 +3,7 @@ compose:
   file: adopt/patroni-demo/docker-compose.yml
   profiles: [ha]
   variables: adopt/patroni-demo/docker/patroni.env
+  draft: false
   services: { node1: patroni1, node2: patroni2, node3: patroni3 }
   ports:
     postgresql: 5433
@@ -12,7 +13,12 @@ compose:
     writes: 6432
     reads: none
     statistics: 8404
+  member-ports:
+    node2: { postgresql: 5434, rest-api: 8010, other: [2222] }
+    etcd1: { etcd: 2383, etcd-peers: 2384 }
+    door: { writes: 6001, reads: 6002, statistics: none }
   keys: /service/demo/
+  database: shop
   logins:
     clients:
       user: app
@@ -22,4 +28,10 @@ compose:
       database: orders
     superuser: { user: postgres, password: postgres }
     rest-api: { user: admin, password: admin }
+route:
+  through: [pooler, door]
+  writes: pooler
+  reads: [door]
+  reads-include-primary: true
+  databases: { writes: orders, reads: orders-read }
 agent: { kind: other }

@@ -24,6 +24,8 @@ class EveryWordTest {
   /** An environment is built by Ordeal or a copy, which takes other words. */
   static final Path COPY = RESOURCES.resolve("every-word-copy.yaml");
 
+  private static final Path DIRECT = RESOURCES.resolve("every-word-direct.yaml");
+
   @Test
   void every_word_of_scenarios_is_valid() {
     var problems = new Problems();
@@ -33,7 +35,7 @@ class EveryWordTest {
 
   @Test
   void every_word_of_environments_is_valid() {
-    for (Path file : List.of(ENVIRONMENT, COPY)) {
+    for (Path file : List.of(ENVIRONMENT, COPY, DIRECT)) {
       var problems = new Problems();
       assertThat(EnvironmentReader.read(file, problems)).isPresent();
       assertThat(problems.inOrder()).isEmpty();
@@ -52,6 +54,7 @@ class EveryWordTest {
     WordTables tables = tables(ENVIRONMENT, EnvironmentReader.schema());
     List<String> missing = new ArrayList<>(tables.missing());
     missing.retainAll(tables(COPY, EnvironmentReader.schema()).missing());
+    missing.retainAll(tables(DIRECT, EnvironmentReader.schema()).missing());
     assertThat(missing).isEmpty();
     assertThat(tables.size()).isGreaterThan(10);
   }

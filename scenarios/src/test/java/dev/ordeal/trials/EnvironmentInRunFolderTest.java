@@ -100,7 +100,7 @@ class EnvironmentInRunFolderTest {
     assertThat(kept).content().doesNotContain("made-up-owner");
     assertThat(EnvironmentReader.read(kept, new Problems()).orElseThrow())
         .usingRecursiveComparison()
-        .ignoringFieldsMatchingRegexes("compose.*(file|password)")
+        .ignoringFieldsMatchingRegexes("compose.*(files|password)")
         .isEqualTo(original);
   }
 

@@ -1,0 +1,3 @@
+# The route that excludes the one in every-word-copy.yaml.
+compose: { file: adopt/patroni-demo/docker-compose.yml }
+route: direct
