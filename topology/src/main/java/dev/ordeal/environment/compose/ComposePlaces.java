@@ -21,6 +21,9 @@ public final class ComposePlaces {
 
   private final List<LocatedNode> roots = new ArrayList<>();
 
+  /** The names of the files that are not valid YAML. */
+  private final List<String> malformed = new ArrayList<>();
+
   /**
    * @param name the file as the user gave it, for problems
    */
@@ -58,7 +61,7 @@ public final class ComposePlaces {
           .flatMap(node -> entry(node, "include"))
           .flatMap(include -> included(include.value()))
           .forEach(path -> add(file.resolveSibling(path), naming));
-      root.ifPresent(roots::add);
+      root.ifPresentOrElse(roots::add, () -> malformed.add(name));
     }
   }
 
@@ -78,6 +81,8 @@ public final class ComposePlaces {
             .filter(each -> message.contains(each.getKey().toString()))
             .map(Map.Entry::getValue)
             .findFirst()
+            // Some versions of Compose name no file in a syntax error.
+            .or(() -> malformed.stream().filter(_ -> message.contains("yaml:")).findFirst())
             .orElse(of().file());
     return new Position(file, refusal.line(), 1);
   }

@@ -65,6 +65,14 @@ class ComposePlacesTest {
   }
 
   @Test
+  void a_syntax_error_is_in_the_file_that_has_one() throws IOException {
+    write("b.yml", "services:\n  db: {}\n bad: [\n");
+
+    assertThat(ComposePlaces.in(project).of(new ComposeFailed("yaml: line 3: bad")).toString())
+        .endsWith("b.yml:3:1");
+  }
+
+  @Test
   void all_compose_and_env_files_decide_what_the_project_is() {
     assertThat(ComposeFiles.of(project, JsonMapper.shared().createObjectNode()))
         .extracting(file -> folder.relativize(file).toString())
