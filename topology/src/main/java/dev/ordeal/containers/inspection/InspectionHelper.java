@@ -9,6 +9,7 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ExecAnswer;
+import dev.ordeal.world.DurationText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,6 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * A container that shares the processes and the network of a service and runs {@code inspect.pl}.
@@ -25,9 +31,11 @@ import java.util.Objects;
  */
 final class InspectionHelper {
   private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final String SCRIPT = script();
 
   private final ContainerEngine engine;
+  private final String container;
   private final String id;
 
   /**
@@ -39,6 +47,7 @@ final class InspectionHelper {
   InspectionHelper(
       ContainerEngine engine, String container, String image, Map<String, String> labels) {
     this.engine = engine;
+    this.container = container;
     HostConfig host =
         HostConfig.newHostConfig()
             .withPidMode("container:" + container)
@@ -66,15 +75,52 @@ final class InspectionHelper {
 
   /**
    * @throws DockerException if the service's container does not run
+   * @throws IOException if it ends meanwhile, or there is no answer
    */
-  ExecAnswer run(List<String> arguments) {
+  ExecAnswer run(List<String> arguments) throws IOException {
     String[] command = command(arguments);
     try {
-      return engine.exec(id, "root", LIMIT, command);
+      return exec(command);
     } catch (ConflictException notRunning) {
       start();
-      return engine.exec(id, "root", LIMIT, command);
+      return exec(command);
     }
+  }
+
+  /** The engine may never end the output of a command whose namespaces are gone. */
+  private ExecAnswer exec(String[] command) throws IOException {
+    Optional<String> started = startedAt();
+    var exec = new FutureTask<>(() -> engine.exec(id, "root", LIMIT, command));
+    Thread.ofVirtual().name("inspect " + container).start(exec);
+    try {
+      while (true) {
+        try {
+          return exec.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+          if (started.isEmpty() || !startedAt().equals(started)) {
+            throw new IOException("its container has ended", e);
+          }
+        }
+      }
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof DockerException refusal) {
+        throw refusal;
+      }
+      // The engine's message would quote the whole script.
+      throw new IOException("no answer within " + DurationText.of(LIMIT), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } finally {
+      exec.cancel(true);
+    }
+  }
+
+  /** When the service's container was started; empty if it does not run. */
+  private Optional<String> startedAt() {
+    var state = client().inspectContainerCmd(container).exec().getState();
+    return Optional.ofNullable(state.getStartedAt())
+        .filter(_ -> "running".equals(state.getStatus()));
   }
 
   /** As {@link #run}, but does not wait for the end. */

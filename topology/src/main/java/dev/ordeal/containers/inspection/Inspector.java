@@ -6,6 +6,7 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.environment.EnvironmentFailed;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,7 @@ public final class Inspector implements AutoCloseable {
                 .formatted(service, answer.exitCode(), answer.errors().strip()));
       }
       return answer.output();
-    } catch (DockerException e) {
+    } catch (DockerException | IOException e) {
       throw new EnvironmentFailed(
           "could not inspect service %s: %s"
               .formatted(service, String.valueOf(e.getMessage()).strip()),
