@@ -106,6 +106,24 @@ class ScenarioTestsTest {
   }
 
   @Test
+  void a_draft_is_left_to_the_run_beside_the_engine() throws Throwable {
+    canary(TWO_WRITERS).getExecutable().execute();
+    Files.writeString(folder.resolve("compose.yaml"), "services: {}");
+    Path draft =
+        Files.writeString(
+            folder.resolve("draft.yaml"), "compose: { file: compose.yaml, draft: true }");
+    List<Trial.Result> results = new ArrayList<>();
+    String copy = "echo \"$@\" >%1$s/arguments; cp -r %1$s/runs/canary-1 \"${@: -1}/run\"; exit 1";
+
+    try (var scenarios = besideEngine(results, copy.formatted(folder))) {
+      scenarios.on(draft).run(folder.resolve("scenarios/canary.yaml"));
+    }
+
+    assertThat(folder.resolve("arguments")).content().contains("--environment " + draft);
+    assertThat(results.getFirst().judgement().outcome()).isEqualTo(Outcome.FAIL);
+  }
+
+  @Test
   void where_containers_cannot_be_reached_a_run_beside_the_engine_is_judged_as_any_other()
       throws Throwable {
     canary(TWO_WRITERS).getExecutable().execute();

@@ -223,6 +223,15 @@ class UserProjectsIT {
         .map(UserProjectsIT::notSkipped);
   }
 
+  @TestFactory
+  @Tag("full")
+  Stream<DynamicTest> a_draft_in_junit() {
+    return scenarios
+        .on(RESOURCES.resolve("adopt/two-networks/draft.yaml"))
+        .inFolder(SCENARIOS, file -> file.endsWith("switchover.yaml"))
+        .map(UserProjectsIT::notSkipped);
+  }
+
   /** Each of these projects can run each of these scenarios: none may be skipped. */
   private static DynamicTest notSkipped(DynamicTest test) {
     return DynamicTest.dynamicTest(

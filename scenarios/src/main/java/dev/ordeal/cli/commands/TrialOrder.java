@@ -4,6 +4,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.cli.output.TrialLines;
 import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
@@ -72,7 +73,15 @@ record TrialOrder(List<NextTrial> trials) {
           listeners.add(times);
           listeners.add(notes);
           Moment begun = world.monotonic();
-          FinishedTrial trial = series.run(next.set(), next.seed(), listeners);
+          FinishedTrial trial;
+          try {
+            trial = series.run(next.set(), next.seed(), listeners);
+          } catch (UnsupportedProject refusal) {
+            if (!all.isEmpty()) {
+              write(all, folder);
+            }
+            throw refusal;
+          }
           boolean inContainers = next.set().delays().isEmpty();
           times.endTrial(
               world.monotonic().since(begun), inContainers && trial.judgement().isPresent());
@@ -82,13 +91,17 @@ record TrialOrder(List<NextTrial> trials) {
           all.add(trial);
         }
       }
-      TrialResults.write(all, trials.size(), folder);
-      TrialsOverview.write(all, folder);
+      write(all, folder);
     }
     if (!times.text().isEmpty()) {
       out.println(times.text());
     }
     return all;
+  }
+
+  private void write(List<FinishedTrial> all, Path folder) {
+    TrialResults.write(all, trials.size(), folder);
+    TrialsOverview.write(all, folder);
   }
 
   /**
