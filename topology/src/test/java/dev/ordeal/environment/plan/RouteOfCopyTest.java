@@ -11,6 +11,7 @@ import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ class RouteOfCopyTest {
   @TempDir Path folder;
 
   private static Map<Integer, Integer> ports(EnvironmentPlan plan, String member) {
-    return plan.compose().orElseThrow().members().get(member).ports();
+    return Objects.requireNonNull(plan.compose().orElseThrow().members().get(member)).ports();
   }
 
   private static List<String> links(List<Link> links) {
