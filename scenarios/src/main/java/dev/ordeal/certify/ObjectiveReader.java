@@ -18,6 +18,7 @@ import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.language.UnjudgedPromises;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
@@ -297,17 +298,18 @@ public final class ObjectiveReader {
     return new LocatedNode.Mapping(mapping.position(), entries);
   }
 
-  /** A scenario drops its promises about reads where the proxy has no port for them. */
+  /** A scenario drops the promises that have no meaning on its route. */
   private static void requireJudged(
       List<PromisedShare> promises, Scenario scenario, Problems problems) {
-    promises.stream()
-        .filter(promise ->
-            scenario.promises().stream().noneMatch(check -> check.promise().equals(promise.name())))
-        .forEach(promise ->
-            problems.add(
-                promise.entry().key().position(),
-                "`" + promise.name() + "` is about reads, but the proxy has no read port",
-                "set `ports: { reads: ... }` in the environment, or remove this promise"));
+    UnjudgedPromises.in(scenario.plan())
+        .ifPresent(unjudged ->
+            promises.stream()
+                .filter(promise -> unjudged.names().contains(promise.name()))
+                .forEach(promise ->
+                    problems.add(
+                        promise.entry().key().position(),
+                        "`" + promise.name() + "` is about reads, but " + unjudged.reason(),
+                        "remove this promise, or " + unjudged.hint())));
   }
 
   private static List<Objective.Promised> promises(
