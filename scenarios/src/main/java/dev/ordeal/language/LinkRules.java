@@ -2,6 +2,7 @@ package dev.ordeal.language;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.LinkList;
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
@@ -59,7 +60,13 @@ final class LinkRules {
     if (from.isEmpty() || to.isEmpty()) {
       return;
     }
-    if (between.isEmpty()) {
+    if (leavesStoreReachable(links, plan, possible)) {
+      problems.add(
+          written.value(links.oneWay() ? "to" : "and"),
+          "`everything-else` would not include the agents' store, which has no members in this"
+              + " environment",
+          "name the other end instead, such as `[every-node, clients]`");
+    } else if (between.isEmpty()) {
       problems.add(
           written.value(links.oneWay() ? "to" : "and"),
           "there is no link from `%s` to `%s`%s"
@@ -83,6 +90,23 @@ final class LinkRules {
                   .map(Scalars::word)
                   .collect(Collectors.joining(", ")));
     }
+  }
+
+  /** In a copy, traffic to a store such as Consul passes no link. */
+  private static boolean leavesStoreReachable(
+      StepAction.Links links, EnvironmentPlan plan, PossibleMembers possible) {
+    return plan.compose().isPresent()
+        && plan.store().members().isEmpty()
+        && plan.agent().kind() != AgentPlan.Kind.OTHER
+        && (links.services().isEmpty() || links.services().contains(StepAction.Service.DCS))
+        && (isolatesNode(links.from(), links.to(), plan, possible)
+            || isolatesNode(links.to(), links.from(), plan, possible));
+  }
+
+  private static boolean isolatesNode(
+      Target one, Target other, EnvironmentPlan plan, PossibleMembers possible) {
+    return Targets.flat(other).contains(new Target.ByRole(Target.RoleWord.EVERYTHING_ELSE))
+        && plan.nodes().stream().anyMatch(node -> possible.of(one).contains(node.value()));
   }
 
   private static boolean connects(Link link, Set<String> from, Set<String> to) {

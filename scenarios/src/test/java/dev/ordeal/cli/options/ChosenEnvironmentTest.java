@@ -220,6 +220,24 @@ class ChosenEnvironmentTest {
   }
 
   @Test
+  void a_node_cannot_be_cut_from_everything_if_the_store_has_no_members() throws IOException {
+    Path copy = Files.writeString(folder.resolve("consul.yaml"), COPY + "store: { members: 0 }\n");
+    Path scenario = folder.resolve("scenario.yaml");
+    Files.writeString(
+        scenario,
+        Files.readString(scenario)
+            .replace(
+                "kill: { server: leader }",
+                "cut: { between: leader, and: everything-else, by: stall }"));
+    String reason = "`everything-else` would not include the agents' store";
+
+    assertThat(call("run", copy.toString(), "--world", "simulated").error()).contains(reason);
+    assertThat(call("run", folder.resolve("copy.yaml").toString(), "--world", "simulated").error())
+        .contains("cannot be simulated")
+        .doesNotContain(reason);
+  }
+
+  @Test
   void what_cannot_work_is_refused_in_one_line() {
     String copy = folder.resolve("copy.yaml").toString();
 

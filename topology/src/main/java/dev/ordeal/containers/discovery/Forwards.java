@@ -63,7 +63,7 @@ final class Forwards {
       RunningHaproxy haproxy, Section backend, List<HaproxyServer> servers) {
     HaproxyCheck check = HaproxyCheck.of(backend);
     if (check.kind() != HaproxyCheck.Kind.HTTP
-        || !servers.stream().allMatch(HaproxyServer::isChecked)) {
+        || !servers.stream().allMatch(each -> each.isChecked() || each.has("backup"))) {
       return Selection.UNKNOWN;
     }
     if (check.asksForPrimary()) {
@@ -72,7 +72,9 @@ final class Forwards {
     if (!check.asksForReplicas()) {
       return Selection.UNKNOWN;
     }
-    return check.path().contains("read-only") || hasFallback(haproxy, backend)
+    return check.path().contains("read-only")
+            || servers.stream().anyMatch(each -> !each.isChecked())
+            || hasFallback(haproxy, backend)
         ? Selection.REPLICAS_OR_PRIMARY
         : Selection.REPLICAS;
   }

@@ -140,8 +140,19 @@ final class RouteChoice {
     return roles.sessions(port).getFirst();
   }
 
+  /** Only if the configuration says so: a wrong health check must break a promise. */
   boolean readsIncludePrimary() {
-    return reads.stream().anyMatch(port -> roles.of(port) != Role.READS);
+    return reads.stream().anyMatch(this::isMeantForPrimaryToo);
+  }
+
+  private boolean isMeantForPrimaryToo(ProxyPort port) {
+    return graph.path(port).stream()
+        .anyMatch(each ->
+            roles.of(each) == Role.WRITES_AND_READS
+                || graph
+                    .forward(each)
+                    .filter(forward -> forward.selection() == Forward.Selection.REPLICAS_OR_PRIMARY)
+                    .isPresent());
   }
 
   /** Empty unless clients connect to the balancers themselves, and all have the same. */
@@ -245,8 +256,14 @@ final class RouteChoice {
         .forEach(port ->
             notes.add(
                 port + " leads to the primary; only a run shows whether it follows a failover"));
-    if (!writes.isEmpty() && reads.isEmpty()) {
-      notes.add("no port leads to the replicas, so promises about reads are skipped");
+    if (!readsIncludePrimary()) {
+      reads.stream()
+          .filter(port -> roles.of(port) == Role.READS_ANYWHERE)
+          .forEach(port ->
+              notes.add(
+                  port
+                      + " sends reads to the primary too, which breaks `reads-misrouted`; if that"
+                      + " is intended, set `route.reads-include-primary: true`"));
     }
     return notes;
   }

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +25,9 @@ final class StoreChoice {
   private final Cluster cluster;
   private final Set<Target> reached = new LinkedHashSet<>();
 
+  /** The services to which the agents themselves connect. */
+  private final SortedSet<String> contacted = new TreeSet<>();
+
   StoreChoice(List<SeenService> services, Cluster cluster) {
     this.services = services;
     this.cluster = cluster;
@@ -31,6 +36,7 @@ final class StoreChoice {
       store(node).ifPresent(store -> next.addAll(store.targets()));
       node.agent().ifPresent(agent -> node.targetsOf(agent).forEach(next::add));
     }
+    next.forEach(target -> contacted.add(target.service()));
     while (!next.isEmpty()) {
       Target target = next.remove();
       if (reached.add(target)) {
@@ -74,7 +80,7 @@ final class StoreChoice {
 
   /**
    * The members; none if one of them shares its container with a node or a proxy, since a fault
-   * could not target it alone.
+   * could not target it alone, or if the agents use a gateway, which would bypass a cut.
    *
    * @param taken the services that are members already
    */
@@ -83,7 +89,24 @@ final class StoreChoice {
     boolean usable =
         servers.stream()
             .allMatch(each -> !taken.contains(each.name()) && clientPort(each).isPresent());
-    return usable ? servers : List.of();
+    return usable && gateways().isEmpty() ? servers : List.of();
+  }
+
+  /**
+   * The services between the agents and the servers. Traffic to them passes no link to a server.
+   */
+  private List<String> gateways() {
+    List<String> servers = servers().stream().map(SeenService::name).toList();
+    return services.stream()
+        .filter(each -> contacted.contains(each.name()) && !servers.contains(each.name()))
+        .filter(each -> !cluster.contains(each.name()))
+        .filter(each ->
+            reached.stream()
+                .filter(target -> target.service().equals(each.name()))
+                .flatMap(target -> behind(each, target.port()))
+                .anyMatch(target -> servers.contains(target.service())))
+        .map(SeenService::name)
+        .toList();
   }
 
   /** The ports of a member by their purposes. */
@@ -135,8 +158,19 @@ final class StoreChoice {
       if (!shared.isEmpty()) {
         notes.add(
             "faults cannot target the store alone, because it runs in " + Cluster.names(shared));
+      } else if (!gateways().isEmpty()) {
+        notes.add(
+            "faults cannot target the store, because the agents reach it through "
+                + String.join(", ", gateways()));
+      } else if (section.isPresent()) {
+        notes.add("faults cannot target the store (" + section.get() + ")");
       } else {
-        section.ifPresent(name -> notes.add("faults cannot target the store (" + name + ")"));
+        contacted.stream()
+            .filter(name -> !taken.contains(name))
+            .forEach(name ->
+                notes.add(
+                    "the agents connect to `%s`, which stays reachable when a node is cut off"
+                        .formatted(name)));
       }
     } else if (section.equals(Optional.of(KIND.product()))) {
       notes.add(

@@ -124,6 +124,18 @@ class RouteChoiceTest {
   }
 
   @Test
+  void reads_that_reach_the_primary_by_a_wrong_check_stay_misrouted() {
+    ObservedProject result = Project.withHaproxy().lands("door:6002", "east", "west").result();
+
+    assertThat(result.route().reads().services()).containsExactly("door");
+    assertThat(result.route().readsIncludePrimary()).isFalse();
+    assertThat(result.notes())
+        .singleElement()
+        .asString()
+        .contains("`route.reads-include-primary: true`");
+  }
+
+  @Test
   void a_port_for_replicas_alone_is_preferred_to_one_for_all_nodes() {
     Project project = Project.withHaproxy().lands("door:6000", "east", "west");
     project.service("door").haproxy(6000, UNKNOWN, NODES);

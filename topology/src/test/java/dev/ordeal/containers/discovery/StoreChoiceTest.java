@@ -36,13 +36,14 @@ class StoreChoiceTest {
   }
 
   @Test
-  void the_store_is_found_behind_a_proxy_which_is_no_route_for_clients() {
+  void a_store_behind_a_proxy_has_no_members_because_cuts_would_be_bypassed() {
     ObservedProject result =
         using("etcd3", "balancer:2379")
             .with(new Service("balancer").haproxy(2379, Selection.UNKNOWN, "store:2379"))
             .result();
 
-    assertThat(names(result.store())).containsExactly("store");
+    assertThat(result.store()).isEmpty();
+    assertThat(result.notes()).singleElement().asString().endsWith("reach it through balancer");
     assertThat(result.route().isDirect()).isTrue();
   }
 
@@ -58,14 +59,15 @@ class StoreChoiceTest {
   }
 
   @Test
-  void a_gateway_is_no_member() {
+  void neither_has_one_behind_its_own_gateway() {
     Service gateway =
         new Service("gateway")
             .listens(23790, "etcd", Protocol.STORE_CLIENTS)
             .connects("etcd", "store:2379");
 
-    assertThat(names(using("etcd3", "gateway:23790").with(gateway).result().store()))
-        .containsExactly("store");
+    assertThat(using("etcd3", "gateway:23790").with(gateway).result().notes())
+        .containsExactly(
+            "faults cannot target the store, because the agents reach it through gateway");
   }
 
   @Test
@@ -103,6 +105,30 @@ class StoreChoiceTest {
 
     assertThat(result.store()).isEmpty();
     assertThat(result.notes()).containsExactly("faults cannot target the store (consul)");
+  }
+
+  @Test
+  void a_monitor_that_cuts_do_not_affect_gets_a_note() {
+    ObservedProject result =
+        new Project()
+            .with(
+                Service.primary("monitor").ofCluster("1"),
+                Service.primary("east").runs("pg_autoctl").connects("pg_autoctl", "monitor:5432"),
+                Service.replica("west").runs("pg_autoctl").connects("pg_autoctl", "east:5432"))
+            .result();
+
+    assertThat(result.notes())
+        .containsExactly(
+            "the agents connect to `monitor`, which stays reachable when a node is cut off");
+  }
+
+  @Test
+  void a_gateway_in_each_node_passes_the_links() {
+    Project project = using("etcd3", "east:2379");
+    project.service("east").haproxy(2379, Selection.UNKNOWN, "store:2379");
+    project.service("west").connects("patroni", "east:8008", "store:2379");
+
+    assertThat(names(project.result().store())).containsExactly("store");
   }
 
   @Test
