@@ -215,7 +215,9 @@ public final class SurveyCopy implements AutoCloseable {
     return running().containers().mask().apply(text);
   }
 
-  /** The last line of a service's log that reports an error, or else its last line; masked. */
+  /**
+   * The last error in a service's log, or else the last line of a service that has exited; masked.
+   */
   public Optional<String> lastError(String service) {
     List<String> lines =
         Stream.ofNullable(running().states().containers().get(service))
@@ -225,7 +227,11 @@ public final class SurveyCopy implements AutoCloseable {
     return lines.stream()
         .filter(ERROR.asPredicate())
         .findFirst()
-        .or(() -> lines.stream().findFirst());
+        .or(() -> lines.stream().findFirst().filter(_ -> !runs(service)));
+  }
+
+  private boolean runs(String service) {
+    return states().stream().anyMatch(state -> state.service().equals(service) && state.runs());
   }
 
   /** A refusal of the project, at the place of {@code service} in its files. */

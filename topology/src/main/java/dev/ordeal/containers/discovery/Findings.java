@@ -171,7 +171,9 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
   private static String describe(SeenService service) {
     ServiceState state = service.state();
     if (state.omission().isPresent()) {
-      return "not copied";
+      return ClusterPrograms.anyOfProxy(service.commanded())
+          ? "not copied, so clients bypass it and verdicts leave it out"
+          : "not copied";
     }
     if (!state.runs()) {
       return state.hasFailed() ? "exited with exit code " + state.exitCode() : "exited";

@@ -34,7 +34,8 @@ final class Forwards {
   private Forwards() {}
 
   /** Empty if the backend depends on the client. */
-  static Optional<Forward> ofHaproxy(RunningHaproxy haproxy, int port, Resolver resolver) {
+  static Optional<Forward> ofHaproxy(
+      RunningHaproxy haproxy, Optional<HaproxyVersion> version, int port, Resolver resolver) {
     return haproxy
         .backendAt(port)
         .map(backend -> {
@@ -55,7 +56,11 @@ final class Forwards {
                   .map(Forwards::settling)
                   .max(Comparator.naturalOrder())
                   .orElse(Duration.ZERO),
-              backend.last("balance").map(line -> BALANCES.get(line.text(1))));
+              backend
+                  .last("balance")
+                  .map(line -> line.text(1))
+                  .or(() -> version.map(HaproxyVersion::defaultBalance))
+                  .map(BALANCES::get));
         });
   }
 

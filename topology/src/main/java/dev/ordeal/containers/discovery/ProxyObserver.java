@@ -15,6 +15,7 @@ final class ProxyObserver {
   private static final int DEEPEST_INCLUDE = 3;
 
   private List<Listener> readFor = List.of();
+  private Optional<HaproxyVersion> version = Optional.empty();
   private List<Forward> forwards = List.of();
   private List<Integer> statistics = List.of();
 
@@ -38,6 +39,9 @@ final class ProxyObserver {
     if (listeners.equals(readFor) && !again) {
       return;
     }
+    if (!listeners.equals(readFor)) {
+      version = service.process("haproxy").flatMap(process -> HaproxyVersion.in(service, process));
+    }
     List<Forward> found = new ArrayList<>();
     Optional<RunningHaproxy> haproxy = RunningHaproxy.in(service);
     statistics =
@@ -51,7 +55,9 @@ final class ProxyObserver {
         found.addAll(
             Forwards.ofPgbouncer(pgbouncerLines(service, listener.process()), port, resolver));
       } else if (!statistics.contains(port)) {
-        haproxy.flatMap(each -> Forwards.ofHaproxy(each, port, resolver)).ifPresent(found::add);
+        haproxy
+            .flatMap(each -> Forwards.ofHaproxy(each, version, port, resolver))
+            .ifPresent(found::add);
       }
     }
     forwards = found.stream().distinct().toList();

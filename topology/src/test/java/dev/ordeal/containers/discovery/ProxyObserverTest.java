@@ -89,6 +89,21 @@ class ProxyObserverTest {
   }
 
   @Test
+  void the_default_algorithm_depends_on_the_version() {
+    InventedService door =
+        new InventedService("door").runs("haproxy -f /h.cfg").has("/h.cfg", HAPROXY).listens(6001);
+    assertThat(observe(door).forwards().getFirst().balance()).isEmpty();
+
+    door.has(
+        "/var/lib/dpkg/status",
+        "Package: gzip\nVersion: 9.9\n\nPackage: haproxy\nStatus: installed\nVersion: 3.0.11-1\n");
+    assertThat(observe(door).forwards().getFirst().balance()).contains(Balance.ROUND_ROBIN);
+
+    door.given("HAPROXY_VERSION=3.3.0");
+    assertThat(observe(door).forwards().getFirst().balance()).isEmpty();
+  }
+
+  @Test
   void each_database_of_pgbouncer_has_its_own_target() {
     InventedService pooler =
         new InventedService("pooler")

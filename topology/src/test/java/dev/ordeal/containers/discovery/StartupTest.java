@@ -173,8 +173,10 @@ class StartupTest {
     assertThat(Project.ofTwoNodes().with(omitted).result().others())
         .containsEntry("extra", "not copied");
 
-    omitted.command = "haproxy";
+    omitted.command = "pgbouncer";
 
+    assertThat(Project.withHaproxy().with(omitted).result().others())
+        .containsEntry("extra", "not copied, so clients bypass it and verdicts leave it out");
     assertThat(Project.ofTwoNodes().with(omitted).refusal())
         .isEqualTo("service `extra` cannot be copied: it uses the network of this machine");
   }
