@@ -30,6 +30,7 @@ public final class AllowedProject {
     this.original = original;
     var top = new Place(List.of(), omissions);
     JsonNode containers = withoutProviders(original, top);
+    FolderVolumes.replaceByMounts(containers);
     model = AllowList.PROJECT.apply(containers, top).orElseThrow();
     for (var entry : model.path("services").properties()) {
       if (entry.getValue() instanceof ObjectNode service) {

@@ -160,6 +160,27 @@ class AllowedProjectTest {
   }
 
   @Test
+  void a_volume_that_is_bound_to_a_folder_becomes_a_mount_of_that_folder() {
+    var project =
+        new AllowedProject(
+            json(
+                """
+                {'services': {'db': {'volumes': [
+                   {'type': 'volume', 'source': 'data', 'target': '/data', 'volume': {}},
+                   {'type': 'volume', 'source': 'data', 'target': '/wal', 'volume': {'subpath': 'wal'}},
+                   {'type': 'volume', 'source': 'shared', 'target': '/shared'}]}},
+                 'volumes': {
+                   'data': {'driver': 'local', 'driver_opts': {'type': 'none', 'o': 'rw,bind', 'device': '/srv/db'}},
+                   'shared': {'driver_opts': {'type': 'nfs', 'o': 'addr=files', 'device': '/export'}}}}
+                """));
+
+    assertThat(project.model().at("/services/db/volumes"))
+        .extracting(mount -> mount.path("type").asString() + " " + mount.path("source").asString())
+        .containsExactly("bind /srv/db", "bind /srv/db/wal", "volume shared");
+    assertThat(project.model().path("volumes").propertyNames()).containsExactly("shared");
+  }
+
+  @Test
   void a_secret_is_no_way_to_mount_a_socket_or_to_create_a_folder() throws IOException {
     Files.writeString(folder.resolve("file"), "text");
     try (var listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
