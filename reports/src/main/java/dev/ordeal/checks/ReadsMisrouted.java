@@ -21,10 +21,18 @@ import java.util.TreeMap;
  * status 200 and one had no status at all. Also inconclusive if the agent of a node that served
  * reads was not sampled for longer than 1 s, if the leader key was not watched, if the node that
  * served a read is unknown, or if fewer than 100 reads were answered.
+ *
+ * @param primaryAllowed whether the route is meant to send reads to the leader too; a read is then
+ *     not misrouted if its node held the leader key at any instant of it
  */
-public record ReadsMisrouted(long atMost) implements Check {
+public record ReadsMisrouted(long atMost, boolean primaryAllowed) implements Check {
   public ReadsMisrouted {
     PromiseBounds.atLeast("reads-misrouted", atMost, 0);
+  }
+
+  /** For a route that sends reads to replicas only. */
+  public ReadsMisrouted(long atMost) {
+    this(atMost, false);
   }
 
   @Override
@@ -38,6 +46,7 @@ public record ReadsMisrouted(long atMost) implements Check {
   }
 
   private static final long LEAST_READS = 100;
+  private static final long LONGEST_WATCH_DELAY_NS = 1_000_000_000;
   private static final int HEALTHY_STATUS = 200;
 
   /** Whether a node was a healthy replica. */
@@ -61,7 +70,9 @@ public record ReadsMisrouted(long atMost) implements Check {
         unknown++;
         continue;
       }
-      switch (health(run, agents, read, read.servedBy().get())) {
+      String node = read.servedBy().get();
+      Health asReplica = health(run, agents, read, node);
+      switch (primaryAllowed ? orLeader(asReplica, run, read, node) : asReplica) {
         case HEALTHY -> {}
         case UNHEALTHY -> misrouted.add(read);
         case UNKNOWN -> doubtful.add(read);
@@ -95,8 +106,19 @@ public record ReadsMisrouted(long atMost) implements Check {
           misrouted, "reads while it was not a healthy replica", findings, findings::violation);
     }
     return findings.verdict(
-        "%d of %d reads were served by a node that was not a healthy replica"
-            .formatted(misrouted.size(), reads.size()));
+        "%d of %d reads were served by a node that was not a healthy replica%s"
+            .formatted(misrouted.size(), reads.size(), primaryAllowed ? " or the leader" : ""));
+  }
+
+  private static Health orLeader(
+      Health asReplica, Run run, Event.ClientOperation read, String node) {
+    if (asReplica == Health.HEALTHY || run.leaders().held(node, read.sentNs(), read.atNs())) {
+      return Health.HEALTHY;
+    }
+    boolean mayHaveLed =
+        !run.silences().isWatched(read.sentNs(), read.atNs())
+            || run.leaders().mayHaveHeld(node, read.sentNs(), read.atNs(), LONGEST_WATCH_DELAY_NS);
+    return mayHaveLed ? Health.UNKNOWN : asReplica;
   }
 
   private static Map<String, TreeMap<Long, Event.AgentSample>> agents(Evidence evidence) {

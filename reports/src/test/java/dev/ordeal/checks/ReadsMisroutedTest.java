@@ -39,6 +39,21 @@ class ReadsMisroutedTest {
   }
 
   @Test
+  void where_the_leader_may_take_reads_only_the_replicas_are_judged() {
+    Check check = new ReadsMisrouted(0, true);
+    Runs.passes(
+        check, run().replicaStatus("node2", 0, 4_000, 200).reads("node1", 2_000, 2_500, 10));
+    Runs.fails(check, run().replicaStatus("node2", 0, 4_000, 503), "node2 served");
+    Runs.cannotSay(
+        check,
+        new EvidenceBuilder()
+            .reads("node1", 1_000, 3_000, 10)
+            .replicaStatus("node1", 0, 4_000, 503)
+            .ended(4_000),
+        "not watched");
+  }
+
+  @Test
   void without_samples_of_the_agent_the_check_is_inconclusive() {
     Runs.cannotSay(NONE, run(), "No answer from the agent of node2 was recorded");
   }

@@ -5,6 +5,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.UnjudgedPromises;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +58,7 @@ public final class ScenarioEngine {
   public void run(Preparation preparation) {
     Recorder recorder = run.recorder();
     recorder.record(new Event.PhaseStarted(recorder.nowNs(), Phase.START));
+    UnjudgedPromises.in(scenario.plan()).ifPresent(unjudged -> run.note(unjudged.note()));
     ScenarioRunner runner;
     try {
       preparation.prepare(run.environment());

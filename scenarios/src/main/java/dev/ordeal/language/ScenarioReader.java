@@ -4,6 +4,7 @@ import static dev.ordeal.language.ScenarioForm.*;
 
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.ReadsMisrouted;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
@@ -216,6 +217,10 @@ public final class ScenarioReader {
             PromiseSyntax.ALL.stream()
                 .filter(field -> field.name().equals(entry.key().text()))
                 .map(values::need))
+        .map(check ->
+            check instanceof ReadsMisrouted reads
+                ? new ReadsMisrouted(reads.atMost(), plan.readsIncludePrimary())
+                : check)
         .toList();
   }
 

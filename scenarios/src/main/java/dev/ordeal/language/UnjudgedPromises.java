@@ -36,7 +36,7 @@ public record UnjudgedPromises(List<String> names, String reason, String hint) {
       return of(List.of(MISROUTED, BALANCED), "no proxy routes the reads", ANOTHER);
     }
     if (plan.readsIncludePrimary()) {
-      return of(List.of(MISROUTED, BALANCED), "reads are meant to reach the primary too", ANOTHER);
+      return of(List.of(BALANCED), "reads are meant to reach the primary too", ANOTHER);
     }
     if (plan.route().balance().isEmpty()) {
       return of(

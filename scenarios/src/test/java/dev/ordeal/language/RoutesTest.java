@@ -3,6 +3,7 @@ package dev.ordeal.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checks.Check;
+import dev.ordeal.checks.ReadsMisrouted;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.yaml.Problems;
@@ -89,7 +90,7 @@ class RoutesTest {
       textBlock =
           """
           route: direct                                                         | 1 | no proxy routes the reads, so reads-misrouted and reads-balanced are not judged
-          route: {through: a, writes: a, reads: a, reads-include-primary: true} | 1 | reads are meant to reach the primary too, so reads-misrouted and reads-balanced are not judged
+          route: {through: a, writes: a, reads: a, reads-include-primary: true} | 2 | reads are meant to reach the primary too, so reads-balanced is not judged
           route: {through: a, writes: a, reads: a}                              | 2 | it is unknown how the route balances reads, so reads-balanced is not judged
           route: {through: a, writes: a, reads: a}, proxy: {balance: source}    | 3 |
           proxy: {name: a}                                                      | 3 |
@@ -105,6 +106,15 @@ class RoutesTest {
         .hasSize(judged)
         .noneMatch(promise -> note != null && note.contains(promise));
     assertThat(scenario.workload().readsPerSecond()).isPositive();
+  }
+
+  @Test
+  void reads_from_the_primary_are_allowed_only_where_they_are_meant() throws IOException {
+    String route = "route: {through: a, writes: a, reads: a, reads-include-primary: %s}";
+    for (boolean meant : new boolean[] {true, false}) {
+      assertThat(read(route.formatted(meant), "kill: leader", ABOUT_READS).orElseThrow().promises())
+          .contains(new ReadsMisrouted(0, meant));
+    }
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.UnjudgedPromises;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.AgentDescription;
@@ -239,7 +238,6 @@ public final class TrialOptions {
         return Optional.empty();
       }
     }
-    UnjudgedPromises.in(effective.get().plan()).ifPresent(each -> notes.add(each.note()));
     TrialSet set =
         TrialSet.of(file, effective.get(), delaysOfSet)
             .on(environment.map(ChosenEnvironment::given));

@@ -4,7 +4,6 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.UnjudgedPromises;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentDescription;
@@ -27,7 +26,6 @@ public record RunText(Scenario read, Scenario effective, String world) {
             .formatted(TerminalText.line(effective.title()), world, seed, folder));
     lines.add("agent: " + AgentDescription.explained(effective.plan()));
     lines.addAll(replacedTimes());
-    UnjudgedPromises.in(effective.plan()).ifPresent(each -> lines.add("note: " + each.note()));
     return lines;
   }
 

@@ -5,6 +5,8 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLWarning;
+import org.postgresql.util.ServerErrorMessage;
 
 /**
  * Whether a single-statement transaction that ended in an error surely did not happen, or may have:
@@ -54,13 +56,16 @@ public final class ClientErrors {
   /**
    * Whether a warning of a successful statement reports that the wait for synchronous standbys was
    * cancelled: the row is committed, and a failover may lose it. PostgreSQL has no specific
-   * SQLSTATE for it (only 01000), so the English message decides; the images have no other
-   * language.
+   * SQLSTATE for it (only 01000), and its message may be translated, so the routine that reports it
+   * decides too.
    */
   public static boolean isUnreplicated(@Nullable SQLWarning warning) {
     for (SQLWarning each = warning; each != null; each = each.getNextWarning()) {
       String message = each.getMessage();
-      if (message != null && message.contains("wait for synchronous replication")) {
+      ServerErrorMessage fields =
+          each instanceof PSQLWarning fromServer ? fromServer.getServerErrorMessage() : null;
+      if ((fields != null && "SyncRepWaitForLSN".equals(fields.getRoutine()))
+          || (message != null && message.contains("wait for synchronous replication"))) {
         return true;
       }
     }

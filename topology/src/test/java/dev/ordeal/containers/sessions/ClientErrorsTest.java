@@ -7,6 +7,8 @@ import java.sql.SQLWarning;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.util.PSQLWarning;
+import org.postgresql.util.ServerErrorMessage;
 
 class ClientErrorsTest {
   @ParameterizedTest
@@ -39,5 +41,16 @@ class ClientErrorsTest {
         new SQLWarning("canceling wait for synchronous replication due to user request", "01000"));
     assertThat(ClientErrors.isUnreplicated(warning)).isTrue();
     assertThat(ClientErrors.isUnreplicated(null)).isFalse();
+  }
+
+  @Test
+  void a_translated_warning_is_known_by_its_routine() {
+    assertThat(ClientErrors.isUnreplicated(warningOf("SyncRepWaitForLSN"))).isTrue();
+    assertThat(ClientErrors.isUnreplicated(warningOf("exec_stmt_raise"))).isFalse();
+  }
+
+  private static SQLWarning warningOf(String routine) {
+    return new PSQLWarning(
+        new ServerErrorMessage("SWARNUNG\0C01000\0Mabgebrochen\0R" + routine + "\0"));
   }
 }
