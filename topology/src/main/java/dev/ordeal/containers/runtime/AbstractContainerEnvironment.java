@@ -1,22 +1,13 @@
 package dev.ordeal.containers.runtime;
 
 import dev.ordeal.containers.addresses.Addresses;
-import dev.ordeal.containers.addresses.Endpoint;
-import dev.ordeal.containers.configuration.AgentKeys;
 import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.containers.faults.AgentReplacing;
-import dev.ordeal.containers.faults.ContainerFaults;
 import dev.ordeal.containers.faults.FaultContext;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.faults.Processes;
 import dev.ordeal.containers.links.Links;
-import dev.ordeal.containers.operations.RestOperations;
-import dev.ordeal.containers.probes.AgentNames;
-import dev.ordeal.containers.probes.ContainerProbes;
 import dev.ordeal.containers.probes.ProxyProbe;
 import dev.ordeal.containers.probes.StoreProbes;
-import dev.ordeal.containers.sessions.JdbcSessions;
-import dev.ordeal.containers.sessions.WorkloadTables;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.Baseline;
@@ -28,19 +19,16 @@ import dev.ordeal.environment.ObservedStart;
 import dev.ordeal.environment.Operations;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Sessions;
-import dev.ordeal.environment.SteadyStart;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,9 +40,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life cycle of an environment in containers: start, steady state, recycling and removal, with
- * the links, probes, sessions, faults and operations. Subclasses define how containers are created
- * and reset.
+ * The life cycle of an environment in containers: start, steady state, recycling and removal.
+ * Subclasses define how containers are created and reset.
  */
 public abstract class AbstractContainerEnvironment<C extends ContainerSet> implements Environment {
   protected static final Duration CALL_LIMIT = Duration.ofSeconds(5);
@@ -68,6 +55,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   protected final EnvironmentPlan plan;
   protected final World world;
   private final Duration startLimit;
+  private final SteadyStates steady;
 
   /** Held while containers are created, so that none appears after the others were removed. */
   private final ReentrantLock creating = new ReentrantLock();
@@ -77,8 +65,6 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private volatile Instant preparedAt = Instant.EPOCH;
 
   private volatile boolean abandoned;
-  private volatile Optional<ObservedStart.Result> firstState = Optional.empty();
-  private volatile List<String> latestNotes = List.of();
 
   private record Running<C>(C containers, Links links, StoreProbes store) {}
 
@@ -89,6 +75,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     this.plan = plan;
     this.world = world;
     this.startLimit = startLimit;
+    this.steady = new SteadyStates(plan, world);
   }
 
   /** Creates the networks and volumes; starts nothing. */
@@ -169,7 +156,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     Waiting.during("the containers to be created", this::createMembers);
     Wait wait = within(startLimit);
     Waiting.during("the members to start", () -> startMembers(wait, false));
-    clients = createClients();
+    clients = EnvironmentClients.of(this);
     awaitStart(wait);
   }
 
@@ -180,43 +167,6 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
             () -> toxiproxyLinks().api().answers(CALL_LIMIT),
             "timed out waiting for Toxiproxy to start; see its log");
     toxiproxyLinks().open(LINK_LIMIT);
-  }
-
-  private EnvironmentClients createClients() {
-    Addresses addresses = containers().addresses();
-    Logins logins = readLogins();
-    logins.store().ifPresent(store()::connectLike);
-    var names = new AgentNames(plan, addresses);
-    Optional<AgentKeys> keys = keyPrefix().map(prefix -> new AgentKeys(prefix, names::of));
-    var probes =
-        new ContainerProbes(
-            world, plan, addresses, store(), keys, names, logins.probes(), proxyProbes());
-    var context =
-        new FaultContext(
-            plan,
-            world,
-            addresses,
-            toxiproxyLinks(),
-            probes,
-            store(),
-            keys,
-            containers()::member,
-            this::processes,
-            this::plug,
-            this::volumeFolder,
-            logins.superuser());
-    var operations =
-        new RestOperations(
-            world,
-            plan,
-            addresses,
-            () -> probes.cluster(CALL_LIMIT).leader(),
-            new AgentReplacing(context),
-            names::of,
-            logins.restApi());
-    Sessions sessions = JdbcSessions.throughLinks(plan, addresses, logins.workload());
-    return new EnvironmentClients(
-        probes, sessions, new ContainerFaults(context), operations, logins, names);
   }
 
   @Override
@@ -283,40 +233,17 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   }
 
   private void awaitSteady(Wait wait) {
-    if (ObservedStart.isNeeded(plan)) {
-      var servers = new DirectServers(plan, containers().addresses(), clients());
-      ObservedStart.Result result =
-          new ObservedStart(this, world, servers, routeCheckTime(), baseline()).await(wait);
-      firstState = firstState.or(() -> Optional.of(result));
-      latestNotes = result.notes();
-    } else {
-      new SteadyStart(plan, world, probes(), this::createTables, false).await(wait);
-    }
-    // Query the names now, since an agent may be down when its name is needed.
-    plan.nodes().forEach(clients().names()::of);
+    steady.await(this, containers().addresses(), clients(), routeCheckTime(), wait);
   }
 
   @Override
   public final Optional<Baseline> baseline() {
-    return firstState.map(ObservedStart.Result::state);
+    return steady.baseline();
   }
 
   @Override
   public final List<String> notes() {
-    List<String> first = firstState.map(ObservedStart.Result::notes).orElse(List.of());
-    return Stream.of(clients().probes().notes(), first, latestNotes)
-        .flatMap(List::stream)
-        .distinct()
-        .toList();
-  }
-
-  private Lsn createTables(Duration limit) {
-    Endpoint writes = containers().addresses().listen(new Sessions.Entry.Primary().link(plan));
-    try {
-      return WorkloadTables.create(writes, clients().logins().workload(), limit);
-    } catch (SQLException e) {
-      throw new EnvironmentFailed(String.valueOf(e.getMessage()), e);
-    }
+    return Stream.concat(clients().probes().notes().stream(), steady.notes()).distinct().toList();
   }
 
   private Wait within(Duration limit) {
