@@ -82,6 +82,7 @@ public final class Ordeal {
   public static void main(String[] arguments) {
     int code = ExitCode.COULD_NOT_RUN.number();
     try {
+      FixedTimeZone.install();
       JavaErrors errors = JavaErrors.ofThisProcess();
       errors.listen();
       int result = call(System.out, System.err, arguments);
