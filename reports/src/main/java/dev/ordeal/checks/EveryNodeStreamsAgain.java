@@ -1,5 +1,6 @@
 package dev.ordeal.checks;
 
+import dev.ordeal.analysis.ArchiveFedStandbys;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
@@ -10,19 +11,21 @@ import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Holds if within {@code within} after the last fault was healed, every replica streams on the
  * leader's timeline and lags by at most one second, and stays so until the run has settled. The
- * figures also give the time from the first fault. A standby that restores WAL from an archive, and
- * so never streamed before the first fault, is exempt.
+ * figures also give the time from the first fault. A standby that the start found to restore WAL
+ * from an archive need not stream, but must replay past the leader's position at the healing.
  *
  * <p>Inconclusive if no fault was applied or healed, if one could not be healed, if no node held
  * the leader key at the end, if the server sensor had no sample of a node for longer than 1 s or
  * did not record whether it streams, if a node is late only by samples that timed out or are
- * missing, or if the run ended before the time was up.
+ * missing, if a standby did not get that far from the archive, or if the run ended before the time
+ * was up.
  */
 public record EveryNodeStreamsAgain(Duration within) implements Check {
   public EveryNodeStreamsAgain {
@@ -73,12 +76,27 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
           "The timeline of " + leader.get() + " is unknown after the last fault was healed");
     }
     long slowest = from;
-    List<String> exempt =
-        evidence.run().nodes().stream().filter(node -> neverStreamed(run, node)).toList();
+    List<String> restoring = new ArrayList<>();
     for (String node : evidence.run().nodes()) {
-      if (!node.equals(leader.get()) && timeline.isPresent() && !exempt.contains(node)) {
+      if (node.equals(leader.get()) || timeline.isEmpty()) {
+        continue;
+      }
+      var samples = samples(evidence, node, from, to);
+      if (ArchiveFedStandbys.includes(evidence, node)
+          && samples.stream().noneMatch(sample -> sample.streaming().orElse(false))) {
+        restoring.add(node);
+        Optional<Long> replayed =
+            positionAt(run, leader.get(), timeline.get(), from)
+                .flatMap(goal -> replayedPast(goal, timeline.get(), samples))
+                .filter(at -> at - from <= within.toNanos());
+        if (replayed.isEmpty()) {
+          findings.gap(
+              "%s was not seen to replay the WAL of %s from the archive within %s after the last fault was healed"
+                  .formatted(node, leader.get(), DurationText.of(within)));
+        }
+        slowest = Math.max(slowest, replayed.orElse(to));
+      } else {
         findings.needSensor(Sensor.SERVER, node, from, to);
-        var samples = samples(evidence, node, from, to);
         var comparison = new LeaderComparison(leaderSamples, timeline.get());
         slowest = Math.max(slowest, judgeNode(node, samples, comparison, from, to, findings));
       }
@@ -89,21 +107,37 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     return findings.verdict(
         "Every replica was streaming from %s again %s after the last fault was healed"
                 .formatted(leader.get(), DurationText.of(slowest - from))
-            + (exempt.isEmpty()
+            + (restoring.isEmpty()
                 ? ""
-                : ", except " + String.join(" and ", exempt) + ", which did not stream before"));
+                : ", except "
+                    + String.join(" and ", restoring)
+                    + ", which had caught up from the archive"));
   }
 
-  private static boolean neverStreamed(Run run, String node) {
-    var before =
-        samples(run.evidence(), node, 0, run.firstFaultNs().orElse(0L)).stream()
-            .filter(sample -> sample.role().isPresent())
-            .toList();
-    return !before.isEmpty()
-        && before.stream()
-            .allMatch(sample ->
-                sample.role().equals(Optional.of(Role.REPLICA.name()))
-                    && sample.streaming().equals(Optional.of(false)));
+  /**
+   * The last position of the primary up to {@code ns}, or its first one if it was promoted later.
+   */
+  private static Optional<Lsn> positionAt(Run run, String leader, int timeline, long ns) {
+    return samples(run.evidence(), leader, 0, run.settledNs()).stream()
+        .filter(sample -> sample.role().equals(Optional.of(Role.PRIMARY.name())))
+        .filter(sample -> sample.timeline().equals(Optional.of(timeline)))
+        .reduce((earlier, later) -> later.atNs() <= ns ? later : earlier)
+        .flatMap(LeaderComparison::position);
+  }
+
+  /**
+   * When a standby was first seen beyond {@code goal}. One that has diverged may be there already,
+   * so it must also be on the timeline, or have advanced.
+   */
+  private static Optional<Long> replayedPast(
+      Lsn goal, int timeline, List<Event.ServerSample> samples) {
+    Optional<String> first = samples.stream().flatMap(s -> s.lsn().stream()).findFirst();
+    return samples.stream()
+        .filter(s -> s.role().equals(Optional.of(Role.REPLICA.name())))
+        .filter(s -> s.timeline().equals(Optional.of(timeline)) || !s.lsn().equals(first))
+        .filter(s -> LeaderComparison.position(s).filter(at -> at.compareTo(goal) > 0).isPresent())
+        .map(Event.ServerSample::atNs)
+        .findFirst();
   }
 
   private static List<Event.ServerSample> samples(

@@ -13,7 +13,8 @@ import java.util.List;
  * link count as affected. A cause counts until the ttl plus one loop wait after it was healed.
  * Faults of replicas and of a minority of the store are no cause.
  *
- * <p>Inconclusive if the leader key was not watched.
+ * <p>Inconclusive if the leader key was not watched, or if it cannot be read and a node may have
+ * led unnoticed.
  */
 public record FalseFailovers(long atMost) implements Check {
   public FalseFailovers {

@@ -9,7 +9,8 @@ import java.util.List;
  * atMost} times, for whatever cause. Meant for scenarios in which the leader should stay, or change
  * only once.
  *
- * <p>Inconclusive if the leader key was not watched.
+ * <p>Inconclusive if the leader key was not watched, or if it cannot be read and a node may have
+ * led unnoticed.
  */
 public record LeaderChanges(long atLeast, long atMost) implements Check {
   public LeaderChanges {

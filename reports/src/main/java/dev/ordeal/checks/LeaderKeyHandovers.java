@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Leaders.Handover;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Span;
 import dev.ordeal.world.DurationText;
 import java.util.List;
 
@@ -28,9 +29,18 @@ final class LeaderKeyHandovers {
         handover.to().fromNs());
   }
 
-  /** Notes a gap if the key was not watched from the first leader on. */
+  /**
+   * Notes a gap if the key was not watched from the first leader on, or polls may have missed a
+   * leader.
+   */
   static void needWatch(Findings findings, Run run) {
     var spans = run.leaders().spans();
-    findings.needWatch(spans.isEmpty() ? 0 : spans.getFirst().fromNs(), run.settledNs());
+    long fromNs = spans.isEmpty() ? 0 : spans.getFirst().fromNs();
+    findings.needWatch(fromNs, run.settledNs());
+    for (Span unseen : UnseenLeaders.of(run, fromNs, run.settledNs())) {
+      findings.gap(
+          "It is unknown whether %s was the leader %s"
+              .formatted(unseen.node(), CheckText.from(unseen.fromNs(), unseen.toNs())));
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event.AgentSample;
 import dev.ordeal.evidence.Event.ClientOperation;
@@ -46,9 +47,9 @@ interface LeaderOfWrites {
   }
 
   /**
-   * Yes if its agent said so in the last answer before the write or the first after it; no if it
-   * denied it in both, or if another agent claimed it in both. An uncontested claim counts for up
-   * to 5 s, since a busy agent misses samples.
+   * Yes if its agent said so in the last answer before the write or the first after it, and no
+   * other agent said so too; no if it denied it in both, or if another agent claimed it in both. An
+   * uncontested claim counts for up to 5 s, since a busy agent misses samples.
    */
   private static LeaderOfWrites byAgents(Run run) {
     Map<String, TreeMap<Long, Boolean>> claims = new TreeMap<>();
@@ -65,7 +66,12 @@ interface LeaderOfWrites {
       TreeMap<Long, Boolean> own = claims.getOrDefault(node, new TreeMap<>());
       Around near = Around.of(own, write, Findings.MAX_SILENCE_NS);
       if (near.hasClaim()) {
-        return Answer.YES;
+        boolean isContested =
+            claims.entrySet().stream()
+                .filter(rival -> !rival.getKey().equals(node))
+                .map(rival -> Around.of(rival.getValue(), write, Findings.MAX_SILENCE_NS))
+                .anyMatch(near::claimsWith);
+        return isContested ? Answer.UNKNOWN : Answer.YES;
       }
       List<Around> all =
           claims.values().stream()
@@ -100,25 +106,49 @@ interface LeaderOfWrites {
       return before.orElse(false) || after.orElse(false);
     }
 
+    /** Whether both agents claimed to lead on the same side of the write. */
+    boolean claimsWith(Around other) {
+      return (before.orElse(false) && other.before.orElse(false))
+          || (after.orElse(false) && other.after.orElse(false));
+    }
+
     boolean areBoth(boolean claim) {
       return before.equals(Optional.of(claim)) && after.equals(Optional.of(claim));
     }
   }
 
-  /** No if a higher timeline had a commit before the write was sent. */
+  /**
+   * No if a higher timeline had a commit before the write was sent. Unknown while another node
+   * committed on a timeline of the same number, as two standbys do that were both promoted.
+   */
   private static LeaderOfWrites byTimelines(Run run) {
-    TreeMap<Integer, Long> firstCommits = new TreeMap<>();
+    TreeMap<Integer, Map<String, Span>> writers = new TreeMap<>();
     for (WriteSpan.Commit commit : run.commits()) {
-      commit.timeline().ifPresent(on -> firstCommits.merge(on, commit.atNs(), Math::min));
+      commit
+          .timeline()
+          .ifPresent(on ->
+              writers
+                  .computeIfAbsent(on, _ -> new TreeMap<>())
+                  .merge(
+                      commit.node(),
+                      new Span(commit.node(), commit.atNs(), commit.atNs()),
+                      (first, last) -> new Span(first.node(), first.fromNs(), last.toNs())));
     }
-    return (_, write) ->
-        write
-            .timeline()
-            .map(on ->
-                firstCommits.tailMap(on, false).values().stream()
-                        .anyMatch(at -> at < write.sentNs())
-                    ? Answer.NO
-                    : Answer.YES)
-            .orElse(Answer.UNKNOWN);
+    return (node, write) -> {
+      if (write.timeline().isEmpty()) {
+        return Answer.UNKNOWN;
+      }
+      int timeline = write.timeline().get();
+      if (writers.tailMap(timeline, false).values().stream()
+          .flatMap(higher -> higher.values().stream())
+          .anyMatch(writer -> writer.fromNs() < write.sentNs())) {
+        return Answer.NO;
+      }
+      return writers.getOrDefault(timeline, Map.of()).values().stream()
+              .anyMatch(rival ->
+                  !rival.node().equals(node) && rival.overlaps(write.sentNs(), write.atNs()))
+          ? Answer.UNKNOWN
+          : Answer.YES;
+    };
   }
 }

@@ -72,7 +72,8 @@ public record WritesMisrouted(long atMost) implements Check {
     }
     if (doubtful > 0 && LeaderSource.of(run.evidence()) != LeaderSource.STORE) {
       findings.gap(
-          doubtful + " writes were served by a node that did not report whether it was the leader");
+          doubtful
+              + " writes were served by a node that did not report whether it was the only leader");
     } else if (doubtful > 0) {
       findings.gap(
           doubtful

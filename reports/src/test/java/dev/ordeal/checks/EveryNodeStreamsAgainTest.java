@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.analysis.ArchiveFedStandbys;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
@@ -139,18 +140,27 @@ class EveryNodeStreamsAgainTest {
         "kill node3 at 1.000 s failed");
   }
 
-  @Test
-  void only_a_standby_that_never_streamed_is_exempt() {
-    var check = new EveryNodeStreamsAgain(Duration.ofSeconds(2));
-    Function<Boolean, EvidenceBuilder> streamedBefore =
-        streamed ->
-            Runs.failover()
-                .nodes("node1", "node2", "node3", "node4")
-                .server("node4", 0, 1_000, "REPLICA", 1, streamed)
-                .server("node4", 1_000, 20_000, "REPLICA", 1, false);
+  private static EvidenceBuilder withFourthNodeAt(String lsn) {
+    return Runs.failover()
+        .nodes("node1", "node2", "node3", "node4")
+        .server("node4", 0, 16_000, "REPLICA", 1, false, "0/2000000")
+        .server("node4", 16_000, 20_000, "REPLICA", 1, false, lsn);
+  }
 
-    Runs.passes(check, streamedBefore.apply(false));
-    Runs.fails(check, streamedBefore.apply(true), "node4 was still not streaming");
+  @Test
+  void only_a_standby_that_the_start_found_to_be_fed_from_an_archive_need_not_stream() {
+    var fed = new Event.Note(0, ArchiveFedStandbys.note("node4"));
+
+    Runs.passes(within(2_000), withFourthNodeAt("0/4000000").add(fed));
+    Runs.fails(within(2_000), withFourthNodeAt("0/4000000"), "node4 was still not streaming");
+  }
+
+  @Test
+  void a_standby_fed_from_an_archive_must_pass_the_position_of_the_leader() {
+    var fed = new Event.Note(0, ArchiveFedStandbys.note("node4"));
+
+    Runs.cannotSay(
+        within(2_000), withFourthNodeAt("0/2800000").add(fed), "node4 was not seen to replay");
   }
 
   @Test

@@ -157,4 +157,105 @@ class ReportedLeaderTest {
     assertThat(WRITES_OUT.judge(run.build()).figures()).noneMatch(f -> f.name().equals("routing"));
     assertThat(Runs.figure(WRITES_OUT, run, "client")).isEqualTo(0.4);
   }
+
+  @Test
+  void writes_while_two_agents_claim_to_lead_are_inconclusive() {
+    var run = failover(LeaderSource.AGENTS).replicaStatus("node1", 17_000, 18_000, LEADS);
+
+    Runs.cannotSay(NOT_MISROUTED, run, "whether it was the only leader");
+  }
+
+  @Test
+  void writes_while_two_servers_commit_on_one_timeline_are_inconclusive() {
+    var run = failover(LeaderSource.SERVERS).appends("node1", 17_000, 17_050, 10, 2);
+
+    Runs.cannotSay(NOT_MISROUTED, run, "whether it was the only leader");
+  }
+
+  @Test
+  void a_timeline_number_may_be_used_again_after_its_server_is_gone() {
+    var run =
+        polled(LeaderSource.SERVERS)
+            .appends("node1", 10, 5_000, 10, 2)
+            .appends("node2", 9_000, 15_000, 10, 2);
+
+    Runs.passes(NOT_MISROUTED, run);
+  }
+
+  /** The polls report node1 at the start, and never another leader. */
+  private static EvidenceBuilder polled(LeaderSource source) {
+    return new EvidenceBuilder()
+        .nodes("node1", "node2")
+        .sensor(0, Sensor.LEADER_KEY, source.target(), 0)
+        .leader(1, "node1")
+        .ended(20_000);
+  }
+
+  /** The agent of node1 denies to lead from 5 s to 15 s. */
+  private static EvidenceBuilder interrupted() {
+    return polled(LeaderSource.AGENTS)
+        .replicaStatus("node1", 0, 5_000, LEADS)
+        .replicaStatus("node1", 5_000, 15_000, FOLLOWS)
+        .replicaStatus("node1", 15_000, 20_000, LEADS);
+  }
+
+  @Test
+  void a_silent_node_may_have_led_while_no_other_did() {
+    for (Check check : List.of(new LeaderChanges(0), new FalseFailovers(0))) {
+      Runs.cannotSay(check, interrupted(), "unknown whether node2 was the leader from 4.902 s");
+      Runs.passes(check, interrupted().replicaStatus("node2", 0, 20_000, FOLLOWS));
+    }
+  }
+
+  @Test
+  void a_silent_server_may_have_led_while_no_other_did() {
+    var run =
+        polled(LeaderSource.SERVERS)
+            .server("node1", 0, 5_000, "PRIMARY", 1, false)
+            .server("node1", 5_000, 20_000, "REPLICA", 1, false);
+
+    Runs.cannotSay(new LeaderChanges(0), run, "unknown whether node2 was the leader");
+  }
+
+  @Test
+  void a_node_without_power_cannot_lead_but_one_with_a_slow_link_can() {
+    var check = new LeaderChanges(0);
+
+    Runs.passes(check, interrupted().fault(4_000, 16_000, 1, "power-off", "node2"));
+    Runs.cannotSay(
+        check,
+        interrupted().fault(4_000, 16_000, 1, "slow", "link node2->etcd1:2379"),
+        "unknown whether node2 was the leader");
+  }
+
+  @Test
+  void a_leader_that_the_polls_missed_is_a_gap() {
+    var run =
+        interrupted()
+            .replicaStatus("node2", 0, 6_000, FOLLOWS)
+            .replicaStatus("node2", 6_000, 14_000, LEADS)
+            .replicaStatus("node2", 14_000, 20_000, FOLLOWS);
+
+    Runs.cannotSay(new LeaderChanges(0), run, "unknown whether node2 was the leader");
+  }
+
+  @Test
+  void a_short_silence_of_all_agents_hides_no_change_if_the_timeline_stays() {
+    var run =
+        polled(LeaderSource.AGENTS)
+            .replicaStatus("node1", 0, 5_000, LEADS)
+            .replicaStatus("node1", 8_000, 20_000, LEADS);
+
+    Runs.passes(new LeaderChanges(0), run);
+  }
+
+  @Test
+  void the_only_node_with_power_may_be_silent_before_it_reports_to_lead() {
+    var run =
+        withoutAgents(LeaderSource.AGENTS)
+            .replicaStatus("node1", 0, 10_000, LEADS)
+            .replicaStatus("node2", 13_900, 20_000, LEADS);
+
+    Runs.passes(new LeaderChanges(1), run);
+  }
 }

@@ -8,6 +8,7 @@ import dev.ordeal.language.StepAction.Expectation.Holder;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Evaluates the conditions that steps wait for. */
@@ -78,19 +79,24 @@ record Expectations(RunContext run, TargetResolver resolver) {
   }
 
   /**
-   * Without a readable store, a node under a fault may or may not hold the key; but it is certain
-   * that no other node has taken over.
+   * Without a readable store, a silent node may or may not hold the key. That no other node has
+   * taken over is certain only if none of the silent ones can have.
    *
    * @param silent the nodes that did not report whether they are the leader
+   * @param cannotTakeOver true for the former leader, and for a node that does not run
    */
   static StepResult unknownLeader(
-      Holder expected, List<NodeName> silent, Predicate<NodeName> isUnderFault) {
+      Holder expected, List<NodeName> silent, Predicate<NodeName> cannotTakeOver) {
     if (silent.isEmpty()) {
       return KEY_NOT_READ;
     }
-    return expected == Holder.ANOTHER_NODE && silent.stream().allMatch(isUnderFault)
+    return expected == Holder.ANOTHER_NODE && silent.stream().allMatch(cannotTakeOver)
         ? new Missed("no other node reported to be the leader")
         : new Unknown(silent.getFirst() + " did not report whether it is the leader");
+  }
+
+  private boolean cannotTakeOver(NodeName node) {
+    return run.leaders().leaderLastAffected().equals(Optional.of(node)) || resolver.isHalted(node);
   }
 
   private Condition leader(Expectation.LeaderIs expectation) throws UnresolvedTarget {
@@ -100,7 +106,7 @@ record Expectations(RunContext run, TargetResolver resolver) {
       ClusterView cluster = resolver.cluster();
       if (cluster.unknown().leader()) {
         return unknownLeader(
-            expectation.holder(), cluster.unknown().standbys(), resolver::isUnderFault);
+            expectation.holder(), cluster.unknown().standbys(), this::cannotTakeOver);
       }
       if (cluster.leader().isEmpty()) {
         return expectation.holder() == Holder.NOBODY ? StepResult.met() : NO_LEADER;

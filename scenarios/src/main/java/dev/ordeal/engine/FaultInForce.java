@@ -1,6 +1,12 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.environment.AppliedFault;
+import dev.ordeal.environment.Component;
+import dev.ordeal.environment.fault.Kill;
+import dev.ordeal.environment.fault.Pause;
+import dev.ordeal.environment.fault.PowerOff;
+import dev.ordeal.environment.fault.Stop;
+import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -36,6 +42,18 @@ final class FaultInForce {
 
   boolean affects(List<String> names) {
     return members.stream().anyMatch(names::contains);
+  }
+
+  /** Whether the whole node is off, killed, stopped or paused, or its agent is paused. */
+  boolean halts(NodeName node) {
+    var whole = new Component.Node(node);
+    return switch (applied.fault()) {
+      case PowerOff off -> off.node().equals(node);
+      case Kill kill -> kill.component().equals(whole);
+      case Stop stop -> stop.component().equals(whole);
+      case Pause pause -> List.of(whole, new Component.Agent(node)).contains(pause.component());
+      default -> false;
+    };
   }
 
   /** Claims the healing for the caller; true only for the first call. */

@@ -1,5 +1,6 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.analysis.ArchiveFedStandbys;
 import dev.ordeal.engine.RunInterruption.Aborted;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.Waiting;
@@ -80,6 +81,9 @@ final class ScenarioRunner {
 
   private void runPhases() {
     environment.notes().forEach(run::note);
+    environment.baseline().stream()
+        .flatMap(start -> start.archiveFed().stream())
+        .forEach(node -> run.note(ArchiveFedStandbys.note(node.value())));
     sensors.start();
     for (Blindfold off : scenario.sensorsOff()) {
       sensors.switchOff(off.sensor(), off.target());

@@ -11,7 +11,6 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.names.Role;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -45,6 +44,7 @@ final class Settling {
   private final RunContext run;
   private final TargetResolver resolver;
   private final boolean writesAreExpected;
+  private final ArchiveReplay archiveReplay;
 
   /** What was missing, and in how many checks, in the order of first occurrence. */
   private final Map<String, Integer> missed = new LinkedHashMap<>();
@@ -64,6 +64,7 @@ final class Settling {
     this.run = run;
     this.resolver = resolver;
     this.writesAreExpected = writesAreExpected;
+    this.archiveReplay = new ArchiveReplay(run.environment().probes());
     this.lastUnsettled = run.world().monotonic();
   }
 
@@ -146,9 +147,7 @@ final class Settling {
         return new Unknown("the leader key cannot be read from the store");
       }
       String detail = "no node reports to be the leader, and " + silent.getFirst() + " is silent";
-      return silent.stream().allMatch(resolver::isKnownDown)
-          ? new Missed(detail)
-          : new Unknown(detail);
+      return silent.stream().allMatch(this::isDown) ? new Missed(detail) : new Unknown(detail);
     }
     if (cluster.leader().isEmpty()) {
       return new Missed("no node holds the leader key");
@@ -160,19 +159,39 @@ final class Settling {
     }
     List<NodeName> others = plan().nodes().stream().filter(node -> !node.equals(leader)).toList();
     List<NodeName> silent = cluster.unknown().standbys();
-    for (NodeName node : others) {
-      if (!cluster.streaming().contains(node) && !isArchiveFedStandby(node)) {
+    List<NodeName> rest =
+        others.stream().filter(node -> !cluster.streaming().contains(node)).toList();
+    for (NodeName node : rest) {
+      if (!isArchiveFed(node)) {
         return silent.isEmpty()
             ? new Missed(node + " does not stream from " + leader)
-            : new Unknown("the server of " + silent.getFirst() + " does not answer in time");
+            : new Unknown("the server of " + silent.getFirst() + unconfirmed());
+      }
+    }
+    for (NodeName node : rest) {
+      StepResult replay = archiveReplay.check(node, leader);
+      if (!replay.isMet()) {
+        return replay;
       }
     }
     return checkRoutes(leader, others);
   }
 
-  private boolean isArchiveFedStandby(NodeName node) {
-    return baseline().filter(start -> start.archiveFed().contains(node)).isPresent()
-        && run.environment().probes().server(node, LIMIT).role().equals(Optional.of(Role.REPLICA));
+  /** A standby of a copy may also answer, but hide its status. */
+  private String unconfirmed() {
+    return plan().compose().isPresent()
+        ? " does not show in time whether it streams"
+        : " does not answer in time";
+  }
+
+  /** Whether a silent node certainly does not serve as the leader. */
+  private boolean isDown(NodeName node) {
+    return resolver.isHalted(node)
+        || run.environment().probes().server(node, LIMIT).reach() == Reach.REFUSED;
+  }
+
+  private boolean isArchiveFed(NodeName node) {
+    return baseline().filter(start -> start.archiveFed().contains(node)).isPresent();
   }
 
   private StepResult checkRoutes(NodeName leader, List<NodeName> others) {

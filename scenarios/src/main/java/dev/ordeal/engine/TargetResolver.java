@@ -96,6 +96,11 @@ final class TargetResolver {
     return injector.inForce().stream().anyMatch(fault -> fault.affects(List.of(node.value())));
   }
 
+  /** Whether a fault in force keeps the node from becoming the leader. */
+  boolean isHalted(NodeName node) {
+    return injector.inForce().stream().anyMatch(fault -> fault.halts(node));
+  }
+
   /**
    * Whether a server that has just failed to answer is known to be down: a fault affects its node,
    * or it refuses connections. Otherwise its answer may only have been late.

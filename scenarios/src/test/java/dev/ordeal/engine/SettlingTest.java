@@ -12,12 +12,15 @@ import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.Probes.ServerView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.names.Role;
 import dev.ordeal.workload.MemoryRecorder;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -31,6 +34,8 @@ class SettlingTest {
       new ServerView(Reach.SILENT, Optional.empty(), Optional.empty(), Optional.empty(), false);
 
   private Optional<Baseline> baseline = Optional.empty();
+  private Function<NodeName, ServerView> servers = _ -> SILENT;
+  private final List<NodeName> switched = new ArrayList<>();
   private ProxyView proxy = new ProxyView(Reach.FAILED, List.of());
 
   private StepResult settle(ClusterView view, boolean writesAreExpected) {
@@ -58,19 +63,24 @@ class SettlingTest {
         });
   }
 
-  /** An environment in which the cluster is seen as {@code view}, and single servers are silent. */
+  /** An environment in which the cluster is seen as {@code view}. */
   private Environment environment(EnvironmentPlan plan, ClusterView view) {
     Probes probes =
-        answering(
-            Probes.class,
-            probe -> {
-              if (!probe.equals("server")) {
-                return probe.equals("proxy") ? proxy : view;
-              }
-              // As in containers, there is no probe for a server outside the plan.
-              assertThat(plan.nodes()).containsAll(view.leader().stream().toList());
-              return SILENT;
-            });
+        (Probes)
+            Proxy.newProxyInstance(
+                Probes.class.getClassLoader(),
+                new Class<?>[] {Probes.class},
+                (_, method, arguments) ->
+                    switch (method.getName()) {
+                      case "proxy" -> proxy;
+                      case "switchWal" -> switched.add((NodeName) arguments[0]);
+                      case "server" -> {
+                        // As in containers, there is no probe for a server outside the plan.
+                        assertThat(plan.nodes()).containsAll(view.leader().stream().toList());
+                        yield servers.apply((NodeName) arguments[0]);
+                      }
+                      default -> view;
+                    });
     return answering(
         Environment.class,
         port ->
@@ -168,5 +178,43 @@ class SettlingTest {
         .isInstanceOf(StepResult.Unknown.class)
         .asString()
         .contains("no node reports to be the leader, and node1 is silent");
+  }
+
+  @Test
+  void a_silent_node_is_down_only_if_its_server_refuses_connections() {
+    var unknown = new ClusterView.Unknown(true, true, LEADER.stream().toList());
+    var view = new ClusterView(Optional.empty(), List.of(), false, List.of(), unknown);
+
+    servers = _ -> unanswered(Reach.FAILED);
+    assertThat(settle(view, false)).isInstanceOf(StepResult.Unknown.class);
+    servers = _ -> unanswered(Reach.REFUSED);
+    assertThat(settle(view, false)).isInstanceOf(StepResult.Missed.class);
+  }
+
+  @Test
+  void a_standby_fed_from_an_archive_must_reach_the_position_of_the_leader() {
+    var fed = new NodeName("node3");
+    var view = new ClusterView(LEADER, List.of(), true, List.of(new NodeName("node2")));
+    baseline = Optional.of(new Baseline(0, new TreeSet<>(List.of(fed)), List.of(), Duration.ZERO));
+
+    servers =
+        node -> node.equals(fed) ? at(Role.REPLICA, "0/3000000") : at(Role.PRIMARY, "0/3000100");
+    assertThat(settle(view, false))
+        .isInstanceOf(StepResult.Unknown.class)
+        .asString()
+        .contains("node3 has not replayed the WAL of node1");
+    assertThat(switched).containsExactly(LEADER.orElseThrow());
+
+    servers = node -> at(node.equals(fed) ? Role.REPLICA : Role.PRIMARY, "0/4000000");
+    assertThat(settle(view, false).isMet()).isTrue();
+  }
+
+  private static ServerView unanswered(Reach reach) {
+    return new ServerView(reach, Optional.empty(), Optional.empty(), Optional.empty(), false);
+  }
+
+  private static ServerView at(Role role, String lsn) {
+    return new ServerView(
+        Reach.ANSWERED, Optional.of(role), Optional.of(1), Optional.of(Lsn.parse(lsn)), false);
   }
 }

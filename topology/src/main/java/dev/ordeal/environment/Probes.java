@@ -49,6 +49,15 @@ public interface Probes {
   Optional<Rows> rows(NodeName node, String writer, Duration limit);
 
   /**
+   * Completes the current WAL segment of a primary, so that it is archived.
+   *
+   * @return false if that failed or is not supported
+   */
+  default boolean switchWal(NodeName primary, Duration limit) {
+    return false;
+  }
+
+  /**
    * Whether {@code sensor} could probe {@code target} now without waiting. Only a simulated
    * environment can know.
    */
@@ -83,7 +92,12 @@ public interface Probes {
       Optional<Role> role,
       Optional<Integer> timeline,
       Optional<Lsn> lsn,
-      boolean streaming) {}
+      boolean streaming) {
+    /** Whether both positions are known, and this one is not behind the other. */
+    public boolean hasReached(ServerView other) {
+      return lsn.flatMap(own -> other.lsn.filter(goal -> own.compareTo(goal) >= 0)).isPresent();
+    }
+  }
 
   record CommitView(CommitResult result, Optional<Integer> timeline) {}
 
@@ -136,7 +150,7 @@ public interface Probes {
      *
      * @param leader the leader key was not read, so an empty leader does not mean that it is free
      * @param synchronousStandbys neither the key {@code sync} nor the leader named them
-     * @param standbys those that may stream, but did not answer in time; if the leader is unknown
+     * @param standbys those that may stream, but did not show it in time; if the leader is unknown
      *     because nodes have to report it, those that did not
      */
     public record Unknown(boolean leader, boolean synchronousStandbys, List<NodeName> standbys) {}

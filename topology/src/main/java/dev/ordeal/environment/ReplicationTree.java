@@ -16,7 +16,8 @@ import java.util.function.Function;
  * @param streaming those that their upstream server lists and that report it themselves, on the
  *     leader's timeline. At the end of an old timeline a WAL sender briefly reports "streaming"
  *     although it has sent nothing of the current one.
- * @param silent those that are listed, but did not answer in time
+ * @param silent those that are listed, but did not answer in time, or hide their status and have
+ *     not reached the position of the leader
  */
 public record ReplicationTree(List<NodeName> streaming, List<NodeName> silent) {
   /**
@@ -31,8 +32,12 @@ public record ReplicationTree(List<NodeName> streaming, List<NodeName> silent) {
       Function<NodeName, Optional<List<String>>> senders,
       Function<NodeName, ServerView> views) {
     Optional<List<String>> direct = senders.apply(leader);
-    Optional<Integer> timeline = direct.flatMap(_ -> views.apply(leader).timeline());
-    if (direct.isEmpty() || timeline.isEmpty()) {
+    if (direct.isEmpty()) {
+      return Optional.empty();
+    }
+    ServerView primary = views.apply(leader);
+    Optional<Integer> timeline = primary.timeline();
+    if (timeline.isEmpty()) {
       return Optional.empty();
     }
     List<NodeName> unlisted = new ArrayList<>(nodes);
@@ -43,7 +48,7 @@ public record ReplicationTree(List<NodeName> streaming, List<NodeName> silent) {
     while (!listed.isEmpty()) {
       NodeName node = listed.remove();
       ServerView view = views.apply(node);
-      if (view.reach() == Reach.SILENT) {
+      if (view.reach() == Reach.SILENT || isUnconfirmed(view, primary)) {
         silent.add(node);
       } else if (view.streaming()
           && (view.timeline().isEmpty() || view.timeline().equals(timeline))) {
@@ -57,6 +62,14 @@ public record ReplicationTree(List<NodeName> streaming, List<NodeName> silent) {
       }
     }
     return Optional.of(new ReplicationTree(List.copyOf(streaming), List.copyOf(silent)));
+  }
+
+  /**
+   * Whether a standby has a WAL receiver of which nothing shows that it works. A user without
+   * privileges sees neither its status nor its timeline, so only the position can show it.
+   */
+  public static boolean isUnconfirmed(ServerView standby, ServerView leader) {
+    return standby.streaming() && standby.timeline().isEmpty() && !standby.hasReached(leader);
   }
 
   /** Removes the nodes with these names from {@code nodes}, and returns them. */

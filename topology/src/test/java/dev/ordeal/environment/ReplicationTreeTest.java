@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.Probes.ServerView;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
 import java.util.List;
@@ -77,5 +78,24 @@ class ReplicationTreeTest {
     views.remove(NODE1);
 
     assertThat(tree()).isEmpty();
+  }
+
+  @Test
+  void a_standby_that_hides_its_status_is_unknown_until_it_reaches_the_leader() {
+    views.put(NODE1, at(Role.PRIMARY, Optional.of(2), "0/5000000"));
+    views.put(NODE3, at(Role.REPLICA, Optional.empty(), "0/4000000"));
+    assertThat(tree()).contains(new ReplicationTree(List.of(NODE2), List.of(NODE3)));
+
+    views.put(NODE3, at(Role.REPLICA, Optional.empty(), "0/5000000"));
+    assertThat(tree()).contains(new ReplicationTree(List.of(NODE2, NODE3), List.of()));
+  }
+
+  private static ServerView at(Role role, Optional<Integer> timeline, String lsn) {
+    return new ServerView(
+        Reach.ANSWERED,
+        Optional.of(role),
+        timeline,
+        Optional.of(Lsn.parse(lsn)),
+        role == Role.REPLICA);
   }
 }

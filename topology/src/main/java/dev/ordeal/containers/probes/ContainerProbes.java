@@ -38,6 +38,9 @@ public final class ContainerProbes implements Probes, AutoCloseable {
   /** For a first request, which has to load classes and open connections on a busy machine. */
   private static final Duration FIRST_LIMIT = Duration.ofSeconds(3);
 
+  /** Under load even a healthy standby is behind the position that its leader has just shown. */
+  private static final Duration REPLAY_TIME = Duration.ofMillis(200);
+
   private final World world;
   private final EnvironmentPlan plan;
   private final StoreProbes store;
@@ -225,8 +228,16 @@ public final class ContainerProbes implements Probes, AutoCloseable {
     // The standbys of a Compose project may use any application_name, so only their own reports
     // count.
     List<String> all = nodes.stream().map(NodeName::value).toList();
-    return ReplicationTree.of(
-        leader, nodes, _ -> Optional.of(all), inParallel(nodes, node -> server(node, limit)));
+    Function<NodeName, ServerView> first = inParallel(nodes, node -> server(node, limit));
+    Function<NodeName, ServerView> views =
+        node -> {
+          if (!ReplicationTree.isUnconfirmed(first.apply(node), first.apply(leader))) {
+            return first.apply(node);
+          }
+          world.sleep(REPLAY_TIME);
+          return server(node, limit);
+        };
+    return ReplicationTree.of(leader, nodes, _ -> Optional.of(all), views);
   }
 
   /** Probes all nodes at once, and returns the results. */
@@ -239,6 +250,11 @@ public final class ContainerProbes implements Probes, AutoCloseable {
   @Override
   public Optional<Rows> rows(NodeName node, String writer, Duration limit) {
     return of(servers, node).rows(writer, limit);
+  }
+
+  @Override
+  public boolean switchWal(NodeName primary, Duration limit) {
+    return of(servers, primary).switchWal(limit);
   }
 
   private static <T> T of(Map<NodeName, T> byMember, NodeName name) {

@@ -5,7 +5,6 @@ import dev.ordeal.containers.probes.ReportedLeader.Reports;
 import dev.ordeal.containers.probes.ReportedLeader.Result;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Probes.LeaderKey;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.names.NodeName;
@@ -29,7 +28,6 @@ final class LeaderFinder {
 
   private final World world;
   private final List<NodeName> nodes;
-  private final List<NodeName> withAgents;
   private final Probes probes;
   private final StoreProbes store;
   private final Optional<AgentKeys> keys;
@@ -47,10 +45,6 @@ final class LeaderFinder {
       AgentNames names) {
     this.world = world;
     this.nodes = plan.nodes();
-    this.withAgents =
-        nodes.stream()
-            .filter(node -> ServicePorts.isServed(plan, node, ServicePorts.REST))
-            .toList();
     this.probes = probes;
     this.store = store;
     this.keys = keys;
@@ -74,9 +68,12 @@ final class LeaderFinder {
     }
     if (key(limit).flatMap(StoreProbes.Entry::value).flatMap(names::node).isPresent()) {
       source = LeaderSource.STORE;
-    } else if (source == LeaderSource.SERVERS
-        && !Reports.ofAgents(probes, withAgents, limit).claims().isEmpty()) {
-      source = LeaderSource.AGENTS;
+    } else if (source == LeaderSource.SERVERS) {
+      // A node whose agent cannot be seen could take over unnoticed.
+      Reports agents = Reports.ofAgents(probes, nodes, limit);
+      if (agents.silent().isEmpty() && !agents.claims().isEmpty()) {
+        source = LeaderSource.AGENTS;
+      }
     }
   }
 
@@ -89,7 +86,7 @@ final class LeaderFinder {
     // A busy agent answers later than its server.
     return reported
         .last()
-        .filter(result.silent()::contains)
+        .filter(node -> result.silent().equals(List.of(node)))
         .filter(node -> probes.server(node, limit).role().equals(Optional.of(Role.PRIMARY)))
         .map(node -> Result.of(Optional.of(node)))
         .orElse(result);
@@ -101,7 +98,7 @@ final class LeaderFinder {
           key(limit)
               .map(key -> Result.of(key.value().map(names::nodeOrName)))
               .orElse(Result.unknown(List.of()));
-      case AGENTS -> history.next(Reports.ofAgents(probes, withAgents, limit));
+      case AGENTS -> history.next(Reports.ofAgents(probes, nodes, limit));
       case SERVERS -> history.next(Reports.ofServers(probes, nodes, limit));
     };
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Finds the leader without the store, from the reports of agents or servers. A node that does not
- * answer may still be the leader, so its silence alone changes nothing.
+ * answer may be the leader, so there is none only if all nodes deny it.
  */
 final class ReportedLeader {
   private Optional<Claim> last = Optional.empty();
@@ -80,13 +80,12 @@ final class ReportedLeader {
 
   /** Evaluates the latest reports. */
   synchronized Result next(Reports reports) {
-    Optional<Claim> silentLeader = last.filter(claim -> reports.silent().contains(claim.node()));
     if (reports.claims().isEmpty()) {
-      if (silentLeader.isPresent() || (last.isEmpty() && !reports.silent().isEmpty())) {
-        return Result.unknown(reports.silent());
-      }
-      return Result.of(Optional.empty());
+      return reports.silent().isEmpty()
+          ? Result.of(Optional.empty())
+          : Result.unknown(reports.silent());
     }
+    Optional<Claim> silentLeader = last.filter(claim -> reports.silent().contains(claim.node()));
     Optional<Claim> newest = newest(reports.claims());
     if (newest.isEmpty()) {
       return Result.unknown(List.of());

@@ -185,6 +185,10 @@ final class ServerProbe implements AutoCloseable {
     }
   }
 
+  boolean switchWal(Duration limit) {
+    return column(String.class, limit, "select pg_switch_wal()::text").isPresent();
+  }
+
   Optional<Rows> rows(String writer, Duration limit) {
     return column(
             Long.class, limit, "select number from append where writer = ? order by id", writer)

@@ -185,4 +185,13 @@ class LeaderOfCopyTest {
     keys.put("/sync", "{\"sync_standby\":\"agent-of-patroni2\"}");
     assertThat(cluster().synchronousStandbys()).containsExactly(SECOND);
   }
+
+  @Test
+  void the_servers_report_the_leader_unless_every_agent_answers() {
+    Objects.requireNonNull(agents.get(SECOND)).stop(0);
+
+    probes.chooseSensors();
+
+    assertThat(probes.leaderSource()).isEqualTo(LeaderSource.SERVERS);
+  }
 }

@@ -60,4 +60,12 @@ class ReportedLeaderTest {
 
     assertThat(servers(List.of(), on(2, LEFT), on(2, RIGHT)).leader()).contains(RIGHT);
   }
+
+  @Test
+  void any_silent_node_may_have_replaced_a_leader_that_denies() {
+    leader.next(new Reports(List.of(on(1, LEFT)), List.of(), true));
+
+    assertThat(leader.next(new Reports(List.of(), List.of(RIGHT), true)))
+        .isEqualTo(Result.unknown(List.of(RIGHT)));
+  }
 }
