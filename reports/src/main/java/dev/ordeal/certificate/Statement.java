@@ -164,7 +164,10 @@ record Statement(
       JsonNode details = root.path("predicate").path("ordealCertification");
       int version = details.path("certification").path("schema").asInt(0);
       if (!root.path("predicateType").asString("").equals(PREDICATE_TYPE) || version < 1) {
-        throw new UnreadableEvidence(source + ":1:1: the signed data is not an Ordeal certificate");
+        throw new UnreadableEvidence(
+            source
+                + ":1:1: the signed data is not an Ordeal certificate; specify a file that `ordeal"
+                + " certify` wrote");
       }
       if (version > Certification.SCHEMA) {
         throw new UnreadableEvidence(

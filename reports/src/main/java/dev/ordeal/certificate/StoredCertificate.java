@@ -71,7 +71,10 @@ public final class StoredCertificate {
         throw new UnreadableEvidence(file + ":1:1: there is no such file");
       }
       if (Files.size(file) > MAX_BYTES) {
-        throw new UnreadableEvidence(file + ":1:1: the file is too large to be a certificate");
+        throw new UnreadableEvidence(
+            file
+                + ":1:1: the file is too large to be a certificate; specify a file that `ordeal"
+                + " certify` wrote");
       }
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n");
     } catch (IOException error) {
@@ -90,7 +93,8 @@ public final class StoredCertificate {
       return VerificationKey.of(Base64.getDecoder().decode(encoded), file.toString());
     } catch (IllegalArgumentException noBase64) {
       throw new UnreadableEvidence(
-          file + ":1:1: the public key in the certificate is damaged", noBase64);
+          file + ":1:1: the public key in the certificate is damaged; get another copy of it",
+          noBase64);
     }
   }
 

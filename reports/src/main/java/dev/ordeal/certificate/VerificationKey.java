@@ -55,7 +55,9 @@ public final class VerificationKey {
       return new VerificationKey(
           KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(encoded)));
     } catch (GeneralSecurityException error) {
-      throw new UnreadableEvidence(source + ":1:1: the public key is not an Ed25519 key", error);
+      throw new UnreadableEvidence(
+          source + ":1:1: the public key is not an Ed25519 key; specify the signer's public key",
+          error);
     }
   }
 

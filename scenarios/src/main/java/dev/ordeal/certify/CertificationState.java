@@ -110,7 +110,7 @@ public final class CertificationState implements AutoCloseable {
         trials.add(READER.readValue(line, StoredTrial.class));
       } catch (JacksonException damaged) {
         throw new UnreadableEvidence(
-            "%s:%d:1: the file is damaged: this line is not a valid trial"
+            "%s:%d:1: the file is damaged: this line is not a valid trial; restore it from a copy"
                 .formatted(file, trials.size() + 1),
             damaged);
       }

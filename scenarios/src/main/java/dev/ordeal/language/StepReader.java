@@ -36,7 +36,7 @@ public final class StepReader {
     if (root.isPresent() && isForScenarios(root.get())) {
       problems.add(
           root.get().position(),
-          "waiting and switching off sensors are only supported in scenarios",
+          "steps that only wait, expect or blind a sensor can be used only in a scenario file",
           "use a fault, an operation, start, resume or heal");
       return Optional.empty();
     }

@@ -80,7 +80,8 @@ final class StepReaderTest {
           .hasSize(1)
           .first()
           .asString()
-          .contains("waiting and switching off sensors are only supported in scenarios");
+          .contains(
+              "steps that only wait, expect or blind a sensor can be used only in a scenario file");
     }
     assertThat(problemsOf("kill: leader\nafter: 5s"))
         .containsExactly("step:2:1: `after` is only supported in scenarios; remove it");

@@ -58,7 +58,7 @@ final class Passwords {
     String password = byName.get(name);
     if (password == null) {
       throw new EnvironmentFailed(
-          "the node image has no password '%s'; run %s to rebuild it"
+          "the node image has no password for %s; run %s to rebuild it"
               .formatted(name, Home.folder().resolve("docker/setup")));
     }
     return password;

@@ -163,7 +163,9 @@ final class SimulatedFaults implements Faults {
   private static AppliedFault restart(SimulatedCluster cluster, Restart fault)
       throws FaultUnavailable {
     if (fault.component() instanceof Component.Server) {
-      throw new FaultUnavailable("cannot restart a server without its agent; use `restart-server`");
+      throw new FaultUnavailable(
+          "`restart` cannot target a server: its agent decides when it starts; use"
+              + " `restart-server`");
     }
     SimulatedPart part = SimulatedPart.of(cluster, fault.component());
     awaitStop(cluster, part);

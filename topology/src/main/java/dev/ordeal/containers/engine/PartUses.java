@@ -78,13 +78,15 @@ public final class PartUses {
         if (completed && answer != null) {
           return answer;
         }
-        throw new EnvironmentFailed("could not get container statistics from the container engine");
+        throw new EnvironmentFailed(
+            "could not get container statistics from the container engine; check that `docker"
+                + " stats` works");
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new EnvironmentFailed("interrupted", e);
       } catch (IOException e) {
         throw new EnvironmentFailed(
-            "could not get container statistics from the container engine", e);
+            "could not get container statistics from the container engine: " + e, e);
       }
     }
   }

@@ -23,8 +23,8 @@ final class ClockSkewing {
     context.requireOwnImages("skew a clock");
     if (!context.plan().skewableClocks()) {
       throw new FaultUnavailable(
-          "cannot skew a clock: the nodes were started without libfaketime; use a scenario with"
-              + " `skew`");
+          "cannot skew a clock: the nodes were started without libfaketime; start the environment"
+              + " from a plan with `withSkewableClocks()`");
     }
     var control = new ControlFile(context.container(fault.node()), CONTROL);
     control.write(offset(fault.offset()));

@@ -52,7 +52,9 @@ public record FaultContext(
   /** The agents' keys in the store. */
   AgentKeys agentKeys() throws FaultUnavailable {
     if (keys.isPresent() && probes.leaderSource() != LeaderSource.STORE) {
-      throw new FaultUnavailable("the agents' keys cannot be read in this store");
+      throw new FaultUnavailable(
+          "cannot change the agents' keys: Ordeal cannot read this store; choose a scenario without"
+              + " that fault");
     }
     return keys.orElseThrow(() ->
         new FaultUnavailable(
@@ -63,7 +65,10 @@ public record FaultContext(
   void requireOwnImages(String purpose) throws FaultUnavailable {
     if (plan.compose().isPresent()) {
       throw new FaultUnavailable(
-          "cannot " + purpose + " in a Compose environment: that needs Ordeal's own images");
+          "cannot "
+              + purpose
+              + " in a Compose environment: that needs Ordeal's own images; choose another scenario"
+              + " or environment");
     }
   }
 

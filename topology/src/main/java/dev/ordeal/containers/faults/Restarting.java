@@ -17,7 +17,9 @@ final class Restarting {
   static AppliedFault apply(FaultContext context, Restart fault)
       throws IOException, FaultUnavailable {
     if (fault.component() instanceof Component.Server) {
-      throw new FaultUnavailable("cannot restart a server without its agent; use `restart-server`");
+      throw new FaultUnavailable(
+          "`restart` cannot target a server: its agent decides when it starts; use"
+              + " `restart-server`");
     }
     AppliedFault stopped = Stopping.apply(context, fault);
     Optional<String> seen = stopped.observeEffect(Duration.ofSeconds(1));

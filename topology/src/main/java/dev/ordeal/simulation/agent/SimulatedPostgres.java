@@ -297,7 +297,9 @@ public final class SimulatedPostgres implements Postgres {
   public List<HistoryLine> timelineHistory() {
     return session
         .ask(() -> server.data().timelines().history())
-        .orElseThrow(() -> new PortFailure.Unavailable("cannot read the timeline history"));
+        .orElseThrow(() ->
+            new PortFailure.Unavailable(
+                "could not read the timeline history: the local server does not answer"));
   }
 
   @Override

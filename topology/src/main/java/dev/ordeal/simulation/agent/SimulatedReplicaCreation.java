@@ -53,7 +53,9 @@ final class SimulatedReplicaCreation {
   private Connection connect(String host, int port, String tool) {
     return connections
         .open(host, port)
-        .orElseThrow(() -> new PortFailure.Refused(tool + " cannot connect to " + host));
+        .orElseThrow(() ->
+            new PortFailure.Refused(
+                tool + " could not connect to " + host + ": its server is down or unreachable"));
   }
 
   /** Rewinds the data directory to the WAL of {@code leader}. */
