@@ -28,7 +28,7 @@ final class SilentReplicasTest {
   @CsvSource({
     "power-off: every-replica, true",
     "pause: every-replica, true",
-    "'cut: { between: leader, and: every-replica, by: silence }', false"
+    "'cut: { between: every-replica, and: leader, by: silence }', false"
   })
   void a_failover_is_missed_only_if_the_silent_nodes_do_not_run(String fault, boolean missed) {
     var scenario =
