@@ -201,6 +201,7 @@ public record CertificationPlan(
     // Another version writes other fields into a configuration; its source files are compared.
     return !ordeal.equals(other.ordeal)
         && (now.path().endsWith(TestedSetup.CONFIGURATION)
+            || ProjectHashes.areSameIn(now, before)
             || TakenOverFiles.areSameIn(now, before)
             || TestedFiles.isReworded(now, before));
   }

@@ -68,6 +68,11 @@ public final class ProjectHashes {
     return file.kind() == FileKind.CONFIGURATION && file.path().endsWith(EXTENSION);
   }
 
+  /** Whether the files in {@code before} are unchanged; an earlier version hashed fewer. */
+  static boolean areSameIn(TestedFile now, TestedFile before) {
+    return areIn(now) && areIn(before) && lines(now).toList().containsAll(lines(before).toList());
+  }
+
   /** The compose file whose project {@code hashes} has. */
   static String composeFile(String hashes) {
     return hashes.substring(0, hashes.length() - EXTENSION.length());

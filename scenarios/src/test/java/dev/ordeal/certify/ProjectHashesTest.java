@@ -44,4 +44,19 @@ class ProjectHashesTest {
         .extracting(TestedFile::path)
         .isEqualTo("../docker-compose.yml.sha256");
   }
+
+  @Test
+  void a_longer_list_of_the_same_hashes_is_the_same_project(@TempDir Path project)
+      throws IOException {
+    Path compose = Files.writeString(project.resolve("compose.yml"), "a\nb\n");
+    Path more = Files.writeString(project.resolve("patroni.yml"), "c\nd\n");
+    var before = ProjectHashes.of(List.of(compose), compose, "compose.yml");
+    List<Path> both = List.of(compose, more);
+
+    assertThat(ProjectHashes.areSameIn(ProjectHashes.of(both, compose, "compose.yml"), before))
+        .isTrue();
+    Files.writeString(compose, "a\nchanged\n");
+    assertThat(ProjectHashes.areSameIn(ProjectHashes.of(both, compose, "compose.yml"), before))
+        .isFalse();
+  }
 }

@@ -68,7 +68,7 @@ final class CopyContainers implements ContainerSet {
     this.id = id;
     services = new CopyServices(engine, compose, checkAbandoned);
     JsonNode model = services.model();
-    mask = new PasswordMask(compose, model);
+    mask = services.mask();
     watch = new StartWatch(engine, id, new EndedServices(compose, model), mask);
     networks = new CopyNetworks(engine, id);
     Map<String, String> labels = ContainerEngine.labels(id);

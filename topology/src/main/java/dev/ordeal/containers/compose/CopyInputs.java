@@ -1,12 +1,12 @@
 package dev.ordeal.containers.compose;
 
-import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.compose.MountContent;
+import dev.ordeal.world.DurationText;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -22,6 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
@@ -59,13 +63,15 @@ final class CopyInputs {
       elif [[ ! -f $2 ]]; then
         echo "it is neither a regular file nor a folder"; exit 4
       fi
-      tar --create --numeric-owner --warning=none "${@:3}" |
+      tar --create --numeric-owner --warning=none --exclude-tag-under=PG_VERSION \\
+        --exclude=member/snap --exclude=member/wal "${@:3}" |
         tar --extract --numeric-owner --preserve-permissions --directory /inputs
       (( PIPESTATUS[0] <= 1 && PIPESTATUS[1] == 0 ))
       """;
 
   private final Map<Source, Input> inputs = new LinkedHashMap<>();
   private final int megabytes;
+  private final List<Path> written;
 
   /**
    * @param name a path as Compose's model has it, or the name of a volume in the file
@@ -98,15 +104,18 @@ final class CopyInputs {
 
   /**
    * @param megabytes the largest size of a folder that is only read
+   * @param written the folders that services write
    */
-  CopyInputs(int megabytes) {
+  CopyInputs(int megabytes, List<Path> written) {
+    this.written = written;
     this.megabytes = megabytes;
   }
 
   /** A file, or a folder that no service writes. */
   Input whole(String service, String path) {
     var source = new Source(false, path, "");
-    return add(service, source, () -> Optional.of(MountContent.whole(source.path(), megabytes)));
+    return add(
+        service, source, () -> Optional.of(MountContent.whole(source.path(), megabytes, written)));
   }
 
   /** A folder that a service may write. */
@@ -234,13 +243,24 @@ final class CopyInputs {
       }
       archive.finish();
       // The engine refuses symbolic links that lead out of the folder into which it extracts.
-      engine
-          .client()
-          .copyArchiveToContainerCmd(receiver)
-          .withRemotePath("/")
-          .withTarInputStream(Channels.newInputStream(file.position(0)))
-          .exec();
-    } catch (IOException | DockerException e) {
+      var copy =
+          engine
+              .client()
+              .copyArchiveToContainerCmd(receiver)
+              .withRemotePath("/")
+              .withTarInputStream(Channels.newInputStream(file.position(0)));
+      // Closing the file ends an upload that takes too long.
+      CompletableFuture.runAsync(copy::exec, Thread::startVirtualThread)
+          .get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      throw new EnvironmentFailed(
+          "could not copy the mounted files to the engine within %s; mount smaller files"
+              .formatted(DurationText.of(LIMIT)),
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new EnvironmentFailed("interrupted while copying the mounted files", e);
+    } catch (IOException | ExecutionException e) {
       throw new EnvironmentFailed("could not copy the mounted files to the engine: " + e, e);
     }
   }

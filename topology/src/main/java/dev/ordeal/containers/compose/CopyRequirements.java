@@ -2,6 +2,7 @@ package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.MachineRanges;
 import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposePlaces;
@@ -237,10 +238,12 @@ public final class CopyRequirements {
       problems.add(
           place,
           "services have fixed addresses in the network `" + network + "`, which has no subnet",
-          "add one, such as `ipam: { config: [ { subnet: 172.28.0.0/24 } ] }`");
+          "the copy keeps only the subnet of a bridge network; add one, such as `ipam: { config: ["
+              + " { subnet: 172.28.0.0/24 } ] }`");
       return;
     }
     Ipv4Range range = Ipv4Range.parse(subnet);
+    int before = problems.size();
     taken.forEach((holder, subnets) -> {
       if (subnets.stream().anyMatch(other -> Ipv4Range.parse(other).overlaps(range))) {
         boolean own = holder.equals(settings.path("name").asString(""));
@@ -252,6 +255,12 @@ public final class CopyRequirements {
                 : "choose another subnet, or use another container engine");
       }
     });
+    if (problems.size() == before && MachineRanges.overlapping(range).isPresent()) {
+      problems.add(
+          place,
+          "subnet %s, which the copy needs, overlaps a network of this machine".formatted(subnet),
+          "choose another subnet, or use another container engine");
+    }
   }
 
   /** Whether the file fixes the address of a service in {@code network}. */

@@ -32,6 +32,7 @@ final class CopyServices {
   private final AllowedProject allowed;
   private final ComposePlaces places;
   private final Set<String> needed;
+  private final PasswordMask mask;
   private final Map<String, String> givenUp = new ConcurrentHashMap<>();
 
   /**
@@ -52,6 +53,7 @@ final class CopyServices {
     if (!problems.isEmpty()) {
       throw new UnsupportedProject(problems.inOrder().getFirst().toString());
     }
+    mask = new PasswordMask(compose, model());
     needed = new Dependencies(model()).neededBy(CopyRequirements.memberServices(compose));
     build(new CopyResources(engine, compose, model()), compose, checkAbandoned);
     if (model().path("services").valueStream().allMatch(each -> each.has("network_mode"))) {
@@ -97,7 +99,8 @@ final class CopyServices {
       }
     } catch (ComposeUp.Refused refused) {
       if (services.size() == 1) {
-        giveUp(services.getFirst(), failure + ": " + refused.getMessage());
+        giveUp(
+            services.getFirst(), failure + ": " + mask.apply(String.valueOf(refused.getMessage())));
         return;
       }
       // Compose includes the dependencies of a service, so these go first.
@@ -128,6 +131,10 @@ final class CopyServices {
           "could not copy service `%s`: %s".formatted(service, reason),
           "check that `docker compose up` works for the project");
     }
+  }
+
+  PasswordMask mask() {
+    return mask;
   }
 
   /** What the allow-list leaves of the project, without the services that it cannot have. */

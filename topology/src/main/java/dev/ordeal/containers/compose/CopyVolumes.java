@@ -1,6 +1,7 @@
 package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.compose.CopyInputs.Input;
+import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.compose.MountContent;
 import dev.ordeal.environment.compose.MountSource;
 import java.io.IOException;
@@ -100,7 +101,17 @@ final class CopyVolumes {
   CopyVolumes(JsonNode model, Settings settings) {
     this.model = model;
     this.settings = settings;
-    this.inputs = new CopyInputs(settings.megabytes());
+    this.inputs =
+        new CopyInputs(
+            settings.megabytes(),
+            model
+                .path("services")
+                .valueStream()
+                .flatMap(service -> service.path("volumes").valueStream())
+                .filter(
+                    mount -> mount.path("type").asString("").equals("bind") && !isReadOnly(mount))
+                .map(mount -> Path.of(ComposeProject.Model.plain(source(mount))))
+                .toList());
     model.path("services").propertyNames().forEach(this::of);
   }
 

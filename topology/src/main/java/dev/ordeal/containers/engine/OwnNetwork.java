@@ -67,6 +67,10 @@ public final class OwnNetwork implements Network {
                 .formatted(range, cidr));
       }
     }
+    if (MachineRanges.overlapping(range).isPresent()) {
+      throw new EnvironmentFailed(
+          "subnet %s overlaps a network of this machine; choose another subnet".formatted(range));
+    }
     try {
       String id = create(engine, name, labels, range.toString(), range.address(1), true);
       return new OwnNetwork(engine, name, id, range);

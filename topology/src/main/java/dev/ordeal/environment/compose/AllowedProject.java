@@ -41,6 +41,14 @@ public final class AllowedProject {
         }
       }
     }
+    for (var network : model.path("networks").properties()) {
+      String driver =
+          original.path("networks").path(network.getKey()).path("driver").asString("bridge");
+      if (!driver.equals("bridge") && network.getValue() instanceof ObjectNode settings) {
+        // The subnet of a macvlan or ipvlan network is a real one.
+        settings.remove("ipam");
+      }
+    }
     Replicas.expand(model);
   }
 

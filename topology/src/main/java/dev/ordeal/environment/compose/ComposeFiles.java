@@ -22,6 +22,9 @@ public final class ComposeFiles {
   /** A mounted folder may hold anything; configuration is a few small files. */
   private static final int MOST_FILES = 200;
 
+  private static final String CONFIGURATION =
+      ".*\\.(ya?ml|cfg|conf|ini|toml|hcl|sh|sql|template|tmpl|tpl|j2)";
+
   private static final int DEPTH = 5;
   private static final long LARGEST_BYTES = 1_000_000;
 
@@ -113,12 +116,12 @@ public final class ComposeFiles {
     }
   }
 
-  /** Logs change without changing the project. */
+  /** Only configuration and scripts: logs, keys and results may be there too. */
   private void addWritableFolder(Path source) {
     if (source.startsWith(around)) {
       var content = MountContent.withoutData(source);
       content.entries().stream()
-          .filter(file -> Files.isRegularFile(file) && !file.toString().matches(".*\\.(log|csv).*"))
+          .filter(file -> Files.isRegularFile(file) && file.toString().matches(CONFIGURATION))
           .limit(MOST_FILES)
           .forEach(file -> add(source.resolve(content.root().relativize(file))));
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * What a copy gets of a file or folder that a project mounts: files, folders and symbolic links,
- * but no socket, pipe or device.
+ * but no socket, pipe or device, and not the data of a database or a store.
  */
 public final class MountContent {
   /** Each trial restores a writable folder, and configuration is small. */
@@ -26,14 +26,16 @@ public final class MountContent {
 
   private final Path root;
   private final boolean writable;
+  private final List<Path> written;
   private final List<Path> entries = new ArrayList<>();
   private final List<Path> unreadable = new ArrayList<>();
   private final List<Path> data = new ArrayList<>();
   private long bytesLeft;
 
-  private MountContent(Path source, boolean writable, long bytes) {
+  private MountContent(Path source, boolean writable, List<Path> written, long bytes) {
     this.root = real(source);
     this.writable = writable;
+    this.written = written.stream().map(MountContent::real).toList();
     this.bytesLeft = bytes;
     add(root);
     if (isTooLarge()) {
@@ -46,15 +48,16 @@ public final class MountContent {
    * A single file of any size, or a folder that the project only reads.
    *
    * @param megabytes a larger folder is empty
+   * @param written the folders that services write
    */
-  public static MountContent whole(Path source, int megabytes) {
+  public static MountContent whole(Path source, int megabytes, List<Path> written) {
     return new MountContent(
-        source, false, Files.isDirectory(source) ? megabytes * MEGABYTE : Long.MAX_VALUE);
+        source, false, written, Files.isDirectory(source) ? megabytes * MEGABYTE : Long.MAX_VALUE);
   }
 
-  /** A folder that the project may write, without the data of databases and stores in it. */
+  /** A folder that the project may write, without its backups too. */
   public static MountContent withoutData(Path folder) {
-    return new MountContent(folder, true, WRITABLE_MEGABYTES * MEGABYTE);
+    return new MountContent(folder, true, List.of(folder), WRITABLE_MEGABYTES * MEGABYTE);
   }
 
   private static Path real(Path source) {
@@ -85,15 +88,19 @@ public final class MountContent {
   private void addFolder(Path folder) {
     entries.add(folder);
     bytesLeft -= ENTRY_BYTES;
+    boolean isWritten = written.stream().anyMatch(folder::startsWith);
+    if (writable && !folder.equals(root) && DataFolders.isOfTool(folder)) {
+      return;
+    }
     List<Path> children;
     try (Stream<Path> listed = Files.list(folder)) {
       children = listed.sorted().toList();
     } catch (IOException | UncheckedIOException e) {
       // A data directory belongs to the server's user, and is closed to all others.
-      (writable ? data : unreadable).add(folder);
+      (isWritten ? data : unreadable).add(folder);
       return;
     }
-    if (writable && DataFolders.holdsData(folder, children)) {
+    if (DataFolders.holdsData(folder, children, isWritten)) {
       data.add(folder);
       return;
     }
@@ -102,6 +109,16 @@ public final class MountContent {
         add(child);
       }
     }
+    if (data.stream().anyMatch(each -> folder.equals(each.getParent()))) {
+      entries.removeAll(children.stream().filter(MountContent::isMarker).toList());
+    }
+  }
+
+  /** Images note in an empty hidden file that they have initialized the data next to it. */
+  private static boolean isMarker(Path file) {
+    return String.valueOf(file.getFileName()).startsWith(".")
+        && Files.isRegularFile(file)
+        && file.toFile().length() == 0;
   }
 
   /** The source without symbolic links; all other paths are at or below it. */

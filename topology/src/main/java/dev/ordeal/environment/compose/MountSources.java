@@ -78,6 +78,10 @@ final class MountSources {
       place.omit(path, "it does not exist" + EMPTY_FOLDER);
     } else if (kind == MountSource.FOLDER && !readOnly) {
       reportWritable(Path.of(path), place);
+    } else if (kind == MountSource.FOLDER) {
+      Path folder = Path.of(path);
+      reportData(
+          folder, MountContent.whole(folder, MountContent.WRITABLE_MEGABYTES, List.of()), place);
     }
     return Optional.of(mount);
   }
@@ -91,6 +95,10 @@ final class MountSources {
               .formatted(MountContent.WRITABLE_MEGABYTES, EMPTY_FOLDER));
       return;
     }
+    reportData(folder, content, place);
+  }
+
+  private static void reportData(Path folder, MountContent content, Place place) {
     for (Path data : content.data()) {
       place.omit(
           folder.resolve(content.root().relativize(data)).toString(),

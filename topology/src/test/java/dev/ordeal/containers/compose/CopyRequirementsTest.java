@@ -211,6 +211,16 @@ class CopyRequirementsTest {
   }
 
   @Test
+  void fixed_addresses_in_a_network_of_this_machine_are_refused() throws IOException {
+    String local = MODEL.replace("198.18.200.", "127.0.0.");
+
+    assertThat(problems(local, List.of("team/patroni:4"), Optional.empty(), Map.of()))
+        .singleElement()
+        .asString()
+        .contains("subnet 127.0.0.0/24, which the copy needs, overlaps a network of this machine");
+  }
+
+  @Test
   void fixed_addresses_need_a_subnet() throws IOException {
     String without = MODEL.replace("{\"subnet\": \"198.18.200.0/24\"}", "");
 

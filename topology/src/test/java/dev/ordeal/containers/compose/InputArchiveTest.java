@@ -7,6 +7,7 @@ import java.io.BufferedOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,8 +25,8 @@ class InputArchiveTest {
 
     try (var file = Files.newOutputStream(folder.resolve("all.tar"))) {
       var archive = new InputArchive(new BufferedOutputStream(file));
-      archive.add("inputs/folder", MountContent.whole(source, 1));
-      archive.add("inputs/file", MountContent.whole(source.resolve(name), 1));
+      archive.add("inputs/folder", MountContent.whole(source, 1, List.of()));
+      archive.add("inputs/file", MountContent.whole(source.resolve(name), 1, List.of()));
       archive.finish();
     }
 

@@ -204,6 +204,15 @@ class AllowedProjectTest {
   }
 
   @Test
+  void only_a_bridge_network_keeps_its_subnet() {
+    String ipam = "'ipam': {'config': [{'subnet': '198.18.9.0/24'}]}";
+    String networks = "{'networks': {'a': {%1$s}, 'lan': {'driver': 'macvlan', %1$s}}}";
+
+    assertThat(new AllowedProject(json(networks.formatted(ipam))).model().path("networks"))
+        .isEqualTo(json("{'a': {" + ipam + "}, 'lan': {}}"));
+  }
+
+  @Test
   void each_container_of_a_scaled_service_is_a_service() {
     JsonNode services =
         new AllowedProject(

@@ -49,6 +49,8 @@ class ComposeFilesTest {
     }
     write("shop/data/PG_VERSION");
     write("shop/conf/pgbouncer.log");
+    write("shop/conf/server.key");
+    write("shop/conf/runs/a/scenario.yaml");
     write("shop/names.txt");
     write("shop/password");
     Path file = Files.writeString(top.resolve("shop/docker-compose.yml"), COMPOSE);

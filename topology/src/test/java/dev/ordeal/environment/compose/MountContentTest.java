@@ -50,7 +50,29 @@ class MountContentTest {
 
     assertThat(names(MountContent.withoutData(folder))).containsExactly("", "data", "patroni.yml");
     assertThat(MountContent.withoutData(folder.resolve("data")).isEmpty()).isTrue();
-    assertThat(names(MountContent.whole(folder, 1))).as("only read").contains("data/" + mark);
+    assertThat(names(MountContent.whole(folder, 1, List.of(folder.resolve("data")))))
+        .as("read by another service")
+        .containsExactly("", "data", "patroni.yml");
+  }
+
+  @Test
+  void a_backup_that_is_only_read_is_copied_and_a_database_is_not() throws IOException {
+    write("db/PG_VERSION");
+    write("seed/base.tar.gz");
+
+    assertThat(names(MountContent.whole(folder, 1, List.of())))
+        .containsExactly("", "db", "seed", "seed/base.tar.gz");
+  }
+
+  @Test
+  void marks_of_initialization_and_files_of_tools_are_left_out() throws IOException {
+    for (String file : List.of("data/PG_VERSION", ".pgpass", ".git/HEAD", "runs/a/run.json")) {
+      write(file);
+    }
+    Files.createFile(folder.resolve(".user_scripts_initialized"));
+
+    assertThat(names(MountContent.withoutData(folder)))
+        .containsExactly("", ".git", ".pgpass", "data", "runs");
   }
 
   @Test
@@ -62,7 +84,7 @@ class MountContentTest {
     try (var listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       listening.bind(UnixDomainSocketAddress.of(conf.resolve("socket")));
 
-      assertThat(names(MountContent.whole(link, 1))).containsExactly("", "file", "up");
+      assertThat(names(MountContent.whole(link, 1, List.of()))).containsExactly("", "file", "up");
     }
   }
 
@@ -74,8 +96,8 @@ class MountContentTest {
     }
 
     assertThat(MountContent.withoutData(folder).isTooLarge()).isTrue();
-    assertThat(names(MountContent.whole(folder, 99))).containsExactly("");
-    assertThat(names(MountContent.whole(folder, 101))).containsExactly("", "large");
-    assertThat(MountContent.whole(large, 1).isTooLarge()).isFalse();
+    assertThat(names(MountContent.whole(folder, 99, List.of()))).containsExactly("");
+    assertThat(names(MountContent.whole(folder, 101, List.of()))).containsExactly("", "large");
+    assertThat(MountContent.whole(large, 1, List.of()).isTooLarge()).isFalse();
   }
 }
