@@ -5,6 +5,7 @@ import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.observed.ObservedProject.Timing;
+import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,10 +53,11 @@ public final class EnvironmentDraft {
     return problems.size() == before ? Optional.of(draft.adoption()) : Optional.empty();
   }
 
-  /** The text of a draft that only names the project. */
-  public static String empty(ComposeProject project, Path folder) {
+  /** The text of a draft that has only the project, and the user's settings of an earlier file. */
+  public static String empty(ComposeProject project, Path folder, Optional<LocatedNode> earlier) {
     var text = new EnvironmentText(project, folder, List.of());
     text.compose("draft", true);
+    earlier.ifPresent(text::keepSettingsOf);
     return text.text("");
   }
 

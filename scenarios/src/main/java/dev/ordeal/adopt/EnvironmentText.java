@@ -76,6 +76,12 @@ final class EnvironmentText {
     }
   }
 
+  /** Adds the keys of an earlier file that only the user can know. */
+  void keepSettingsOf(LocatedNode earlier) {
+    earlier.at("compose.logins").ifPresent(logins -> compose("logins", logins));
+    earlier.at("disk").ifPresent(disk -> put("disk", disk));
+  }
+
   /** The file, below {@code comment}. */
   String text(String comment) {
     var text = new StringBuilder();

@@ -61,16 +61,13 @@ public final class ObservedEnvironment {
     if (!observed.clients().database().equals("postgres")) {
       text.compose("database", observed.clients().database());
     }
-    draft
-        .flatMap(root -> root.at("compose.logins"))
-        .ifPresent(logins -> text.compose("logins", logins));
     text.put("nodes", text.names(services(observed.nodes())));
     List<String> store = text.names(services(observed.store()));
     text.put("store", Map.of("members", store.isEmpty() ? 0 : store));
     route();
     replication();
     agent();
-    draft.flatMap(root -> root.at("disk")).ifPresent(disk -> text.put("disk", disk));
+    draft.ifPresent(text::keepSettingsOf);
     return text.text(
         "Observed in a running copy. After a change of the project, run `ordeal adopt --start"
             + " --force`.");

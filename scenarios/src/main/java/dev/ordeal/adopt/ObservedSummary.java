@@ -87,7 +87,7 @@ record ObservedSummary(ObservedProject observed, UnaryOperator<String> name) {
       return "to a replica in the same list";
     }
     if (route.reads().services().isEmpty()) {
-      return "no port leads to replicas, so promises about reads are skipped";
+      return "no port";
     }
     return entries(route.reads(), ServicePorts.PROXY_REPLICAS)
         + (route.readsIncludePrimary() ? ", from the primary too" : "")

@@ -40,7 +40,10 @@ public final class TakenOverFiles {
 
   /** Whether both are texts with settings that come from the same configuration files. */
   static boolean areSameIn(TestedFile one, TestedFile other) {
-    return areIn(one) && areIn(other) && origins(one).equals(origins(other));
+    return areIn(one)
+        && areIn(other)
+        && !origins(one).isEmpty()
+        && origins(one).equals(origins(other));
   }
 
   private static List<String> origins(TestedFile file) {

@@ -3,7 +3,6 @@ package dev.ordeal.junit;
 import dev.ordeal.containers.BesideEngine;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
@@ -26,10 +25,15 @@ import java.util.stream.Stream;
 /**
  * A run in Ordeal's image beside the engine, whose evidence is judged here.
  *
+ * @param scenario empty if its environment is a draft
  * @param environment that of {@code --environment}
  */
 record RunBesideEngine(
-    Scenario scenario, Path file, Optional<String> environment, Optional<String> agent, long seed) {
+    Optional<Scenario> scenario,
+    Path file,
+    Optional<String> environment,
+    Optional<String> agent,
+    long seed) {
   /**
    * Runs the scenario.
    *
@@ -49,7 +53,7 @@ record RunBesideEngine(
     }
     var run = new RunFolder(folder);
     Evidence evidence = run.read();
-    Scenario judged = Drafts.isDraft(scenario.plan()) ? onObserved(folder, evidence) : scenario;
+    Scenario judged = scenario.orElseGet(() -> onObserved(folder, evidence));
     Judgement judgement = Judgement.of(judged, evidence);
     // The page names the run folder.
     StoredPage.write(run, judged, evidence, judgement);

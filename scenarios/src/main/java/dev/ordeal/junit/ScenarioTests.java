@@ -209,9 +209,13 @@ public final class ScenarioTests implements AutoCloseable {
 
   private void runAndCompare(Path file) {
     var problems = new Problems();
+    // Only the run beside the engine can tell what a draft supports.
+    boolean isDraft = !inSimulation && chosenPlan().filter(Drafts::isDraft).isPresent();
     Optional<Scenario> scenario =
-        Drafts.observing(this::observe, () -> read(file, problems))
-            .flatMap(read -> AgentChoice.under(agent, read, problems));
+        isDraft
+            ? ScenarioReader.read(file, problems)
+            : Drafts.observing(this::observe, () -> read(file, problems))
+                .flatMap(read -> AgentChoice.under(agent, read, problems));
     if (scenario.isEmpty()
         && environment.isPresent()
         && ScenarioReader.read(file, new Problems()).isPresent()) {
@@ -235,7 +239,12 @@ public final class ScenarioTests implements AutoCloseable {
                 + seed);
     Trial.Result result =
         elsewhere
-            ? new RunBesideEngine(scenario.get(), file, environment, agent, seed)
+            ? new RunBesideEngine(
+                    scenario.filter(_ -> !isDraft).filter(own -> !Drafts.isDraft(own.plan())),
+                    file,
+                    environment,
+                    agent,
+                    seed)
                 .run(besideEngine, folder)
             : run(scenario.get(), file, folder);
     afterwards.accept(result);
@@ -251,6 +260,14 @@ public final class ScenarioTests implements AutoCloseable {
               + "\n"
               + howToRepeat(file));
     }
+  }
+
+  /** The environment of {@link #on}. If it is invalid, tests fail and are not skipped. */
+  private Optional<EnvironmentPlan> chosenPlan() {
+    var problems = new Problems();
+    return environment.map(file ->
+        Drafts.observing(this::observe, () -> Drafts.read(Path.of(file), problems))
+            .orElseThrow(() -> new AssertionError(problems.inOrder().getFirst().toString())));
   }
 
   /** A draft stays as it is if no copy is going to be started from this process. */

@@ -106,6 +106,18 @@ class ScenarioTestsTest {
   }
 
   @Test
+  void an_invalid_environment_fails_the_tests_instead_of_skipping_them() throws IOException {
+    canary(TWO_WRITERS);
+    Path invalid = Files.writeString(folder.resolve("own.yaml"), "compose: { file: gone.yaml }");
+
+    try (var scenarios = new ScenarioTests(folder.resolve("runs"))) {
+      assertThatThrownBy(() -> scenarios.on(invalid).run(folder.resolve("scenarios/canary.yaml")))
+          .isInstanceOf(AssertionError.class)
+          .hasMessageContaining("there is no file `gone.yaml`");
+    }
+  }
+
+  @Test
   void a_draft_is_left_to_the_run_beside_the_engine() throws Throwable {
     canary(TWO_WRITERS).getExecutable().execute();
     Files.writeString(folder.resolve("compose.yaml"), "services: {}");

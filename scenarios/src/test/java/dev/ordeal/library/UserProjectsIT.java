@@ -56,8 +56,9 @@ class UserProjectsIT {
   @Test
   void a_project_is_observed_and_judged_without_an_edit(@TempDir Path folder) throws IOException {
     Path project = new ProjectVariant("unchanged").writeInto(folder);
+    Files.writeString(project.resolve(ENVIRONMENT), "compose: { file: compose.yaml }\ndisk: 600MB");
 
-    Called adopted = adopt(project);
+    Called adopted = adopt(project, "--force");
 
     assertThat(adopted.output())
         .containsPattern("node +db[12]: primary")
@@ -67,6 +68,7 @@ class UserProjectsIT {
         .content()
         .contains(
             "writes: 6432, reads: 6433, statistics: 8404",
+            "disk: 600MB",
             "keys: /service/orders/",
             "nodes: [db1, db2]",
             "store: { members: [dcs] }",
@@ -140,8 +142,10 @@ class UserProjectsIT {
     return Stream.of(
         arguments(
             new ProjectVariant("no port for writes").haproxy("GET /primary", "GET /replica"),
-            "primary"),
-        arguments(new ProjectVariant("a store outside").patroni("dcs:2379", "far:2379"), "far"));
+            "leads to the primary alone.*wrote a draft"),
+        arguments(
+            new ProjectVariant("a store outside").patroni("dcs:2379", "far:2379"),
+            "far:2379.* is not a service"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -157,8 +161,15 @@ class UserProjectsIT {
     assertThat(refused.error().lines().filter(line -> !line.contains("waiting for")))
         .singleElement()
         .asString()
-        .contains(reason);
-    assertThat(project.resolve(ENVIRONMENT)).doesNotExist();
+        .containsPattern(reason);
+    if (refused.error().contains("wrote a draft")) {
+      assertThat(project.resolve(ENVIRONMENT))
+          .content()
+          .contains("draft: true")
+          .doesNotContain("ports:");
+    } else {
+      assertThat(project.resolve(ENVIRONMENT)).doesNotExist();
+    }
   }
 
   @Test
@@ -177,8 +188,11 @@ class UserProjectsIT {
         .doesNotContain("draft");
   }
 
-  private static Called adopt(Path project) {
-    Called adopted = Called.with("adopt", project.toString(), "--start");
+  private static Called adopt(Path project, String... options) {
+    Called adopted =
+        Called.with(
+            Stream.concat(Stream.of("adopt", project.toString(), "--start"), Stream.of(options))
+                .toArray(String[]::new));
     assertThat(adopted.exitCode()).as(adopted.error()).isZero();
     assertThat(adopted.toString()).doesNotContainPattern(PASSWORD);
     return adopted;

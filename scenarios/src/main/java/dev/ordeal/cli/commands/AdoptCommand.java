@@ -5,14 +5,19 @@ import dev.ordeal.adopt.Adoption.Line;
 import dev.ordeal.adopt.EnvironmentDraft;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.containers.compose.CopyRequirements;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.ShellCommand;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
@@ -83,12 +88,15 @@ public final class AdoptCommand extends Subcommand {
     ComposeProject project = project(absolute(files));
     Path folder = target.toAbsolutePath().normalize().resolveSibling("");
     var problems = new Problems();
-    Optional<String> ownDraft = draftToComplete(target, project);
+    Optional<LocatedNode> earlier = earlierFile(target, project);
     ComposeProject.Model model = model(project);
+    // What is observed overrules what the files seem to say.
+    Optional<Adoption> draft =
+        EnvironmentDraft.of(project, model.root(), folder, start ? new Problems() : problems);
     Optional<Adoption> adoption =
         start
-            ? observed(target, ownDraft.orElse(EnvironmentDraft.empty(project, folder)), problems)
-            : EnvironmentDraft.of(project, model.root(), folder, problems);
+            ? observed(target, EnvironmentDraft.empty(project, folder, earlier), draft, problems)
+            : draft;
     // What is written must be readable: the number of members has limits, for example.
     adoption
         .flatMap(found -> read(target, found.text(), problems))
@@ -103,6 +111,10 @@ public final class AdoptCommand extends Subcommand {
             "project",
             project.files().stream().map(Path::toString).collect(Collectors.joining(", "))));
     lines.addAll(adoption.orElseThrow().summary());
+    if (earlier.flatMap(root -> root.at("compose.logins")).isPresent()) {
+      problems.note(
+          "`compose.logins` of the earlier file was kept; remove it to have logins found");
+    }
     if (!start) {
       new AllowedProject(model.root()).report(ComposePlaces.in(project)).forEach(problems::note);
     }
@@ -164,36 +176,53 @@ public final class AdoptCommand extends Subcommand {
   }
 
   /**
-   * The text of {@code target} if it is a draft of this project, which {@code --start} completes.
-   * Any other file is overwritten only with {@code --force}.
+   * The file at {@code target} if {@code --start} is going to replace it and it describes the same
+   * project. Only a draft of exactly this project is overwritten without {@code --force}.
    */
-  private Optional<String> draftToComplete(Path target, ComposeProject project) {
-    Optional<String> draft =
+  private Optional<LocatedNode> earlierFile(Path target, ComposeProject project) {
+    var ignored = new Problems();
+    Optional<String> text =
         Optional.of(target)
             .filter(file -> start && Files.isRegularFile(file))
-            .flatMap(file -> TextFile.read(file, new Problems()))
-            .filter(text -> isDraftOf(project, target, text));
-    if (draft.isEmpty() && Files.exists(target) && !(force && Files.isRegularFile(target))) {
+            .flatMap(file -> TextFile.read(file, ignored));
+    Optional<ComposePlan> earlier =
+        text.flatMap(each -> read(target, each, ignored)).flatMap(EnvironmentPlan::compose);
+    boolean isOwnDraft =
+        earlier.filter(plan -> plan.draft() && plan.project().equals(project)).isPresent();
+    if (!isOwnDraft && Files.exists(target) && !(force && Files.isRegularFile(target))) {
       throw invalidInput(
           target
               + ": the file already exists; use --force to overwrite it, or --into to choose"
               + " another file");
     }
-    return draft;
+    return earlier
+        .filter(plan -> plan.file().equals(project.file()))
+        .flatMap(_ -> text)
+        .flatMap(each -> LocatedYaml.read(target.toString(), each, ignored));
   }
 
-  private boolean isDraftOf(ComposeProject project, Path target, String text) {
-    return read(target, text, new Problems())
-        .flatMap(EnvironmentPlan::compose)
-        .filter(compose -> compose.draft() && compose.project().equals(project))
-        .isPresent();
-  }
-
-  private static Optional<Adoption> observed(Path target, String draft, Problems problems) {
+  /**
+   * @param fallback written if the survey fails and there is no file yet, as the place for the
+   *     user's logins and disk size
+   */
+  private static Optional<Adoption> observed(
+      Path target, String draft, Optional<Adoption> fallback, Problems problems)
+      throws IOException {
     var found = new Problems();
     Optional<EnvironmentPlan> plan = read(target, draft, found);
     problems.addAll(found);
-    return plan.map(each -> Surveys.observe(target, draft, each));
+    try {
+      return plan.map(each -> Surveys.observe(target, draft, each));
+    } catch (EnvironmentFailed failure) {
+      if (fallback.isEmpty() || Files.exists(target)) {
+        throw failure;
+      }
+      Files.writeString(target, fallback.get().text());
+      String message = failure.getMessage() + " (wrote a draft to " + target + ")";
+      throw failure instanceof UnsupportedProject
+          ? new UnsupportedProject(message)
+          : new EnvironmentFailed(message, failure);
+    }
   }
 
   private static Optional<EnvironmentPlan> read(Path target, String text, Problems problems) {

@@ -18,6 +18,7 @@ import dev.ordeal.containers.sessions.SingleStatement;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.EffectiveSettings;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -65,6 +66,11 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
   public ComposeEnvironment(EnvironmentPlan plan, World world) {
     super(plan, world, START_LIMIT);
     this.compose = plan.compose().orElseThrow();
+    if (compose.draft()) {
+      throw new UnsupportedProject(
+          "could not start `%s`: it is a draft; complete it with `ordeal adopt --start`"
+              .formatted(plan.name()));
+    }
   }
 
   @Override

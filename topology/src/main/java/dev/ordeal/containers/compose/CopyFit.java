@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Checks that the environment file still describes the project that runs. */
 record CopyFit(InspectedCopy services) {
   private static final String HINT =
-      "; correct the file, or write it again with `ordeal adopt --start`";
+      "; correct the file, or write it again with `ordeal adopt --start --force`";
 
   private static final Logger LOG = Logger.getLogger(CopyFit.class.getName());
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 record Cluster(List<SeenService> nodes) {
   static final String LOGIN_HINT =
-      "run `adopt` without --start, and add `compose.logins` to the file that it writes;"
+      "add `compose.logins` to the environment file and try again;"
           + " pg_hba.conf must admit that user from the project's network";
 
   /** Nothing else is starting by then, but a service may be between two programs. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces drafts, the environment files with {@code compose.draft}, by what is observed in a
@@ -17,7 +18,7 @@ public final class Drafts {
   private static final ScopedValue<Observer> OBSERVER = ScopedValue.newInstance();
 
   /** The observed text of each draft, or the failure of its survey. */
-  private static final Map<Draft, Supplier<Optional<String>>> OBSERVED = new ConcurrentHashMap<>();
+  private static final Map<Draft, Supplier<String>> OBSERVED = new ConcurrentHashMap<>();
 
   private Drafts() {}
 
@@ -62,20 +63,22 @@ public final class Drafts {
     }
     return Draft.in(file)
         .filter(draft -> problems.isEmpty() || OBSERVED.containsKey(draft))
-        .map(draft ->
-            OBSERVED
-                .computeIfAbsent(draft, _ -> observe(draft, written.get()))
-                .get()
-                .orElse(draft.text()))
+        .map(draft -> replacement(draft, written.get()))
         .flatMap(text ->
             EnvironmentReader.read(
                 EnvironmentReader.nameOf(file), file.toString(), text, problems));
   }
 
-  private static Supplier<Optional<String>> observe(Draft draft, EnvironmentPlan plan) {
+  private static String replacement(Draft draft, EnvironmentPlan plan) {
+    Supplier<String> observed = OBSERVED.computeIfAbsent(draft, _ -> observe(draft, plan));
+    return observed == null ? draft.text() : observed.get();
+  }
+
+  /** Null, which is not stored, if the observer leaves the draft as it is. */
+  private static @Nullable Supplier<String> observe(Draft draft, EnvironmentPlan plan) {
     try {
       Optional<String> text = OBSERVER.get().observe(draft.file(), draft.text(), plan);
-      return () -> text;
+      return text.isPresent() ? text::get : null;
     } catch (RuntimeException failure) {
       return () -> {
         throw failure;
@@ -85,6 +88,6 @@ public final class Drafts {
 
   /** The text that has replaced the draft in {@code file}, if any. */
   static Optional<String> observedText(Path file) {
-    return Draft.in(file).map(OBSERVED::get).flatMap(Supplier::get);
+    return Draft.in(file).map(OBSERVED::get).map(Supplier::get);
   }
 }

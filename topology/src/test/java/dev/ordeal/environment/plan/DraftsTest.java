@@ -3,7 +3,9 @@ package dev.ordeal.environment.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.containers.compose.ComposeEnvironment;
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.world.RealWorld;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
@@ -65,6 +67,22 @@ class DraftsTest {
   @Test
   void without_an_observer_a_draft_is_read_as_it_is() {
     assertThat(find()).get().matches(Drafts::isDraft);
+  }
+
+  @Test
+  void a_draft_that_one_observer_left_is_observed_by_the_next() {
+    assertThat(Drafts.observing((_, _, _) -> Optional.empty(), this::find))
+        .get()
+        .matches(Drafts::isDraft);
+
+    assertThat(findObserved().orElseThrow().nodes()).hasSize(2);
+  }
+
+  @Test
+  void a_draft_itself_is_never_started() {
+    assertThatThrownBy(() -> new ComposeEnvironment(find().orElseThrow(), RealWorld.of(1)))
+        .isInstanceOf(UnsupportedProject.class)
+        .hasMessageContaining("it is a draft");
   }
 
   @Test
