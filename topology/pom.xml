@@ -16,6 +16,7 @@
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-images</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reports</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId></dependency>
     <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId></dependency>
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId></dependency>
