@@ -21,6 +21,9 @@ import tools.jackson.databind.JsonNode;
  * depends on the result, since a draft is replaced by what is observed before it is started.
  */
 public final class EnvironmentDraft {
+  /** The subject of the line on times that Patroni adjusts, which only the files show. */
+  public static final String ADJUSTED = "adjusted";
+
   private final List<ComposeService> services;
   private final List<ComposeService> nodes;
   private final EnvironmentText text;
@@ -159,13 +162,13 @@ public final class EnvironmentDraft {
         .ifPresent(written -> {
           Timing effective = PatroniSettings.adjusted(written);
           keys.putAll(ObservedEnvironment.times(effective));
-          summary.add(
-              new Line(
-                  "agent",
-                  ObservedSummary.times(effective)
-                      + (effective.equals(written)
-                          ? ""
-                          : ", as Patroni adjusts " + ObservedSummary.times(written))));
+          summary.add(new Line("agent", ObservedSummary.times(effective)));
+          if (!effective.equals(written)) {
+            summary.add(
+                new Line(
+                    ADJUSTED,
+                    "Patroni does not use the configured " + ObservedSummary.times(written)));
+          }
         });
     text.put("agent", keys);
   }

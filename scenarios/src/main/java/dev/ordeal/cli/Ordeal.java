@@ -80,6 +80,9 @@ import picocli.CommandLine.Command;
 public final class Ordeal {
   /** Runs one command and ends the process with its exit code. */
   public static void main(String[] arguments) {
+    // The default format has a second line with the date and the class.
+    System.getProperties()
+        .putIfAbsent("java.util.logging.SimpleFormatter.format", "ordeal: %5$s%6$s%n");
     int code = ExitCode.COULD_NOT_RUN.number();
     try {
       FixedTimeZone.install();

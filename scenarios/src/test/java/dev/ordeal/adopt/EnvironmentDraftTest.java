@@ -152,7 +152,7 @@ class EnvironmentDraftTest {
 
     assertThat(draft.text()).contains("ttl: 20s, loop-wait: 1s, retry-timeout: 9s");
     assertThat(draft.summary().toString())
-        .contains("as Patroni adjusts ttl 20 s, loop_wait 5 s, retry_timeout 30 s");
+        .contains("does not use the configured ttl 20 s, loop_wait 5 s, retry_timeout 30 s");
   }
 
   @Test

@@ -115,7 +115,12 @@ public final class AdoptCommand extends Subcommand {
       problems.note(
           "`compose.logins` of the earlier file was kept; remove it to have logins found");
     }
-    if (!start) {
+    if (start) {
+      draft.stream()
+          .flatMap(each -> each.summary().stream())
+          .filter(line -> line.subject().equals(EnvironmentDraft.ADJUSTED))
+          .forEach(lines::add);
+    } else {
       new AllowedProject(model.root()).report(ComposePlaces.in(project)).forEach(problems::note);
     }
     problems.notes().forEach(note -> lines.add(new Line("note", note)));
