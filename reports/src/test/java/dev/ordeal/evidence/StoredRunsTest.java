@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -76,9 +76,9 @@ class StoredRunsTest {
     } else if (type instanceof ParameterizedType generic) {
       // An optional value is the node itself; those of a list or map are its children.
       List<JsonNode> values =
-          samples.stream()
-              .flatMap(sample -> sample.isContainer() ? sample.valueStream() : Stream.of(sample))
-              .toList();
+          generic.getRawType() == Optional.class
+              ? samples
+              : samples.stream().flatMap(JsonNode::valueStream).toList();
       missing(generic.getActualTypeArguments()[0], place, values, missing);
     } else if (type instanceof Class<?> plain && plain.isEnum()) {
       List<String> shown = samples.stream().map(JsonNode::asString).toList();

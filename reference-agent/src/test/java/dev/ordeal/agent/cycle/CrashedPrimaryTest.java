@@ -49,7 +49,7 @@ final class CrashedPrimaryTest {
         world -> {
           AtomicReference<StoreView> store = new AtomicReference<>(ledBy("node1"));
           AtomicReference<Server> server = new AtomicReference<>(PRIMARY);
-          AtomicReference<Agent> agent = new AtomicReference<>();
+          List<Agent> agent = new ArrayList<>();
           Dcs dcs =
               Ports.port(
                   Dcs.class,
@@ -61,7 +61,9 @@ final class CrashedPrimaryTest {
                         case "releaseLeaderKey" -> {
                           store.set(ledBy("node2"));
                           yield done.add(
-                              method + " as " + agent.get().requests().snapshot().role().text());
+                              method
+                                  + " as "
+                                  + agent.getFirst().requests().snapshot().role().text());
                         }
                         default -> true;
                       });
@@ -83,8 +85,8 @@ final class CrashedPrimaryTest {
                         default -> false;
                       });
           TaskGroup group = world.group("agent");
-          agent.set(new Agent(Ports.parts(world, Configured.READER, dcs, postgres), group));
-          agent.get().start();
+          agent.add(new Agent(Ports.parts(world, Configured.READER, dcs, postgres), group));
+          agent.getFirst().start();
           world.sleep(SOME_TIME);
           assertThat(done).isEmpty();
           server.set(Blank.down(PRIMARY));
