@@ -82,10 +82,14 @@ public record Baseline(
     }
   }
 
-  /** How the routing that the statistics of {@code proxies} show differs from this baseline. */
+  /**
+   * How the routing that the statistics of {@code proxies} show differs from this baseline.
+   * Statistics that could not be read show no difference.
+   */
   public List<String> differencesOfProxies(List<Routing> proxies) {
+    List<String> read = proxies.stream().map(Routing::via).toList();
     return differences(
-        routing.stream().filter(each -> !each.via().equals(Link.CLIENTS)).toList(), proxies);
+        routing.stream().filter(each -> read.contains(each.via())).toList(), proxies);
   }
 
   /** One line for each of {@code expected} that {@code seen} does not meet. */
