@@ -219,6 +219,17 @@ final class RouteChoice {
           .findFirst()
           .map(Startup::exit);
     }
+    String primary = cluster.primary().name();
+    Optional<ProxyPort> incomplete =
+        ports.stream().filter(port -> omittedNodes(port).contains(primary)).findFirst();
+    if (incomplete.isPresent()) {
+      return Optional.of(
+          Obstacle.refusal(
+              "%s is for writes, but the primary `%s` is not among its servers"
+                  .formatted(incomplete.get(), primary),
+              FOR_CONFIRMATION,
+              "add every node that can be promoted to the proxy's configuration"));
+    }
     String reason =
         "no port of a proxy leads to the primary alone: "
             + ports.stream().map(this::describe).collect(Collectors.joining("; "));
@@ -227,6 +238,22 @@ final class RouteChoice {
             ? Cluster.LOGIN_HINT
             : "add a port whose health check asks each agent for /primary";
     return Optional.of(Obstacle.refusal(reason, FOR_CONFIRMATION, hint));
+  }
+
+  /** The nodes that are no servers of {@code port}, if its health check selects the primary. */
+  private List<String> omittedNodes(ProxyPort port) {
+    boolean selectsPrimary =
+        graph
+            .forward(port)
+            .filter(each -> each.selection() == Forward.Selection.PRIMARY)
+            .isPresent();
+    Set<String> servers = graph.nodes(port);
+    return selectsPrimary && !servers.isEmpty()
+        ? cluster.nodes().stream()
+            .map(SeenService::name)
+            .filter(node -> !servers.contains(node))
+            .toList()
+        : List.of();
   }
 
   private String describe(ProxyPort port) {
@@ -256,6 +283,13 @@ final class RouteChoice {
         .forEach(port ->
             notes.add(
                 port + " leads to the primary; only a run shows whether it follows a failover"));
+    for (ProxyPort port : writes) {
+      for (String node : omittedNodes(port)) {
+        notes.add(
+            "`%s` is not among the servers of %s, so writes fail there if it is promoted"
+                .formatted(node, port));
+      }
+    }
     if (!readsIncludePrimary()) {
       reads.stream()
           .filter(port -> roles.of(port) == Role.READS_ANYWHERE)

@@ -157,6 +157,26 @@ class RouteChoiceTest {
   }
 
   @Test
+  void a_primary_that_the_port_for_writes_omits_is_named_as_the_reason() {
+    Project project =
+        Project.withHaproxy()
+            .with(Service.replica("east").patroni(), Service.primary("north").patroni())
+            .sample("door:6001", CLOSED);
+
+    assertThat(project.refusal())
+        .isEqualTo(
+            "port 6001 of `door` is for writes, but the primary `north` is not among its servers");
+  }
+
+  @Test
+  void a_replica_that_the_port_for_writes_omits_gets_a_note() {
+    assertThat(Project.withHaproxy().with(Service.replica("north").patroni()).result().notes())
+        .containsExactly(
+            "`north` is not among the servers of port 6001 of `door`, so writes fail there if it"
+                + " is promoted");
+  }
+
+  @Test
   void checks_that_are_not_understood_are_judged_by_the_sessions_after_they_have_settled() {
     ObservedProject result =
         Project.ofTwoNodes()
