@@ -209,7 +209,7 @@ final class RouteChoice {
   /** Why clients cannot write, once there are no {@link #doubts}; empty if they can. */
   Optional<Obstacle> refusal() {
     List<ProxyPort> ports = having(role -> role != Role.ELSEWHERE);
-    if (!writes.isEmpty() || !onePerNode().isEmpty()) {
+    if (!writes.isEmpty() || hasPortForEachNode()) {
       return Optional.empty();
     }
     if (ports.isEmpty()) {
@@ -238,6 +238,12 @@ final class RouteChoice {
             ? Cluster.LOGIN_HINT
             : "add a port whose health check asks each agent for /primary";
     return Optional.of(Obstacle.refusal(reason, FOR_CONFIRMATION, hint));
+  }
+
+  /** Clients of such proxies find the primary themselves, as they do without a proxy. */
+  private boolean hasPortForEachNode() {
+    return having(Role.PINNED::equals).stream().map(graph::nodes).distinct().count()
+        == cluster.nodes().size();
   }
 
   /** The nodes that are no servers of {@code port}, if its health check selects the primary. */

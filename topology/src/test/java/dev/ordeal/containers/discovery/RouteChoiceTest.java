@@ -157,6 +157,21 @@ class RouteChoiceTest {
   }
 
   @Test
+  void a_proxy_with_one_port_for_each_node_is_bypassed_with_a_note() {
+    Service door =
+        new Service("door").haproxy(5001, UNKNOWN, "east:5432").haproxy(5002, UNKNOWN, "west:5432");
+    ObservedProject result =
+        Project.ofTwoNodes()
+            .with(door)
+            .lands("door:5001", "east")
+            .lands("door:5002", "west")
+            .result();
+
+    assertThat(result.route().through()).isEmpty();
+    assertThat(result.notes()).singleElement().asString().contains("so clients bypass it");
+  }
+
+  @Test
   void a_primary_that_the_port_for_writes_omits_is_named_as_the_reason() {
     Project project =
         Project.withHaproxy()
