@@ -58,6 +58,12 @@ public interface Probes {
   }
 
   /**
+   * Gives up the connections to a member that has lost power. The kernel retransmits a query on
+   * them at growing intervals, so a probe would notice the member's return only much later.
+   */
+  default void disconnect(NodeName member) {}
+
+  /**
    * Whether {@code sensor} could probe {@code target} now without waiting. Only a simulated
    * environment can know.
    */

@@ -108,15 +108,20 @@ final class CopyDiscovery implements CopyLogins.Servers {
           }
           if (missing.isEmpty()) {
             new CopyFit(latestLook().services()).warnings().forEach(LOG::warning);
-            result.add(
-                DiscoveredCopy.of(
-                    world, latestLook().services(), containers.addresses(), inspector, logins));
+            DiscoveredCopy found = discovered(latestLook());
+            // A program such as confd may have added HAProxy's servers since that look.
+            boolean isComplete = found.proxies().keySet().containsAll(plan.proxyNames());
+            result.add(isComplete ? found : discovered(look()));
           } else {
             recentLook();
           }
           return missing;
         });
     return result.getFirst();
+  }
+
+  private DiscoveredCopy discovered(Look look) {
+    return DiscoveredCopy.of(world, look.services(), containers.addresses(), inspector, logins);
   }
 
   /** Checks that the file names all nodes, when the cluster is steady. */

@@ -51,6 +51,7 @@ final class PoweringOff {
                 : Optional.empty(),
         () -> {
           plug.insert();
+          context.probes().disconnect(fault.node());
           return life.start() + "; " + silence.end().heal();
         });
   }

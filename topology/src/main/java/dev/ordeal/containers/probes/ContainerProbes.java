@@ -248,6 +248,11 @@ public final class ContainerProbes implements Probes, AutoCloseable {
   }
 
   @Override
+  public void disconnect(NodeName member) {
+    Optional.ofNullable(servers.get(member)).ifPresent(ServerProbe::disconnect);
+  }
+
+  @Override
   public Optional<Rows> rows(NodeName node, String writer, Duration limit) {
     return of(servers, node).rows(writer, limit);
   }

@@ -160,7 +160,8 @@ final class KeptConnection implements AutoCloseable {
     }
   }
 
-  private void drop() {
+  /** Ends the connection and a query that hangs on it; the next query opens a new one. */
+  void drop() {
     Connection kept = connection;
     connection = null;
     if (kept != null) {

@@ -229,6 +229,12 @@ final class ServerProbe implements AutoCloseable {
     }
   }
 
+  void disconnect() {
+    views.drop();
+    commits.drop();
+    queries.drop();
+  }
+
   @Override
   public void close() {
     views.close();

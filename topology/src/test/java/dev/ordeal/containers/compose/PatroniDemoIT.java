@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 class PatroniDemoIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final Duration SHORT = Duration.ofSeconds(1);
 
   /** A container of the original, with the name that its file gives it. */
   private static final String ORIGINAL = "demo-etcd1";
@@ -65,6 +66,9 @@ class PatroniDemoIT {
       try (Environment copy = Environments.of(plan, RealWorld.of(1))) {
         copy.start();
         name = copy.access().name();
+        assertThat(copy.probes().proxy(plan.proxyNames().getFirst(), LIMIT).reach())
+            .as("statistics of the servers that confd has added")
+            .isEqualTo(Reach.ANSWERED);
         clientsReachTheRightNodes(copy);
         linksCarryWhatMembersSayToEachOther(copy);
         leaderCrashesAndThenLosesItsPower(copy);
@@ -125,8 +129,12 @@ class PatroniDemoIT {
         .until(() -> copy.probes().server(first, LIMIT).reach() == Reach.ANSWERED);
     NodeName leader = leader(copy);
     AppliedFault power = applied(copy, new PowerOff(leader));
+    // The kernel retransmits this query, by the end of the failover only after 25 and 51 s.
+    assertThat(copy.probes().server(leader, SHORT).reach()).isEqualTo(Reach.SILENT);
     Awaitility.await().atMost(PATIENCE).until(() -> !leader(copy).equals(leader));
     power.heal();
+    assertThat(copy.probes().server(leader, SHORT.multipliedBy(3)).reach())
+        .isNotEqualTo(Reach.SILENT);
   }
 
   private static AppliedFault applied(Environment copy, Fault fault) throws FaultUnavailable {
