@@ -228,7 +228,7 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
     return discovered().checkTime().orElseGet(super::routeCheckTime);
   }
 
-  /** The agents' times are asked for anew, since a scenario may have changed them. */
+  /** Queries the agents' times again, since a scenario may have changed them. */
   @Override
   public EffectiveSettings settings() {
     DiscoveredCopy known = discovered();
