@@ -59,9 +59,11 @@ public final class Soak implements AutoCloseable {
    * Runs rounds until the time is up, a promise is broken, or {@link #interrupt} is called.
    *
    * @param progress receives every round as soon as it is judged
+   * @param notes receives each note on the environment once, as a line
    * @throws RuntimeException if Ordeal itself failed, or the environment does not become steady
    */
-  public List<SoakRound> run(Consumer<SoakRound> progress) {
+  public List<SoakRound> run(Consumer<SoakRound> progress, Consumer<String> notes) {
+    var startNotes = new StartNotes(notes);
     Moment begin = world.monotonic();
     List<SoakRound> rounds = new ArrayList<>();
     boolean continues = true;
@@ -69,7 +71,7 @@ public final class Soak implements AutoCloseable {
         && rounds.size() < settings.rounds()
         && !currentTrial.isInterrupted()
         && world.monotonic().since(begin).compareTo(settings.time()) < 0) {
-      SoakRound round = round(rounds.size() + 1);
+      SoakRound round = round(rounds.size() + 1, startNotes);
       rounds.add(round);
       progress.accept(round);
       continues = settings.keepsGoing() || round.judgement().outcome() != Outcome.FAIL;
@@ -77,7 +79,7 @@ public final class Soak implements AutoCloseable {
     return rounds;
   }
 
-  private SoakRound round(int number) {
+  private SoakRound round(int number, StartNotes notes) {
     long seed = settings.first() + number - 1;
     Scenario scenario = settings.scenarios().apply(seed);
     String name = String.format(Locale.ROOT, "round-%04d", number);
@@ -88,7 +90,13 @@ public final class Soak implements AutoCloseable {
     Moment begin = world.monotonic();
     var trial =
         new Trial(
-            scenario, file, seed, JavaErrors.ofThisProcess().world(seed), current, run, List.of());
+            scenario,
+            file,
+            seed,
+            JavaErrors.ofThisProcess().world(seed),
+            current,
+            run,
+            List.of(notes));
     currentTrial.started(trial);
     try {
       Judgement judgement =

@@ -52,6 +52,29 @@ class SoakIT {
     }
   }
 
+  @Test
+  void a_note_on_the_environment_is_printed() throws IOException {
+    Files.writeString(
+        folder.resolve("haproxy.cfg"),
+        """
+        listen rw
+          bind :5000
+          default-server inter 200ms
+          server a a:5432 check
+          server b b:5432 check
+          server c c:5432 check
+        """);
+    Path environment =
+        Files.writeString(
+            folder.resolve("mine.yaml"), "proxy: { configuration-file: haproxy.cfg }");
+
+    var called =
+        Called.with(
+            "soak", "--environment=" + environment, "--rounds=1", "--seed=4", "--runs=" + folder);
+
+    assertThat(called.output()).contains("note: the run begins although ");
+  }
+
   /** The last that each agent said in the last round: a build may keep no files. */
   private String agentsSaid() {
     try (Stream<Path> logs = Files.list(rounds().getLast().resolve("logs"))) {

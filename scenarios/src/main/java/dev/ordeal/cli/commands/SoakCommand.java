@@ -96,7 +96,7 @@ public final class SoakCommand extends Subcommand {
                 folder));
     try (var _ = SignalHandler.install(soak::interrupt, soak::close);
         soak) {
-      List<SoakRound> rounds = soak.run(printer::line);
+      List<SoakRound> rounds = soak.run(printer::line, out::println);
       return printer.print(rounds);
     }
   }

@@ -10,7 +10,6 @@ import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.PhaseTimes;
-import dev.ordeal.trials.StartNotes;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.trials.TrialsOverview;
@@ -61,8 +60,6 @@ record TrialOrder(List<NextTrial> trials) {
     List<FinishedTrial> all = new ArrayList<>();
     var lines = new TrialLines(out, trials.size());
     var times = new PhaseTimes();
-    List<String> newNotes = new ArrayList<>();
-    var notes = new StartNotes(newNotes::add);
     World world = RealWorld.of(first);
     try (var series = new TrialSeries(folder, first, isSameCluster);
         var _ = SignalHandler.install(series::interrupt, series::close)) {
@@ -71,7 +68,6 @@ record TrialOrder(List<NextTrial> trials) {
           lines.printStart(next.set(), next.seed());
           List<Consumer<Event>> listeners = new ArrayList<>(lines.live(next.set()));
           listeners.add(times);
-          listeners.add(notes);
           Moment begun = world.monotonic();
           FinishedTrial trial;
           try {
@@ -86,8 +82,6 @@ record TrialOrder(List<NextTrial> trials) {
           times.endTrial(
               world.monotonic().since(begun), inContainers && trial.judgement().isPresent());
           lines.printEnd(trial);
-          newNotes.forEach(out::println);
-          newNotes.clear();
           all.add(trial);
         }
       }

@@ -9,8 +9,10 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.StartNotes;
 import dev.ordeal.trials.TrialSet;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -18,7 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Prints a line for every trial: the scenario at the start, and the outcome at the end. On a
- * terminal it shows meanwhile what happens now and what comes next.
+ * terminal it shows meanwhile what happens now and what comes next. New notes on the environment
+ * follow the line.
  */
 public final class TrialLines {
   private static final String MAIN_PROMISE = "writes-out";
@@ -26,6 +29,8 @@ public final class TrialLines {
   private final PrintWriter out;
   private final int total;
   private final boolean terminal;
+  private final List<String> newNotes = new ArrayList<>();
+  private final StartNotes notes = new StartNotes(newNotes::add);
   private int started;
   private String start = "";
 
@@ -58,7 +63,7 @@ public final class TrialLines {
   /** The listeners for the events of the trial that began last. */
   public List<Consumer<Event>> live(TrialSet set) {
     var line = new LiveLine(set.scenario().steps());
-    return isLive(set) ? List.of(event -> show(line, event)) : List.of();
+    return isLive(set) ? List.of(event -> show(line, event), notes) : List.of(notes);
   }
 
   /** Several tasks call it at the same time. */
@@ -92,6 +97,8 @@ public final class TrialLines {
     out.println(
         trial.judgement().map(TrialLines::describe).orElse("failed to run: " + trial.failure())
             + SafetyFinding.suffix(safety));
+    newNotes.forEach(out::println);
+    newNotes.clear();
     out.flush();
   }
 

@@ -71,6 +71,26 @@ class TrialLinesTest {
     assertThat(written.get(2)).isEqualTo(start + "failed to run: no engine\n");
   }
 
+  @Test
+  void a_note_on_the_environment_follows_the_first_trial_that_has_it() {
+    var printed = new StringWriter();
+    var lines = new TrialLines(new EscapingPrinter(printed, false), 2, false);
+    TrialSet set = TrialSet.of(FILE, scenario(), Optional.empty());
+    for (long seed : List.of(7L, 8L)) {
+      lines.printStart(set, seed);
+      for (Consumer<Event> listener : lines.live(set)) {
+        listener.accept(new Event.PhaseStarted(0, Phase.START));
+        listener.accept(new Event.Note(1, "the leader key cannot be read"));
+      }
+      lines.printEnd(new FinishedTrial(set, seed, Path.of("run"), Optional.empty(), "no engine"));
+    }
+
+    assertThat(printed.toString().lines())
+        .hasSize(3)
+        .element(1)
+        .isEqualTo("note: the leader key cannot be read");
+  }
+
   private static Scenario scenario() {
     return ScenarioReader.read(FILE, new Problems()).orElseThrow();
   }
