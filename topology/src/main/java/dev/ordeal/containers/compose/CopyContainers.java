@@ -163,7 +163,8 @@ final class CopyContainers implements ContainerSet {
 
   /** The helper that owns the network namespace of any service. */
   MemberContainer networkOwnerOf(String service) {
-    return MemberContainer.existing(engine, anyNetwork(), TOXIPROXY, project.networkOwner(service));
+    return MemberContainer.existing(
+        engine, anyNetwork(), TOXIPROXY, project.names().networkOwner(service));
   }
 
   /** The end of a container's log, without passwords. */
@@ -172,7 +173,7 @@ final class CopyContainers implements ContainerSet {
   }
 
   private MemberContainer container(NodeName name) {
-    return MemberContainer.existing(engine, anyNetwork(), name, CopiedProject.container(id, name));
+    return MemberContainer.existing(engine, anyNetwork(), name, CopyNames.container(id, name));
   }
 
   private OwnNetwork anyNetwork() {
@@ -207,7 +208,7 @@ final class CopyContainers implements ContainerSet {
   void startFoundation(Duration limit) {
     Waiting.during("the networks of the copy", () -> up.start(limit, project.foundation()));
     String firewall = CopyFirewall.table(networks.all().stream().map(OwnNetwork::range).toList());
-    Parallel.forEach(project.networkOwners(), owner -> load(owner, firewall));
+    Parallel.forEach(project.names().networkOwners(), owner -> load(owner, firewall));
     try (var _ = Waiting.begin("the mounted files to be copied")) {
       project
           .volumes()

@@ -56,7 +56,7 @@ record ServiceStarter(ContainerEngine engine, CopiedProject project, ComposeUp u
       if (project.needsComposeToStart(service)) {
         up.startAlone(limit, service);
       } else {
-        engine.client().startContainerCmd(project.containerOf(service)).exec();
+        engine.client().startContainerCmd(project.names().containerOf(service)).exec();
       }
       return Optional.empty();
     } catch (NotModifiedException running) {
@@ -71,7 +71,8 @@ record ServiceStarter(ContainerEngine engine, CopiedProject project, ComposeUp u
   }
 
   private StartOrder.State state(String service) {
-    var state = engine.client().inspectContainerCmd(project.containerOf(service)).exec().getState();
+    var state =
+        engine.client().inspectContainerCmd(project.names().containerOf(service)).exec().getState();
     Long code = state.getExitCodeLong();
     var health = state.getHealth();
     return new StartOrder.State(

@@ -203,7 +203,7 @@ class CopiedProjectTest {
     assertThat(services.at("/sidecar/network_mode").asString()).isEqualTo("service:" + owner);
     assertThat(services.path(owner).path("networks").propertyNames()).containsExactly("default");
     assertThat(project.foundation()).contains(owner);
-    assertThat(project.networkOwners())
+    assertThat(project.names().networkOwners())
         .contains(services.path(owner).path("container_name").asString());
   }
 
