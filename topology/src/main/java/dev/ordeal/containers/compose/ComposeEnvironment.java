@@ -4,7 +4,6 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.Parallel;
-import dev.ordeal.containers.engine.ProcessStates;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.inspection.Inspector;
 import dev.ordeal.containers.probes.AgentNames;
@@ -311,7 +310,6 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
 
   @Override
   public void collectStates(Path folder) {
-    Parallel.forEach(
-        plan.nodes(), node -> ProcessStates.write(node, processes(node).helper(), folder));
+    Parallel.forEach(plan.nodes(), node -> processes(node).writeStates(folder));
   }
 }

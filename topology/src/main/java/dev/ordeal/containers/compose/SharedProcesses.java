@@ -3,9 +3,11 @@ package dev.ordeal.containers.compose;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.engine.ProcessStates;
 import dev.ordeal.containers.faults.Processes;
 import dev.ordeal.environment.NoFaultTarget;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +105,18 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
     }
     node.start();
     return "container started";
+  }
+
+  /** Writes the states of the node's processes; the helper has ended if the node was restarted. */
+  void writeStates(Path folder) {
+    try {
+      if (isUp()) {
+        helper.start();
+      }
+    } catch (DockerException ended) {
+      // The node has just ended, which the file then says.
+    }
+    ProcessStates.write(node.name(), helper, folder);
   }
 
   private boolean isUp() {

@@ -1,5 +1,6 @@
 package dev.ordeal.containers.engine;
 
+import com.github.dockerjava.api.exception.ConflictException;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,6 +63,8 @@ public final class ProcessStates {
     try {
       var answer = container.exec("root", LIMIT, "bash", "-c", SCRIPT);
       return answer.ok() ? answer.output() : "unknown: " + answer.describe() + "\n";
+    } catch (ConflictException e) {
+      return "unknown: the container is stopped or paused\n";
     } catch (RuntimeException e) {
       return "unknown: " + e.getMessage() + "\n";
     }

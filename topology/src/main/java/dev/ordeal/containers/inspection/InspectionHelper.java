@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * A container that shares the processes and the network of a service and runs {@code inspect.pl}.
@@ -92,22 +94,34 @@ final class InspectionHelper {
     Optional<String> started = startedAt();
     var exec = new FutureTask<>(() -> engine.exec(id, "root", LIMIT, command));
     Thread.ofVirtual().name("inspect " + container).start(exec);
+    return await(exec, () -> started.isPresent() && startedAt().equals(started), LIMIT);
+  }
+
+  /**
+   * Cancels {@code exec} if its container ends, or after {@code limit}; the engine's own limit does
+   * not cover the creation of the command.
+   */
+  static ExecAnswer await(Future<ExecAnswer> exec, BooleanSupplier containerRuns, Duration limit)
+      throws IOException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    String late = "no answer within " + DurationText.of(limit);
     try {
-      while (true) {
+      for (long left = limit.toNanos(); left > 0; left = deadline - System.nanoTime()) {
         try {
-          return exec.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+          return exec.get(Math.min(left, CHECK_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-          if (started.isEmpty() || !startedAt().equals(started)) {
+          if (!containerRuns.getAsBoolean()) {
             throw new IOException("its container has ended", e);
           }
         }
       }
+      throw new IOException(late);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof DockerException refusal) {
         throw refusal;
       }
       // The engine's message would quote the whole script.
-      throw new IOException("no answer within " + DurationText.of(LIMIT), e);
+      throw new IOException(late, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
