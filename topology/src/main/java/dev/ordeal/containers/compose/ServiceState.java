@@ -2,19 +2,20 @@ package dev.ordeal.containers.compose;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 
 /**
  * A service of a copy as the container engine reports it.
  *
- * @param exitCode of its last exit; 0 if it has not exited
+ * @param exitCode of its last exit; empty if the engine reports none
  * @param restarts how often the engine has started it again
  * @param omission why the copy does not run it
  */
 public record ServiceState(
     String service,
     Status status,
-    long exitCode,
+    OptionalLong exitCode,
     int restarts,
     Optional<String> omission,
     Definition definition) {
@@ -80,8 +81,14 @@ public record ServiceState(
     return status == Status.STARTING || status == Status.RUNNING;
   }
 
-  /** Whether its last exit was a failure, and it does not run now. */
+  /** Whether it does not run now, and its last exit is not known to be a success. */
   public boolean hasFailed() {
-    return (status == Status.EXITED || status == Status.RESTARTING) && exitCode != 0;
+    return (status == Status.EXITED || status == Status.RESTARTING)
+        && !exitCode.equals(OptionalLong.of(0));
+  }
+
+  /** The exit code for messages, after "with". */
+  public String exitCodeText() {
+    return exitCode.isPresent() ? "exit code " + exitCode.getAsLong() : "an unknown exit code";
   }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.environment.compose.Dependencies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,7 +38,7 @@ record ServiceStates(ContainerEngine engine, CopyContainers copy, JsonNode origi
             new ServiceState(
                 service,
                 Status.CREATED,
-                0,
+                OptionalLong.empty(),
                 0,
                 Optional.of(reason),
                 Optional.ofNullable(states.get(service))
@@ -69,12 +70,13 @@ record ServiceStates(ContainerEngine engine, CopyContainers copy, JsonNode origi
                   : Status.RUNNING;
           default -> Status.EXITED;
         };
+    Long code = state.getExitCodeLong();
     var configuration = container.getConfig();
     String owner = new Dependencies(copy.model()).networkOf(service);
     return new ServiceState(
         service,
         status,
-        Optional.ofNullable(state.getExitCodeLong()).orElse(0L),
+        code == null ? OptionalLong.empty() : OptionalLong.of(code),
         Optional.ofNullable(container.getRestartCount()).orElse(0),
         Optional.empty(),
         new Definition(

@@ -57,7 +57,8 @@ final class Assessment {
         cluster
             .map(Cluster::obstacles)
             .orElseGet(() -> start.isClear() ? List.of(Cluster.absence(services)) : List.of());
-    Patience.Outcome all = start.and(health.judge(ofCluster, now));
+    Patience.Outcome ofNodes = health.judge(ofCluster, now);
+    Patience.Outcome all = start.and(ofNodes);
     boolean healthy =
         cluster.isPresent()
             && all.refusals().isEmpty()
@@ -68,6 +69,9 @@ final class Assessment {
       return unfinished(all);
     }
     healthySince = healthySince.or(() -> Optional.of(now));
+    if (now.minus(healthySince.orElseThrow()).compareTo(Startup.AFTER_HEALTHY) >= 0) {
+      all = start.withoutDoubts().and(ofNodes);
+    }
     var graph = new RouteGraph(services, cluster.get(), Map.of());
     var route = new RouteChoice(services, cluster.get(), sampler.apply(graph));
     List<Obstacle> doubts =

@@ -26,6 +26,7 @@ record Cluster(List<SeenService> nodes) {
   private static final Duration FOR_LOGIN = Duration.ofSeconds(10);
 
   private static final Duration FOR_REPLICATION = Duration.ofSeconds(90);
+  private static final Duration FOR_AGENT = Duration.ofSeconds(10);
   private static final Duration FOR_API = Duration.ofSeconds(10);
 
   /** The cluster to judge; empty if there is none, or no clear choice. */
@@ -150,6 +151,7 @@ record Cluster(List<SeenService> nodes) {
     for (SeenService node : nodes) {
       unusable(node).or(() -> ofServer(node)).ifPresent(obstacles::add);
       node.patroni().flatMap(patroni -> ofAgent(node, patroni)).ifPresent(obstacles::add);
+      missingAgent(node).ifPresent(obstacles::add);
     }
     List<SeenService> primaries = nodes.stream().filter(SeenService::isPrimary).toList();
     if (primaries.size() != 1 && nodes.stream().allMatch(node -> node.facts().isPresent())) {
@@ -167,6 +169,17 @@ record Cluster(List<SeenService> nodes) {
                     FOR_REPLICATION.multipliedBy(2),
                     Startup.CHECK_PROJECT)));
     return obstacles;
+  }
+
+  /** repmgrd is started only after the server runs and is registered. */
+  private Optional<Obstacle> missingAgent(SeenService node) {
+    boolean expected =
+        nodes.stream().anyMatch(SeenService::isManaged)
+            || ClusterPrograms.anyOfAgent(node.scripted())
+            || ClusterPrograms.anyOfAgent(node.programs());
+    return Optional.of(
+            Obstacle.doubt("`%s` has not started its agent".formatted(node.name()), FOR_AGENT, ""))
+        .filter(_ -> expected && !node.isManaged());
   }
 
   private static Optional<Obstacle> unusable(SeenService node) {

@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Programs that show that a service is about to become a node or a proxy. They only decide what a
@@ -16,8 +17,10 @@ final class ClusterPrograms {
   /** Those that copy a primary; they wait for its next checkpoint. */
   private static final List<String> CLONING = List.of("pg_basebackup", "pg_rewind");
 
+  private static final List<String> OF_AGENT =
+      List.of("patroni", "pg_autoctl", "repmgr", "repmgrd", "stolon-keeper");
   private static final List<String> OF_NODE =
-      List.of("patroni", "pg_autoctl", "repmgr", "stolon-keeper", "pg_basebackup", "postgres");
+      Stream.concat(OF_AGENT.stream(), Stream.of("pg_basebackup", "postgres")).toList();
   private static final List<String> OF_PROXY =
       List.of("haproxy", "pgbouncer", "pgpool", "odyssey", "pgcat", "pgdog", "stolon-proxy");
 
@@ -44,6 +47,10 @@ final class ClusterPrograms {
 
   static boolean anyClones(Collection<String> programs) {
     return !Collections.disjoint(programs, CLONING);
+  }
+
+  static boolean anyOfAgent(Collection<String> programs) {
+    return !Collections.disjoint(programs, OF_AGENT);
   }
 
   static boolean anyOfNode(Collection<String> programs) {

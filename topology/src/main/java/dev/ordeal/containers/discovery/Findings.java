@@ -176,7 +176,7 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
           : "not copied";
     }
     if (!state.runs()) {
-      return state.hasFailed() ? "exited with exit code " + state.exitCode() : "exited";
+      return state.hasFailed() ? "exited with " + state.exitCodeText() : "exited";
     }
     if (service.server().isPresent()) {
       return Cluster.isOfStandbyCluster(service)
@@ -201,8 +201,8 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
     for (SeenService service : others) {
       if (service.state().hasFailed()) {
         notes.add(
-            "`%s` exited with exit code %d; the cluster is healthy without it"
-                .formatted(service.name(), service.state().exitCode()));
+            "`%s` exited with %s; the cluster is healthy without it"
+                .formatted(service.name(), service.state().exitCodeText()));
       }
     }
     if (services.stream().anyMatch(service -> !service.virtualAddresses().isEmpty())) {

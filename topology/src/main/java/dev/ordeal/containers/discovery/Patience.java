@@ -22,6 +22,12 @@ final class Patience {
       return open.isEmpty() && refusals.isEmpty();
     }
 
+    /** The same if no doubt is worth any more waiting. */
+    Outcome withoutDoubts() {
+      return new Outcome(
+          open.stream().filter(Obstacle::fatal).toList(), refusals, both(notes, notesOf(open)));
+    }
+
     Outcome and(Outcome other) {
       return new Outcome(
           both(open, other.open), both(refusals, other.refusals), both(notes, other.notes));
@@ -42,11 +48,15 @@ final class Patience {
     return new Outcome(
         present.stream().filter(each -> !expired.contains(each)).distinct().toList(),
         expired.stream().filter(Obstacle::fatal).toList(),
-        expired.stream()
-            .filter(each -> !each.fatal() && !each.advice().isEmpty())
-            .map(Obstacle::advice)
-            .distinct()
-            .toList());
+        notesOf(expired));
+  }
+
+  private static List<String> notesOf(List<Obstacle> obstacles) {
+    return obstacles.stream()
+        .filter(each -> !each.fatal() && !each.advice().isEmpty())
+        .map(Obstacle::advice)
+        .distinct()
+        .toList();
   }
 
   private boolean hasExpired(Obstacle obstacle, Duration now) {

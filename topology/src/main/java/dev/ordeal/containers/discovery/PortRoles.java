@@ -4,6 +4,7 @@ import dev.ordeal.containers.discovery.Forward.Selection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What each port of a proxy is for, by where its sessions have landed. */
 record PortRoles(RouteGraph graph, Cluster cluster) {
@@ -49,9 +50,43 @@ record PortRoles(RouteGraph graph, Cluster cluster) {
     return graph.sample(port).flatMap(Sample::failure);
   }
 
+  /** The nodes that are no servers of {@code port}, if its health check selects the primary. */
+  List<String> omittedNodes(ProxyPort port) {
+    Set<String> servers = graph.nodes(port);
+    return selection(port) == Selection.PRIMARY && !servers.isEmpty()
+        ? cluster.nodes().stream()
+            .map(SeenService::name)
+            .filter(node -> !servers.contains(node))
+            .toList()
+        : List.of();
+  }
+
+  /**
+   * Whether it takes no session only because a node that it omits has been elected. After another
+   * election it is the port for writes, and the result must not depend on that.
+   */
+  private boolean omitsPrimary(ProxyPort port) {
+    boolean closes =
+        sessions(port).isEmpty() && failure(port).filter(each -> !each.refused()).isPresent();
+    return closes
+        && graph.path(port).stream()
+            .anyMatch(each ->
+                graph.nodes(each).size() > 1
+                    && omittedNodes(each).contains(cluster.primary().name()));
+  }
+
+  /** A session that succeeded at {@code port}; without one, the session that is expected. */
+  Sample.Session session(ProxyPort port) {
+    SeenServer.Facts primary = cluster.primary().facts().orElseThrow();
+    String database = port.database().orElse(primary.database());
+    return sessions(port).stream()
+        .findFirst()
+        .orElse(new Sample.Session(primary.user(), database, database, primary.startTime(), true));
+  }
+
   Role of(ProxyPort port) {
     if (sessions(port).isEmpty()) {
-      return Role.FAILED;
+      return omitsPrimary(port) ? Role.WRITES : Role.FAILED;
     }
     if (graph.landings(port).findAny().isEmpty()) {
       return Role.ELSEWHERE;

@@ -135,9 +135,8 @@ final class RouteChoice {
     return writes.stream().allMatch(graph::isPinned);
   }
 
-  /** A session that succeeded at {@code port}. */
   Sample.Session session(ProxyPort port) {
-    return roles.sessions(port).getFirst();
+    return roles.session(port);
   }
 
   /** Only if the configuration says so: a wrong health check must break a promise. */
@@ -221,7 +220,7 @@ final class RouteChoice {
     }
     String primary = cluster.primary().name();
     Optional<ProxyPort> incomplete =
-        ports.stream().filter(port -> omittedNodes(port).contains(primary)).findFirst();
+        ports.stream().filter(port -> roles.omittedNodes(port).contains(primary)).findFirst();
     if (incomplete.isPresent()) {
       return Optional.of(
           Obstacle.refusal(
@@ -244,22 +243,6 @@ final class RouteChoice {
   private boolean hasPortForEachNode() {
     return having(Role.PINNED::equals).stream().map(graph::nodes).distinct().count()
         == cluster.nodes().size();
-  }
-
-  /** The nodes that are no servers of {@code port}, if its health check selects the primary. */
-  private List<String> omittedNodes(ProxyPort port) {
-    boolean selectsPrimary =
-        graph
-            .forward(port)
-            .filter(each -> each.selection() == Forward.Selection.PRIMARY)
-            .isPresent();
-    Set<String> servers = graph.nodes(port);
-    return selectsPrimary && !servers.isEmpty()
-        ? cluster.nodes().stream()
-            .map(SeenService::name)
-            .filter(node -> !servers.contains(node))
-            .toList()
-        : List.of();
   }
 
   private String describe(ProxyPort port) {
@@ -289,8 +272,8 @@ final class RouteChoice {
         .forEach(port ->
             notes.add(
                 port + " leads to the primary; only a run shows whether it follows a failover"));
-    for (ProxyPort port : writes) {
-      for (String node : omittedNodes(port)) {
+    for (ProxyPort port : used) {
+      for (String node : roles.omittedNodes(port)) {
         notes.add(
             "`%s` is not among the servers of %s, so writes fail there if it is promoted"
                 .formatted(node, port));

@@ -103,10 +103,16 @@ final class ServiceObserver {
         LoginWait.mayInitialize(service));
   }
 
-  /** Only a service that does not listen yet is waited for, and health checks are no part of it. */
+  /**
+   * Only a service that does not listen yet, or has a server without an agent, is waited for.
+   * Health checks are no part of it.
+   */
   private SortedSet<String> scripted(RunningService service) {
     SortedSet<String> programs = new TreeSet<>();
-    if (service.listeners().isEmpty()) {
+    boolean lacksAgent =
+        ServerObserver.in(service).isPresent()
+            && service.processes().stream().noneMatch(each -> each.command().isAgent());
+    if (service.listeners().isEmpty() || lacksAgent) {
       service.processes().stream()
           .filter(process -> SHELLS.contains(process.program()))
           .filter(process -> process.pid() == 1 || process.parent() != 0)

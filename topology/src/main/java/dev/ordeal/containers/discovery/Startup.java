@@ -15,6 +15,9 @@ import java.util.Optional;
 final class Startup {
   static final String CHECK_PROJECT = "check that `docker compose up` gives a working cluster";
 
+  /** How long a service that only may become a node or a proxy delays a healthy cluster. */
+  static final Duration AFTER_HEALTHY = Duration.ofSeconds(10);
+
   /** The engine's pauses between restarts double from 0.1 s: this many take about a minute. */
   private static final int MOST_RESTARTS = 9;
 
@@ -23,7 +26,6 @@ final class Startup {
 
   private static final Duration FOR_STORE = Duration.ofMinutes(1);
   private static final Duration FOR_SCRIPT = Duration.ofMinutes(1);
-  private static final Duration FOR_WAITING_SCRIPT = Duration.ofSeconds(10);
   private static final Duration FOR_PORT = Duration.ofSeconds(30);
   private static final Duration FOR_ANY_PROGRAM = Duration.ofSeconds(5);
 
@@ -61,7 +63,7 @@ final class Startup {
     return services.stream()
         .filter(
             service -> service.server().isEmpty() && ClusterPrograms.anyOfNode(service.upcoming()))
-        .map(service -> Obstacle.doubt(mayStartServer(service), FOR_WAITING_SCRIPT, ""))
+        .map(service -> Obstacle.doubt(mayStartServer(service), AFTER_HEALTHY, ""))
         .toList();
   }
 
@@ -108,13 +110,13 @@ final class Startup {
           .withLogOf(service);
     }
     String reason =
-        "service `%s` %s with exit code %d"
+        "service `%s` %s with %s"
             .formatted(
                 service.name(),
                 state.status() == Status.EXITED
                     ? "exited"
                     : "was restarted " + state.restarts() + " times and exited again",
-                state.exitCode());
+                state.exitCodeText());
     return Obstacle.refusal(reason, Duration.ZERO, CHECK_PROJECT).withLogOf(service);
   }
 
@@ -241,9 +243,15 @@ final class Startup {
     if (isStoreHost(service)) {
       return Optional.of(Obstacle.refusal(reason, FOR_STORE, CHECK_PROJECT).withLogOf(service));
     }
-    boolean expected =
-        service.state().status() == Status.STARTING
-            || !service.state().definition().published().isEmpty();
-    return Optional.of(Obstacle.doubt(reason, expected ? FOR_PORT : FOR_ANY_PROGRAM, ""));
+    boolean publishes = !service.state().definition().published().isEmpty();
+    boolean expected = publishes || service.state().status() == Status.STARTING;
+    return Optional.of(
+        Obstacle.doubt(
+            reason,
+            expected ? FOR_PORT : FOR_ANY_PROGRAM,
+            publishes
+                ? "`%s` did not listen on its published port; if it is a proxy, clients bypass it"
+                    .formatted(service.name())
+                : ""));
   }
 }

@@ -96,4 +96,28 @@ class AgentSettingsTest {
     assertThat(result.agent().program()).contains("repmgrd");
     assertThat(result.agent().timing()).isEmpty();
   }
+
+  @Test
+  void an_agent_that_starts_after_its_server_is_awaited() {
+    Project project = new Project().with(Service.primary("east"), Service.replica("west"));
+    project.service("east").scripted.add("repmgrd");
+    assertThat(project.awaitedAfter(3)).containsExactly("`east` has not started its agent");
+
+    project.service("east").runs("repmgrd");
+    assertThat(project.awaitedAfter(3)).containsExactly("`west` has not started its agent");
+
+    project.service("west").runs("repmgrd");
+    assertThat(project.result().notes()).isEmpty();
+  }
+
+  @Test
+  void an_agent_that_never_starts_gets_a_note() {
+    ObservedProject result =
+        new Project()
+            .with(Service.primary("east").runs("repmgrd"), Service.replica("west"))
+            .result();
+
+    assertThat(result.notes()).containsExactly("no agent runs in west, unlike in the other nodes");
+    assertThat(result.elapsed().discovery()).hasSeconds(10);
+  }
 }

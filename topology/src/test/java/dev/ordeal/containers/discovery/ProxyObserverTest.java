@@ -11,6 +11,7 @@ import dev.ordeal.environment.plan.ProxyPlan.Balance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +51,7 @@ class ProxyObserverTest {
     return new ServiceState(
         service,
         ServiceState.Status.RUNNING,
-        0,
+        OptionalLong.empty(),
         0,
         Optional.empty(),
         new ServiceState.Definition(

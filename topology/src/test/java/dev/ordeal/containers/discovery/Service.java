@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -22,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Service {
   final String name;
   Status status = Status.RUNNING;
-  long exitCode;
+  OptionalLong exitCode = OptionalLong.empty();
   int restarts;
   Optional<String> omission = Optional.empty();
   String command;
@@ -153,7 +154,7 @@ final class Service {
 
   Service exited(long code, String withCommand) {
     status = Status.EXITED;
-    exitCode = code;
+    exitCode = OptionalLong.of(code);
     command = withCommand;
     return this;
   }

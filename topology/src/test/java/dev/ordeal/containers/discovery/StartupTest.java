@@ -8,6 +8,7 @@ import dev.ordeal.containers.discovery.Forward.Selection;
 import dev.ordeal.environment.observed.ObservedProject;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,16 +69,15 @@ class StartupTest {
   }
 
   @Test
-  void a_script_that_may_start_a_server_is_awaited_for_a_minute_and_then_noted() {
+  void a_script_that_may_start_a_server_is_awaited_for_ten_seconds_and_then_noted() {
     var backups = new Service("backups");
     backups.scripted.add("pg_basebackup");
     Project project = Project.ofTwoNodes().with(backups);
 
-    assertThat(project.awaitedAfter(50)).containsExactly("`backups` may still start a server");
-    assertThat(project.result().notes())
-        .singleElement()
-        .asString()
-        .contains("`backups` seemed to prepare");
+    assertThat(project.awaitedAfter(9)).containsExactly("`backups` may still start a server");
+    ObservedProject result = project.result();
+    assertThat(result.elapsed().discovery()).hasSeconds(10);
+    assertThat(result.notes()).singleElement().asString().contains("`backups` seemed to prepare");
   }
 
   @Test
@@ -108,8 +108,12 @@ class StartupTest {
     var door = new Service("door");
     door.published.add(5000);
 
-    assertThat(Project.ofTwoNodes().with(door).awaitedAfter(20))
-        .containsExactly("`door` does not listen on any port yet");
+    Project project = Project.ofTwoNodes().with(door);
+
+    assertThat(project.awaitedAfter(9)).containsExactly("`door` does not listen on any port yet");
+    ObservedProject result = project.result();
+    assertThat(result.elapsed().discovery()).hasSeconds(10);
+    assertThat(result.notes()).singleElement().asString().endsWith("clients bypass it");
   }
 
   @Test
@@ -143,6 +147,15 @@ class StartupTest {
                 new Service("west").exited(255, PATRONI));
 
     assertThat(project.refusal()).isEqualTo("service `east` exited with exit code 0");
+  }
+
+  @Test
+  void an_exit_without_a_code_is_not_taken_for_a_success() {
+    Service door = new Service("door").exited(0, "haproxy -f /haproxy.cfg");
+    door.exitCode = OptionalLong.empty();
+
+    assertThat(Project.ofTwoNodes().with(door).refusal())
+        .isEqualTo("service `door` exited with an unknown exit code");
   }
 
   @Test
