@@ -6,9 +6,6 @@ import java.util.List;
 
 /** The command of a Raft log entry. */
 sealed interface EntryCommand {
-  /** The first entry of a term. */
-  record Nothing() implements EntryCommand {}
-
   record Transact(List<Condition> when, List<Write> then) implements EntryCommand {}
 
   record Grant(long lease, long seconds) implements EntryCommand {}

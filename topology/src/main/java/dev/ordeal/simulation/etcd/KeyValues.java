@@ -75,8 +75,6 @@ final class KeyValues {
 
   private Applied applied(EntryCommand command) {
     return switch (command) {
-      case EntryCommand.Nothing() ->
-          new Applied(new EtcdResponse.Transacted(true, revision), List.of());
       case EntryCommand.Grant(long lease, long seconds) -> {
         leases.put(lease, new Lease(seconds, new LinkedHashSet<>()));
         yield new Applied(new EtcdResponse.Leased(lease, seconds), List.of());

@@ -29,6 +29,9 @@ public interface SimulatedStore {
   /** Kills a member; its host stays up. */
   void kill(NodeName member);
 
+  /** Powers the host of a member off, until {@link #start}; its peers are not notified. */
+  void losePower(NodeName member);
+
   /** Stops a member gracefully; {@code then} runs after the stop. */
   void stop(NodeName member, Runnable then);
 

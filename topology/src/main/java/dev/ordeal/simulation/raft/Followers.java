@@ -1,4 +1,4 @@
-package dev.ordeal.simulation.etcd;
+package dev.ordeal.simulation.raft;
 
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.ordeal.simulation.etcd;
+package dev.ordeal.simulation.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

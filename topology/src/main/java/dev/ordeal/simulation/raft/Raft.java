@@ -1,10 +1,12 @@
-package dev.ordeal.simulation.etcd;
+package dev.ordeal.simulation.raft;
 
 import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.world.SimulatedWorld;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Raft state machine of one running member, with pre-vote, check-quorum and read-index as in
@@ -12,17 +14,16 @@ import java.util.random.RandomGenerator;
  * that has heard from a leader within one does not vote, unless that leader transfers its
  * leadership.
  */
-final class Raft {
+final class Raft<C> {
   private static final int NONE = -1;
 
   private final SimulatedWorld world;
   private final OsProcess process;
-  private final EtcdDisk disk;
+  private final RaftDisk<C> disk;
   private final int me;
   private final int members;
-  private final Timing timing;
-  private final Transport transport;
-  private final Owner owner;
+  private final RaftSettings settings;
+  private final Owner<C> owner;
   private final RandomGenerator random;
 
   private Role role = Role.FOLLOWER;
@@ -52,43 +53,39 @@ final class Raft {
     TRANSFER
   }
 
-  /** All in nanoseconds. */
-  record Timing(long heartbeat, long election, boolean preVote) {}
-
-  /** Messages between members; {@code arrival} runs at the receiver. */
-  interface Transport {
-    void send(int to, Consumer<Raft> arrival);
+  /** The member around this state machine. */
+  interface Owner<C> {
+    /** Sends a message to another member; {@code arrival} runs at the receiver. */
+    void send(int to, Consumer<Raft<C>> arrival);
 
     /** A random duration of an fsync, in nanoseconds. */
     long fsync();
-  }
 
-  /** Receives applied entries and changes of leadership. */
-  interface Owner {
-    void applied(long index, RaftEntry entry);
+    void committed(long index, RaftEntry<C> entry);
 
     void becameLeader();
 
     void lostLeadership();
+
+    /** Another member, or none, is now known as the leader. */
+    void leaderChanged();
   }
 
   Raft(
       SimulatedWorld world,
       OsProcess process,
-      EtcdDisk disk,
+      RaftDisk<C> disk,
       int me,
       int members,
-      Timing timing,
-      Transport transport,
-      Owner owner,
+      RaftSettings settings,
+      Owner<C> owner,
       RandomGenerator random) {
     this.world = world;
     this.process = process;
     this.disk = disk;
     this.me = me;
     this.members = members;
-    this.timing = timing;
-    this.transport = transport;
+    this.settings = settings;
     this.owner = owner;
     this.random = random;
     this.commit = disk.applied;
@@ -112,12 +109,30 @@ final class Raft {
     return leader;
   }
 
-  long term() {
-    return disk.term;
+  /** The index up to which the leader knows the log of {@code member} to be on its disk. */
+  long acknowledged(int member) {
+    return followers.match(member);
+  }
+
+  private void follow(int member) {
+    if (leader != member) {
+      leader = member;
+      owner.leaderChanged();
+    }
+  }
+
+  /** Gives up the leader, or the leadership, before the election timeout. */
+  void forgetLeader() {
+    heardOfLeader = Long.MIN_VALUE / 2;
+    stepDown();
+  }
+
+  void startElection() {
+    campaign(settings.preVote() ? VoteKind.PRE_VOTE : VoteKind.VOTE);
   }
 
   private void resetElection() {
-    electionDue = world.nanos() + timing.election() + random.nextLong(timing.election());
+    electionDue = world.nanos() + settings.election() + random.nextLong(settings.spread());
   }
 
   private void watchElection(long at) {
@@ -126,19 +141,19 @@ final class Raft {
 
   private void electionTimer(long plannedAt) {
     long now = world.nanos();
-    if (now - plannedAt > timing.heartbeat()) {
+    if (now - plannedAt > settings.heartbeat()) {
       // The process was frozen: missed ticks are not made up for.
       resetElection();
     } else if (role != Role.LEADER && now >= electionDue) {
-      campaign(timing.preVote() ? VoteKind.PRE_VOTE : VoteKind.VOTE);
+      startElection();
     }
-    watchElection(Math.max(electionDue, now + timing.heartbeat()));
+    watchElection(Math.max(electionDue, now + settings.heartbeat()));
   }
 
   private void campaign(VoteKind kind) {
     boolean preVote = kind == VoteKind.PRE_VOTE;
     resetElection();
-    leader = NONE;
+    follow(NONE);
     role = preVote ? Role.PRE_CANDIDATE : Role.CANDIDATE;
     voted = new boolean[members];
     voted[me] = true;
@@ -157,14 +172,17 @@ final class Raft {
     int from = me;
     for (int to = 0; to < members; to++) {
       if (to != me) {
-        transport.send(to, other -> other.onVoteRequest(from, term, last, lastTerm, kind));
+        owner.send(to, other -> other.onVoteRequest(from, term, last, lastTerm, kind));
       }
     }
   }
 
   private void onVoteRequest(int from, long term, long last, long lastTerm, VoteKind kind) {
     boolean preVote = kind == VoteKind.PRE_VOTE;
-    boolean hasLeader = role == Role.LEADER || world.nanos() - heardOfLeader < timing.election();
+    boolean hasLeader =
+        settings.votesOnlyWithoutLeader()
+            ? leader != NONE && leader != from
+            : role == Role.LEADER || world.nanos() - heardOfLeader < settings.election();
     if (hasLeader && kind != VoteKind.TRANSFER) {
       return;
     }
@@ -186,10 +204,10 @@ final class Raft {
     int voter = me;
     long answered = granted ? term : disk.term;
     world.after(
-        preVote ? 0 : transport.fsync(),
+        preVote ? 0 : owner.fsync(),
         () ->
             process.handle(
-                () -> transport.send(from, other -> other.onVote(voter, answered, granted, kind))));
+                () -> owner.send(from, other -> other.onVote(voter, answered, granted, kind))));
   }
 
   private void onVote(int from, long term, boolean granted, VoteKind kind) {
@@ -216,15 +234,15 @@ final class Raft {
       return;
     }
     role = Role.LEADER;
-    leader = me;
+    follow(me);
     transferee = NONE;
     followers.begin(disk.last(), reads.latest());
     followers.matched(me, durable);
-    quorumCheck = world.nanos() + timing.election();
-    propose(new EntryCommand.Nothing(), 0);
+    quorumCheck = world.nanos() + settings.leaderLease();
+    propose(null, 0);
     owner.becameLeader();
     long term = disk.term;
-    world.after(timing.heartbeat(), () -> process.handle(() -> heartbeat(term)));
+    world.after(settings.heartbeat(), () -> process.handle(() -> heartbeat(term)));
   }
 
   private void heartbeat(long term) {
@@ -232,7 +250,7 @@ final class Raft {
       return;
     }
     if (world.nanos() >= quorumCheck) {
-      quorumCheck = world.nanos() + timing.election();
+      quorumCheck = world.nanos() + settings.leaderLease();
       if (!followers.hasQuorum()) {
         stepDown();
         return;
@@ -240,13 +258,13 @@ final class Raft {
       transferee = NONE;
     }
     broadcast(true);
-    world.after(timing.heartbeat(), () -> process.handle(() -> heartbeat(term)));
+    world.after(settings.heartbeat(), () -> process.handle(() -> heartbeat(term)));
   }
 
   private void stepDown() {
     boolean led = role == Role.LEADER;
     role = Role.FOLLOWER;
-    leader = NONE;
+    follow(NONE);
     reads.clear();
     resetElection();
     if (led) {
@@ -270,7 +288,7 @@ final class Raft {
   void transferLeadership() {
     if (role == Role.LEADER && members > 1) {
       transferee = followers.longest();
-      quorumCheck = world.nanos() + timing.election();
+      quorumCheck = world.nanos() + settings.election();
       sendTimeoutNow();
     }
   }
@@ -278,7 +296,7 @@ final class Raft {
   private void sendTimeoutNow() {
     if (transferee != NONE && followers.match(transferee) == disk.last()) {
       long term = disk.term;
-      transport.send(transferee, other -> other.onTimeoutNow(term));
+      owner.send(transferee, other -> other.onTimeoutNow(term));
     }
   }
 
@@ -289,15 +307,15 @@ final class Raft {
   }
 
   /** Appends an entry and replicates it; only for a leader. */
-  void propose(EntryCommand command, long request) {
+  void propose(@Nullable C command, long request) {
     if (transferee != NONE) {
       return;
     }
-    disk.append(new RaftEntry(disk.term, command, request));
+    disk.append(new RaftEntry<>(disk.term, command, request));
     long index = disk.last();
     long term = disk.term;
     world.after(
-        transport.fsync(),
+        owner.fsync(),
         () ->
             process.handle(() -> {
               durable = Math.max(durable, Math.min(index, disk.last()));
@@ -321,7 +339,7 @@ final class Raft {
   private void sendTo(int to, boolean heartbeat) {
     boolean probing = followers.isProbed(to);
     long before = probing || !heartbeat ? followers.next(to) - 1 : followers.match(to);
-    List<RaftEntry> entries = disk.after(before);
+    List<RaftEntry<C>> entries = disk.after(before);
     long beforeTerm = disk.termAt(before);
     long term = disk.term;
     long leaderCommit = commit;
@@ -330,7 +348,7 @@ final class Raft {
     if (!probing) {
       followers.sentUpTo(to, disk.last());
     }
-    transport.send(
+    owner.send(
         to, other -> other.onAppend(from, term, before, beforeTerm, entries, leaderCommit, read));
   }
 
@@ -339,30 +357,30 @@ final class Raft {
       long term,
       long before,
       long beforeTerm,
-      List<RaftEntry> entries,
+      List<RaftEntry<C>> entries,
       long leaderCommit,
       long read) {
     int follower = me;
     if (term < disk.term) {
       long mine = disk.term;
-      transport.send(from, other -> other.onAppended(follower, mine, false, 0, read));
+      owner.send(from, other -> other.onAppended(follower, mine, false, 0, read));
       return;
     }
     adoptNewerTerm(term);
     if (role != Role.FOLLOWER) {
       role = Role.FOLLOWER;
     }
-    leader = from;
+    follow(from);
     heardOfLeader = world.nanos();
     resetElection();
     if (before > disk.last() || disk.termAt(before) != beforeTerm) {
       long hint = Math.min(disk.last(), before - 1);
-      transport.send(from, other -> other.onAppended(follower, term, false, hint, read));
+      owner.send(from, other -> other.onAppended(follower, term, false, hint, read));
       return;
     }
     boolean wrote = false;
     long index = before;
-    for (RaftEntry entry : entries) {
+    for (RaftEntry<C> entry : entries) {
       index++;
       if (index <= disk.last() && disk.termAt(index) != entry.term()) {
         disk.truncateAfter(index - 1);
@@ -375,18 +393,19 @@ final class Raft {
     }
     long matched = index;
     commitTo(Math.min(leaderCommit, matched));
-    Runnable answer =
-        () -> transport.send(from, other -> other.onAppended(follower, term, true, matched, read));
+    LongConsumer answer =
+        upTo -> owner.send(from, other -> other.onAppended(follower, term, true, upTo, read));
     if (wrote) {
       world.after(
-          transport.fsync(),
+          owner.fsync(),
           () ->
               process.handle(() -> {
                 durable = Math.max(durable, Math.min(matched, disk.last()));
-                answer.run();
+                answer.accept(matched);
               }));
     } else {
-      answer.run();
+      // Entries that were repeated may still wait for their fsync.
+      answer.accept(settings.silentDuringFsync() ? matched : Math.min(matched, durable));
     }
   }
 
@@ -411,6 +430,9 @@ final class Raft {
     if (agreed > commit && disk.termAt(agreed) == disk.term) {
       commitTo(agreed);
       confirmReads();
+      if (settings.announcesCommits() && role == Role.LEADER) {
+        broadcast(false);
+      }
     }
   }
 
@@ -418,7 +440,7 @@ final class Raft {
     commit = Math.max(commit, index);
     while (disk.applied < commit) {
       disk.applied++;
-      owner.applied(disk.applied, disk.at(disk.applied));
+      owner.committed(disk.applied, disk.at(disk.applied));
     }
   }
 

@@ -1,9 +1,8 @@
-package dev.ordeal.simulation.etcd;
+package dev.ordeal.simulation.raft;
 
 /**
  * The log of a member on a slow disk. One fsync runs at a time, the next one takes along all that
- * was written meanwhile, and until it ends the member sends no message, as etcd's Raft loop does
- * not.
+ * was written meanwhile.
  */
 final class SlowWrites {
   private long extraNanos;
