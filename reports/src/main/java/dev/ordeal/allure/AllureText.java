@@ -1,5 +1,7 @@
 package dev.ordeal.allure;
 
+import dev.ordeal.analysis.Overload;
+import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WriteLatency;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -152,6 +154,8 @@ final class AllureText {
       text.append("              ").append(row.words()).append(System.lineSeparator());
     }
     text.append(System.lineSeparator()).append(WriteLatency.of(evidence).summary());
+    Overload.of(Run.of(evidence))
+        .ifPresent(overload -> text.append(System.lineSeparator()).append(overload.warning()));
     return text.append(System.lineSeparator()).toString();
   }
 }

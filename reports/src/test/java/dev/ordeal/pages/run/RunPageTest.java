@@ -2,6 +2,7 @@ package dev.ordeal.pages.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.analysis.OverloadTest;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
@@ -36,6 +37,13 @@ class RunPageTest {
         .contains("<b>3.402 s</b> without writes, at most <b>5 s</b> promised")
         .contains("detection <b>2 s</b>", "election <b>500 ms</b>");
     assertThat(page.indexOf("<h1>")).isLessThan(page.indexOf("id=\"chart\""));
+  }
+
+  @Test
+  void an_overload_is_named_in_the_header() {
+    assertThat(PagesOfRuns.page(OverloadTest.overloaded(), folder))
+        .containsPattern("(?s)<header.*the machine was overloaded.*</header>");
+    assertThat(PagesOfRuns.page(PowerLoss.run(), folder)).doesNotContain("overloaded");
   }
 
   @Test

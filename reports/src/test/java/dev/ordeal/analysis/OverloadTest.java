@@ -1,0 +1,91 @@
+package dev.ordeal.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.RunDescription;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+public class OverloadTest {
+  private static final long MS = 1_000_000;
+
+  /** A run in containers in which every fifth answer of node2 takes 81 ms, the others 1 ms. */
+  public static EvidenceBuilder overloaded() {
+    return answers(inContainers(), 1, 81, Reach.ANSWERED);
+  }
+
+  private static EvidenceBuilder inContainers() {
+    return new EvidenceBuilder()
+        .run(r ->
+            new RunDescription(
+                r.schema(),
+                r.scenario(),
+                r.scenarioFile(),
+                r.scenarioSha256(),
+                r.incident(),
+                r.environment(),
+                r.agent(),
+                "containers",
+                r.seed(),
+                r.startedAt(),
+                r.nodes(),
+                r.storeMembers(),
+                r.proxies(),
+                r.synchronousStandbys(),
+                r.balance(),
+                r.agentTiming(),
+                r.versions(),
+                r.machine()));
+  }
+
+  private static EvidenceBuilder answers(
+      EvidenceBuilder run, long usualMs, long fifthMs, Reach fifth) {
+    run.phase(0, Phase.WARM_UP);
+    for (int i = 0; i < 100; i++) {
+      boolean isFifth = i % 5 == 0;
+      long sentNs = i * 100 * MS;
+      run.add(
+          new Event.ServerSample(
+              sentNs + (isFifth ? fifthMs : usualMs) * MS,
+              sentNs,
+              "node2",
+              isFifth ? fifth : Reach.ANSWERED,
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
+    }
+    return run;
+  }
+
+  private static Optional<Overload> of(EvidenceBuilder run) {
+    return Overload.of(Run.of(run.build()));
+  }
+
+  @Test
+  void slow_answers_of_a_server_without_a_fault_show_an_overload() {
+    assertThat(of(overloaded()).orElseThrow().warning())
+        .contains("the machine was overloaded", "waited 80 ms or more", "more CPUs");
+  }
+
+  @Test
+  void a_distant_engine_is_no_overload() {
+    assertThat(of(answers(inContainers(), 60, 81, Reach.ANSWERED))).isEmpty();
+  }
+
+  @Test
+  void a_server_under_a_fault_and_timeouts_do_not_count() {
+    assertThat(of(overloaded().fault(0, 100, 1, "slow-disk", "node2"))).isEmpty();
+    assertThat(of(overloaded().fault(0, 100, 1, "slow-disk", "node1"))).isPresent();
+    assertThat(of(answers(inContainers(), 1, 500, Reach.SILENT))).isEmpty();
+  }
+
+  @Test
+  void a_simulation_has_no_overload() {
+    assertThat(of(answers(new EvidenceBuilder(), 1, 81, Reach.ANSWERED))).isEmpty();
+  }
+}
