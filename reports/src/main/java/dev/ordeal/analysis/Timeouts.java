@@ -9,20 +9,24 @@ import java.util.Optional;
 
 /**
  * Finds the times in which a node's state is unknown because the requests of its sensors timed out.
- * Timeouts of a node that a fault has affected are not among them: a node that is powered off or
- * frozen is silent, and does nothing else either.
+ * Timeouts of a node under a fault are not among them, nor those of the first five seconds after
+ * the healing: a node that is powered off, frozen or booting is silent, and does nothing else
+ * either.
  */
 public final class Timeouts {
+  private static final long BOOT_NS = 5_000_000_000L;
+
   private Timeouts() {}
 
   /**
-   * Whether the server of {@code node}, which no fault had affected, left its sensor without any
-   * answer or refusal for longer than {@code maxNs} within the span.
+   * Whether the server of {@code node} left its sensor without any answer or refusal for longer
+   * than {@code maxNs} within the span, after the last fault on it.
    */
   public static boolean hideServer(Run run, Span span, long maxNs) {
-    if (wasAffected(run, span)) {
-      return false;
-    }
+    return afterFaults(run, span).filter(rest -> isSilent(run, rest, maxNs)).isPresent();
+  }
+
+  private static boolean isSilent(Run run, Span span, long maxNs) {
     List<Long> answers =
         run.evidence()
             .of(Event.ServerSample.class)
@@ -60,7 +64,8 @@ public final class Timeouts {
           is(probes, first - 1, CommitResult.READ_ONLY) && is(probes, end, CommitResult.READ_ONLY);
       if (end > first && !isStandby) {
         Optional.of(new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs()))
-            .filter(span -> span.lengthNs() > maxNs && hideServer(run, span, maxNs))
+            .flatMap(span -> afterFaults(run, span))
+            .filter(span -> isSilent(run, span, maxNs))
             .ifPresent(found::add);
       }
       first = end + 1;
@@ -72,8 +77,15 @@ public final class Timeouts {
     return 0 <= index && index < probes.size() && probes.get(index).result() == result;
   }
 
-  private static boolean wasAffected(Run run, Span span) {
-    return run.faults().stream()
-        .anyMatch(fault -> fault.askedNs() <= span.toNs() && fault.concerns(span.node()));
+  /** The part of {@code span} that no fault on its node explains; empty if there is none. */
+  private static Optional<Span> afterFaults(Run run, Span span) {
+    long from =
+        run.faults().stream()
+            .filter(fault -> fault.askedNs() <= span.toNs() && fault.concerns(span.node()))
+            .mapToLong(fault -> fault.healedNs().map(at -> at + BOOT_NS).orElse(Long.MAX_VALUE))
+            .reduce(span.fromNs(), Math::max);
+    return from < span.toNs()
+        ? Optional.of(new Span(span.node(), from, span.toNs()))
+        : Optional.empty();
   }
 }

@@ -213,6 +213,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     private final int timeline;
     private int next;
     private Optional<Lsn> written = Optional.empty();
+    private Optional<Lsn> replayedBefore = Optional.empty();
 
     LeaderComparison(List<Event.ServerSample> leaderSamples, int timeline) {
       this.leaderSamples = leaderSamples;
@@ -225,11 +226,29 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
         written = position(leaderSamples.get(next)).or(() -> written);
         next++;
       }
-      // A streaming standby hides its timeline from a user without privileges.
+      Optional<Lsn> replayed = position(sample);
+      boolean isOnTimeline =
+          sample.timeline().isPresent()
+              ? sample.timeline().get() == timeline
+              : replayed.filter(this::canBeOfLeader).isPresent();
+      replayedBefore = replayed;
       return sample.role().equals(Optional.of(Role.REPLICA.name()))
-          && sample.timeline().map(own -> own == timeline).orElse(true)
+          && isOnTimeline
           && sample.streaming().orElse(false)
-          && position(sample).filter(this::hasCaughtUp).isPresent();
+          && replayed.filter(this::hasCaughtUp).isPresent();
+    }
+
+    /**
+     * A streaming standby hides its timeline from a user without privileges. One that has diverged
+     * stays at one position: either beyond the leader's last, or soon behind the leader.
+     */
+    private boolean canBeOfLeader(Lsn replayed) {
+      return replayedBefore.filter(before -> before.compareTo(replayed) < 0).isPresent()
+          || leaderSamples.reversed().stream()
+              .flatMap(sample -> position(sample).stream())
+              .findFirst()
+              .filter(last -> replayed.compareTo(last) <= 0)
+              .isPresent();
     }
 
     private boolean hasCaughtUp(Lsn replayed) {

@@ -14,7 +14,7 @@ import java.util.List;
  * Faults of replicas and of a minority of the store are no cause.
  *
  * <p>Inconclusive if the leader key was not watched, or if it cannot be read and a node may have
- * led unnoticed.
+ * led unnoticed. Also if the ttl is unknown and a cause was healed more than 40 s before.
  */
 public record FalseFailovers(long atMost) implements Check {
   public FalseFailovers {
@@ -46,7 +46,16 @@ public record FalseFailovers(long atMost) implements Check {
     int unjustified = 0;
     List<Leaders.Handover> handovers = run.leaders().handovers();
     for (Leaders.Handover handover : handovers) {
-      if (!isJustified(run, handover, graceNs)) {
+      if (isJustified(run, handover, graceNs)) {
+        continue;
+      }
+      if (!evidence.run().agentTiming().containsKey("ttl")
+          && isJustified(run, handover, run.endNs())) {
+        findings.gap(
+            LeaderKeyHandovers.describe(handover)
+                + "; it is unknown whether an earlier fault explains that, because the agents did"
+                + " not report `ttl`");
+      } else {
         unjustified++;
         String sentence = LeaderKeyHandovers.describe(handover) + ", and no fault explains it";
         LeaderKeyHandovers.witness(findings, handover, sentence);

@@ -23,9 +23,8 @@ import java.util.TreeSet;
  *
  * <p>Inconclusive if the commit sensor had no sample of a node for longer than 1 s while writes
  * were committed after the start of the warm-up (a refusal and a timeout are samples), if no write
- * was seen to commit, or if the leader key was not watched. Also if a node that no fault had
- * affected let all requests time out for longer than 1 s while another node committed, see {@link
- * Timeouts}.
+ * was seen to commit, or if the leader key was not watched. Also if a node without a fault let all
+ * requests time out for longer than 1 s while another node committed, see {@link Timeouts}.
  */
 public record LeadersAtOnce(int atMost) implements Check {
   public LeadersAtOnce {
@@ -80,7 +79,7 @@ public record LeadersAtOnce(int atMost) implements Check {
               .count();
       if (others >= atMost) {
         String sentence =
-            "%s did not answer %s, although no fault affected it; it may have committed writes too"
+            "%s did not answer %s, although it was under no fault; it may have committed writes too"
                 .formatted(node, CheckText.from(silent.fromNs(), silent.toNs()));
         findings.gap(sentence);
         findings.witness(sentence, List.of(node), silent.fromNs(), silent.toNs());

@@ -186,5 +186,6 @@ class EveryNodeStreamsAgainTest {
 
     Runs.passes(check, at.apply("0/3000000"));
     Runs.fails(check, at.apply("0/2000000"), "node4 was still not streaming");
+    Runs.fails(check, at.apply("0/4000000"), "node4 was still not streaming");
   }
 }

@@ -12,6 +12,7 @@ import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -163,6 +164,35 @@ class MissingAnswersTest {
     Runs.passes(one, silentNode().commits("node3", 8_000, 9_000, CommitResult.READ_ONLY, 1));
     // Its commits wait for a synchronous standby.
     Runs.passes(one, silentNode().server("node3", 0, 9_000, "PRIMARY", 2, false));
+  }
+
+  @Test
+  void a_fault_explains_no_silence_that_lasts_long_after_its_healing() {
+    var one = new LeadersAtOnce(1);
+
+    Runs.cannotSay(
+        one,
+        silentNode().fault(500, 1_000, 1, "power-off", "node3"),
+        "node3 did not answer from 6.000 s");
+    Runs.passes(one, silentNode().fault(500, 2_500, 1, "power-off", "node3"));
+  }
+
+  @Test
+  void without_the_agents_times_a_late_failover_after_a_fault_is_inconclusive() {
+    var check = new FalseFailovers(0);
+    var run =
+        new EvidenceBuilder()
+            .sensor(0, Sensor.LEADER_KEY, "store", 0)
+            .leader(1, "node1")
+            .fault(1_000, 2_000, 1, "freeze", "node1")
+            .leader(60_000, "")
+            .leader(60_100, "node2")
+            .ended(61_000);
+
+    Runs.fails(check, run, "no fault explains it");
+    run.run(r -> r.withSettings(new TreeMap<>(), Optional.empty()));
+    Runs.cannotSay(check, run, "did not report `ttl`");
+    Runs.fails(check, run.leader(60_500, "").leader(60_600, "node3"), "no fault explains it");
   }
 
   @Test

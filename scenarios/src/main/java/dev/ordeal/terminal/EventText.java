@@ -36,8 +36,7 @@ public final class EventText {
               ? Optional.empty()
               : Optional.of("  step " + (step.index() + 1) + " did not complete: " + step.words());
       case Event.FaultMarked fault -> fault(fault);
-      case Event.LeaderKeyChanged key ->
-          Optional.of("  leader key: " + key.leader().orElse("none"));
+      case Event.LeaderKeyChanged key -> Optional.of("  leader: " + key.leader().orElse("none"));
       case Event.Note note -> Optional.of("  note: " + note.words());
       case Event.RunEnded ended ->
           ended.completed() ? Optional.empty() : Optional.of("run aborted: " + ended.reason());

@@ -65,14 +65,17 @@ final class RunDescriptions {
         EffectiveSettings.of(plan).proxy());
   }
 
-  /** {@code run} with the versions and settings that are known once {@code environment} runs. */
+  /**
+   * {@code run} with the versions and settings that are known once {@code environment} runs;
+   * without the agents' times if they do not report them.
+   */
   static RunDescription completed(RunDescription run, Environment environment) {
     var versions = new TreeMap<>(run.versions());
     versions.putAll(environment.versions());
     EffectiveSettings settings = environment.settings();
     return run.withVersions(versions)
         .withSettings(
-            settings.agent().map(RunDescriptions::timing).orElse(run.agentTiming()),
+            settings.agent().map(RunDescriptions::timing).orElseGet(TreeMap::new),
             settings.proxy());
   }
 
