@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.ProxyChecks;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.world.DurationText;
@@ -29,6 +30,9 @@ final class OutageSettings {
   private final Outage outage;
   private final boolean leaderChanged;
 
+  /** Whether the proxy had marked the old primary down before the client phase began. */
+  private final boolean wasMarkedDown;
+
   /** False for agents without Patroni's settings, such as repmgr, and if a step changed them. */
   private final boolean agentTimingApplies;
 
@@ -39,11 +43,25 @@ final class OutageSettings {
     leaderChanged =
         before.isPresent()
             && outage.backAt().filter(next -> !next.equals(before.get())).isPresent();
+    wasMarkedDown =
+        outage.phases().stream()
+            .filter(part -> part.name().equals("client"))
+            .anyMatch(part -> before.filter(old -> isDown(run, old, part.fromNs())).isPresent());
     agentTimingApplies =
         !this.run.agent().equals("other")
             && run.faults().stream()
                 .noneMatch(
                     step -> step.fault().equals("reconfigure") && step.askedNs() < outage.toNs());
+  }
+
+  private static boolean isDown(Run run, String node, long atNs) {
+    return run.evidence()
+        .of(Event.ProxySample.class)
+        .filter(sample -> sample.backend().equals(Event.PRIMARY) && sample.node().equals(node))
+        .filter(sample -> sample.atNs() <= atNs)
+        .reduce((earlier, later) -> later)
+        .filter(sample -> !sample.up())
+        .isPresent();
   }
 
   /** Sentences without their periods, the longest phase first. */
@@ -97,7 +115,10 @@ final class OutageSettings {
       case "detection" -> agent("ttl", "the leader key expires `ttl` (%s) after its last renewal");
       case "election" -> agent("loop_wait", "a replica may wait `loop_wait` (%s) before it acts");
       case "routing" -> run.proxyChecks().map(OutageSettings::markingUp);
-      case "client" -> run.proxyChecks().map(OutageSettings::markingDown);
+      case "client" ->
+          run.proxyChecks()
+              .filter(checks -> !(wasMarkedDown && checks.shutdownSessions()))
+              .map(OutageSettings::markingDown);
       default -> Optional.empty();
     };
   }

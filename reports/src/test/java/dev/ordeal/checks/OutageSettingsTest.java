@@ -76,6 +76,16 @@ class OutageSettingsTest {
   }
 
   @Test
+  void a_proxy_that_had_closed_the_old_sessions_does_not_explain_the_client_phase() {
+    var run = with(failover(8_000), USUAL).routed("node1", 0, 19_000, true);
+
+    assertThat(explanation(run)).contains("marks the old primary down");
+    assertThat(explanation(run.routed("node1", 19_000, 50_000, false)))
+        .contains("The client phase took 8")
+        .doesNotContain("marks the old primary down");
+  }
+
+  @Test
   void a_setting_is_not_blamed_for_more_than_it_can_cause() {
     var run =
         failover(50)
