@@ -72,14 +72,16 @@ public final class ConfigurationReader {
   private static ConfigurationLayer withOneStore(
       ConfigurationLayer file, ConfigurationLayer environment) {
     Map<String, Object> values = new LinkedHashMap<>(file.values());
-    for (String section : DcsSections.NAMES) {
-      Map<String, Object> above =
-          LenientValues.mapOf(environment.values().getOrDefault(section, Map.of()));
-      if (DcsSections.ADDRESS_KEYS.stream().anyMatch(above::containsKey)
-          && values.get(section) instanceof Map<?, ?> written) {
-        Map<String, Object> rest = LenientValues.mapOf(written);
-        rest.keySet().removeAll(DcsSections.ADDRESS_KEYS);
-        values.put(section, rest);
+    for (DcsKind kind : DcsSections.KINDS) {
+      for (String section : kind.names()) {
+        Map<String, Object> above =
+            LenientValues.mapOf(environment.values().getOrDefault(section, Map.of()));
+        if (kind.addressKeys().stream().anyMatch(above::containsKey)
+            && values.get(section) instanceof Map<?, ?> written) {
+          Map<String, Object> rest = LenientValues.mapOf(written);
+          rest.keySet().removeAll(kind.addressKeys());
+          values.put(section, rest);
+        }
       }
     }
     return new ConfigurationLayer(values, file.places());

@@ -23,11 +23,17 @@ final class EnvironmentLayer {
           "pgpass");
 
   /** Keys whose variable contains a list, in YAML, with or without its brackets. */
-  private static final Set<String> LISTS = Set.of("allowlist", "hosts");
+  private static final Set<String> LISTS = Set.of("allowlist", "hosts", "checks", "service_tags");
 
   /** Keys whose variable contains a map, in YAML, with or without its braces. */
   private static final Set<String> MAPS =
-      Set.of("static_fields", "loggers", "http_extra_headers", "https_extra_headers");
+      Set.of(
+          "static_fields",
+          "loggers",
+          "http_extra_headers",
+          "https_extra_headers",
+          "set_acls",
+          "auth_data");
 
   /** A list of record attributes, unless it is a text with attributes in it. */
   private static final String FORMAT = "PATRONI_LOG_FORMAT";

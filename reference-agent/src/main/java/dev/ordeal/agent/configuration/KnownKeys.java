@@ -67,8 +67,8 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
               "ctl",
               of("insecure cacert certfile keyfile keyfile_password")
                   .with("authentication", CREDENTIALS))
-          .with(DcsSections.NAMES, of(DcsSections.KEYS))
           .with(List.of("consul", "zookeeper", "exhibitor", "kubernetes", "raft"), FREE)
+          .withStores()
           .with(List.of("citus", "standby_cluster"), FREE)
           .with(
               "bootstrap", of("method initdb pg_hba post_bootstrap post_init").with("dcs", DYNAMIC))
@@ -97,6 +97,14 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
     sections.forEach(section -> more.put(section, keys));
     return new KnownKeys(
         Stream.concat(names.stream(), sections.stream()).distinct().toList(), more, free);
+  }
+
+  private KnownKeys withStores() {
+    KnownKeys all = this;
+    for (DcsKind kind : DcsSections.KINDS) {
+      all = all.with(kind.names(), of(kind.keys()));
+    }
+    return all;
   }
 
   Optional<KnownKeys> section(String name) {

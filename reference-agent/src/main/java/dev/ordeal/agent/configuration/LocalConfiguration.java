@@ -1,6 +1,5 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import dev.ordeal.agent.policy.model.Tags;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,7 +23,7 @@ public record LocalConfiguration(
     LogSection log,
     RestApiSection restApi,
     CtlSection ctl,
-    EtcdSection dcs,
+    DcsSection dcs,
     Optional<BootstrapSection> bootstrap,
     PostgresqlSection postgresql,
     WatchdogSection watchdog,
@@ -40,7 +39,7 @@ public record LocalConfiguration(
     Optional<String> scope = root.needText("scope", "set it to the name of the cluster");
     Optional<String> name = root.needText("name", "set it to the name of this member");
     Optional<RestApiSection> restApi = RestApiSection.of(root.section("restapi"));
-    Optional<EtcdSection> dcs = DcsSections.read(root);
+    Optional<DcsSection> dcs = DcsSections.read(root);
     Optional<PostgresqlSection> postgresql = PostgresqlSection.of(root.section("postgresql"), home);
     LogSection log = LogSection.of(root.section("log"));
     CtlSection ctl = CtlSection.of(root.section("ctl"), root.section("restapi"));

@@ -43,7 +43,7 @@ public final class Section {
   }
 
   /** The section of this name; an empty one where it is absent. */
-  Section section(String key) {
+  public Section section(String key) {
     Object value = values.get(key);
     if (value != null && !(value instanceof Map)) {
       wrong(key, "expected a mapping");
@@ -53,11 +53,11 @@ public final class Section {
   }
 
   /** All values, as written. */
-  Map<String, Object> values() {
+  public Map<String, Object> values() {
     return new LinkedHashMap<>(values);
   }
 
-  Optional<Object> value(String key) {
+  public Optional<Object> value(String key) {
     return Optional.ofNullable(values.get(key));
   }
 
@@ -69,7 +69,7 @@ public final class Section {
         .filter(text -> !text.isBlank());
   }
 
-  String text(String key, String otherwise) {
+  public String text(String key, String otherwise) {
     return text(key).orElse(otherwise);
   }
 
@@ -95,7 +95,7 @@ public final class Section {
         });
   }
 
-  Optional<Boolean> truth(String key) {
+  public Optional<Boolean> truth(String key) {
     return read(key, "`on` or `off`", LenientValues::truth);
   }
 
@@ -113,7 +113,7 @@ public final class Section {
         .orElse(otherwise);
   }
 
-  Optional<Duration> seconds(String key) {
+  public Optional<Duration> seconds(String key) {
     return read(
         key,
         "a number of seconds",
@@ -147,11 +147,11 @@ public final class Section {
   }
 
   /** Texts by name, in the order of their names. */
-  SortedMap<String, String> textsByName(String key) {
+  public SortedMap<String, String> textsByName(String key) {
     return new TreeMap<>(LenientValues.textsByName(section(key).values));
   }
 
-  Optional<HostAndPort> address(String key, int port) {
+  public Optional<HostAndPort> address(String key, int port) {
     return read(key, "host:port", value -> HostAndPort.parse(LenientValues.text(value), port));
   }
 
@@ -171,6 +171,11 @@ public final class Section {
   public void wrong(String key, String hint) {
     problems.add(
         document.valueAt(pathOf(key)), "`" + pathOf(key) + "` is " + shown(values.get(key)), hint);
+  }
+
+  /** Notes that a key contradicts another one. */
+  void conflict(String key, String problem, String hint) {
+    problems.add(document.keyAt(pathOf(key)), problem, hint);
   }
 
   String pathOf(String key) {

@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
@@ -332,7 +333,7 @@ final class ActionExecutor {
     return server.isPrimary() || starting && !server.data().standbySignal();
   }
 
-  private static long lease(Observation seen) {
+  private static LeaseId lease(Observation seen) {
     return seen.lease()
         .id()
         .orElseThrow(() ->
@@ -344,7 +345,7 @@ final class ActionExecutor {
    * Starts guarding a server that accepts writes; the lease to lead by, or empty if this node may
    * not lead.
    */
-  private Optional<Long> leaseToLeadBy() {
+  private Optional<LeaseId> leaseToLeadBy() {
     return keeper.view().id().filter(keeper::guardServer).filter(_ -> keeper.activateWatchdog());
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.agent.policy.replication.RemotePrimary;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class Bootstrap {
    * @param guarded starts guarding the server; returns the lease to lead by, empty if the node may
    *     not lead
    */
-  void createCluster(String me, TimelineClaim seen, Supplier<Optional<Long>> guarded) {
+  void createCluster(String me, TimelineClaim seen, Supplier<Optional<LeaseId>> guarded) {
     Dcs dcs = parts.dcs();
     try {
       parts.postgres().bootstrap();
@@ -43,7 +44,7 @@ final class Bootstrap {
       boolean configured,
       String me,
       TimelineClaim seen,
-      Supplier<Optional<Long>> presentLease) {
+      Supplier<Optional<LeaseId>> presentLease) {
     Dcs dcs = parts.dcs();
     try {
       parts.postgres().copyFromRemote(remote);
@@ -76,8 +77,8 @@ final class Bootstrap {
                     + " log"));
   }
 
-  private void lead(String me, TimelineClaim seen, Optional<Long> lease, String withoutLease) {
-    long held = lease.orElseThrow(() -> new PortFailure.Refused(withoutLease));
+  private void lead(String me, TimelineClaim seen, Optional<LeaseId> lease, String withoutLease) {
+    LeaseId held = lease.orElseThrow(() -> new PortFailure.Refused(withoutLease));
     if (!parts.dcs().takeLeaderKey(me, held, seen)) {
       throw new PortFailure.Refused(
           "could not acquire the leader key: another node is already the leader");

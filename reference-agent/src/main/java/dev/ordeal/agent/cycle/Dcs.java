@@ -3,7 +3,9 @@ package dev.ordeal.agent.cycle;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TimelineClaim;
@@ -12,13 +14,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The configuration store (DCS) with Patroni's keys. Every method ends within the limit set by
  * {@link #useTiming} and throws {@link PortFailure.Unavailable} if the answer does not arrive in
  * time; the request may have taken effect.
+ *
+ * <p>Every store guarantees that reads and writes are atomic and linearizable, that the revision of
+ * a key grows with each write until the store is restored or replaced, and that the keys under a
+ * lease end with it. No store guarantees that a lease lasts for its time to live. Everything else
+ * is a {@link StoreCapability}.
  */
 public interface Dcs {
+
+  /** Constant; does not contact the store. */
+  Set<StoreCapability> capabilities();
+
   /**
    * Sets the limits of operations.
    *
@@ -27,46 +39,57 @@ public interface Dcs {
    */
   void useTiming(Duration retryTimeout, Duration renewal);
 
-  /** Reads all keys of the cluster at one revision, confirmed by a majority of the store. */
+  /** Reads all keys of the cluster at one instant, confirmed by a majority of the store. */
   StoreView read();
 
-  /** Grants a new lease. The store may make it longer than requested, never shorter. */
-  long grantLease(Duration timeToLive);
+  /** Grants a new lease. The store may make it shorter or longer than requested. */
+  Lease grantLease(Duration timeToLive);
 
   /** Renews a lease; false if it no longer exists. */
-  boolean renewLease(long lease);
+  boolean renewLease(LeaseId lease);
+
+  /**
+   * Makes the renewal that has just succeeded known to the other members. With {@link
+   * StoreCapability#LEASE_LEFT} they can ask for it, so this does nothing and returns true.
+   *
+   * @return false if the lease does not hold the leader key; the renewal must then not extend the
+   *     deadline of a server that accepts writes
+   * @throws PortFailure.Refused if the lease has lost the leader key, and no read has shown that
+   *     yet
+   */
+  boolean recordRenewal(LeaseId lease);
 
   /**
    * Minimum remaining time of a lease without a renewal, counted from the sending of this query, in
-   * whole seconds; empty if the lease does not exist.
+   * whole seconds; empty if the lease does not exist. Only with {@link StoreCapability#LEASE_LEFT}.
    */
-  Optional<Duration> leaseLeft(long lease);
+  Optional<Duration> leaseLeft(LeaseId lease);
 
   /**
    * Creates the leader key; false if it exists or a timeline has been claimed since {@code seen}: a
    * delayed request must not succeed after a leader that its sender does not know.
    */
-  boolean takeLeaderKey(String name, long lease, TimelineClaim seen);
+  boolean takeLeaderKey(String name, LeaseId lease, TimelineClaim seen);
 
   /**
    * As {@link #takeLeaderKey}, for a replica that is to be promoted: {@code claim} is written in
    * the same request, unless another timeline has been claimed since.
    */
-  boolean takeLeaderKeyToBePromoted(String name, long lease, TimelineClaim claim);
+  boolean takeLeaderKeyToBePromoted(String name, LeaseId lease, TimelineClaim claim);
 
   /**
    * Overwrites a leader key that a restored store has brought back; false if it has been written,
    * or a timeline has been claimed, since {@code outdated} and {@code seen} were read.
    */
-  boolean replaceLeaderKey(LeaderKey outdated, String name, long lease, TimelineClaim seen);
+  boolean replaceLeaderKey(LeaderKey outdated, String name, LeaseId lease, TimelineClaim seen);
 
   /** Moves the leader key to {@code lease} if it names {@code name} already. */
-  boolean moveLeaderKey(String name, long lease);
+  boolean moveLeaderKey(String name, LeaseId lease);
 
   /**
    * Releases the leader key, unless it was written since {@code held}, together with the status,
    * then at once creates it with the name and lease of member {@code to} and claims a timeline for
-   * that member. This spares {@code to} an election.
+   * that member. This spares {@code to} an election. Only with {@link StoreCapability#HANDOVER}.
    *
    * @param to as last read; if its lease has ended since, the key stays free
    * @return whether {@code to} holds the key; false if the key was written since {@code held} and
@@ -81,7 +104,7 @@ public interface Dcs {
   boolean releaseLeaderKey(String name);
 
   /** Writes {@code members/<name>} under the lease. */
-  void writeMember(String name, Map<String, Object> value, long lease);
+  void writeMember(String name, Map<String, Object> value, LeaseId lease);
 
   /** Creates {@code initialize}, in the name of a node; false when it exists. */
   boolean createInitialize(String name, String value);

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.NameHolder;
@@ -11,7 +12,7 @@ import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * Detects another running node with this one's name. Keys with this name under a lease of another
@@ -27,9 +28,9 @@ final class DuplicateMemberName {
   private static final Duration NODE_LIMIT = Duration.ofSeconds(3);
 
   private final AgentParts parts;
-  private final LongPredicate isOwnLease;
+  private final Predicate<LeaseId> isOwnLease;
   private final String name;
-  private Optional<Long> silentAtStart = Optional.empty();
+  private Optional<LeaseId> silentAtStart = Optional.empty();
   private Optional<Sighting> sighting = Optional.empty();
   private Optional<Server> serverAtStart = Optional.empty();
   private boolean settled;
@@ -37,12 +38,12 @@ final class DuplicateMemberName {
   private NameHolder last = NameHolder.THIS_NODE;
 
   /** A lease of another process, and when an agent first answered at the address under it. */
-  private record Sighting(long lease, Moment since) {}
+  private record Sighting(LeaseId lease, Moment since) {}
 
   /**
    * @param isOwnLease whether a lease was granted to this process
    */
-  DuplicateMemberName(AgentParts parts, LongPredicate isOwnLease) {
+  DuplicateMemberName(AgentParts parts, Predicate<LeaseId> isOwnLease) {
     this.parts = parts;
     this.isOwnLease = isOwnLease;
     this.name = parts.identity().name();
@@ -70,6 +71,7 @@ final class DuplicateMemberName {
    * Who holds the name.
    *
    * @param read the store; empty if it did not answer, which leaves the last result in force
+   * @param timeToLive how long a lease lasts in the store; Consul may grant more than {@code ttl}
    * @param limit for the other agent's answer while this node's server may accept writes
    */
   NameHolder holder(Optional<StoreView> read, Server server, Duration timeToLive, Duration limit) {
@@ -83,7 +85,7 @@ final class DuplicateMemberName {
   private NameHolder holder(StoreView store, Server server, Duration timeToLive, Duration limit) {
     Optional<LeaderKey> key = store.leader().filter(each -> each.name().equals(name));
     Optional<Member> member = store.member(name).filter(each -> isForeign(each.lease()));
-    Optional<Long> lease =
+    Optional<LeaseId> lease =
         key.map(LeaderKey::lease).or(() -> member.map(Member::lease)).filter(this::isForeign);
     if (lease.isEmpty()) {
       ownLeaderRevision = key.map(LeaderKey::modRevision).orElse(Long.MAX_VALUE);
@@ -99,7 +101,7 @@ final class DuplicateMemberName {
     Moment now = parts.world().monotonic();
     sighting =
         sighting
-            .filter(known -> known.lease() == lease.get())
+            .filter(known -> known.lease().equals(lease.get()))
             .or(() -> answer.map(_ -> new Sighting(lease.get(), now)));
     if (sighting.isPresent()) {
       // A former address of this node may lead to this very agent, but nobody renews that lease.
@@ -133,8 +135,8 @@ final class DuplicateMemberName {
   }
 
   /** A key without a lease was written manually and would never expire. */
-  private boolean isForeign(long lease) {
-    return lease != 0 && !isOwnLease.test(lease);
+  private boolean isForeign(LeaseId lease) {
+    return !lease.isNone() && !isOwnLease.test(lease);
   }
 
   private String ownAddress() {

@@ -9,6 +9,7 @@ import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.Lsn;
@@ -167,11 +168,16 @@ final class Handover {
 
   /**
    * Assigns the key to a node that has just reported all WAL, which saves an election. Only for a
-   * reference agent; not in maintenance mode, where a replica releases the key.
+   * reference agent and in a store that can do it; not in maintenance mode, where a replica
+   * releases the key.
    */
   private boolean handed(Observation seen, StoreView store, Member to, ClusterStatus last) {
     Optional<LeaderKey> held = store.leader();
-    if (held.isEmpty() || !to.isReferenceAgent() || to.lease() == 0 || seen.settings().paused()) {
+    if (held.isEmpty()
+        || !seen.storeHas(StoreCapability.HANDOVER)
+        || !to.isReferenceAgent()
+        || to.lease().isNone()
+        || seen.settings().paused()) {
       return false;
     }
     try {

@@ -1,7 +1,9 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.RemainingLease;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
@@ -17,7 +19,7 @@ final class LeaderLeaseQuery {
 
   private final AgentParts parts;
   private final BoundedQuery<Optional<RemainingLease>> query;
-  private volatile long queriedLease;
+  private volatile LeaseId queriedLease = LeaseId.NONE;
 
   LeaderLeaseQuery(AgentParts parts, TaskGroup group) {
     this.parts = parts;
@@ -25,31 +27,32 @@ final class LeaderLeaseQuery {
   }
 
   /**
-   * The store's answer; empty without another leader or without an answer.
+   * The store's answer; empty without another leader, without an answer, or if the store cannot
+   * tell.
    *
    * @param store as just read
    * @param before lease of the former leader, which may still write although the key is free
    */
-  Optional<RemainingLease> poll(StoreView store, Optional<Long> before) {
-    Optional<Long> present =
+  Optional<RemainingLease> poll(StoreView store, Optional<LeaseId> before) {
+    Optional<LeaseId> present =
         store
             .leader()
             .filter(key -> !key.name().equals(parts.identity().name()))
             .map(LeaderKey::lease);
-    Optional<Long> lease =
-        (store.leader().isEmpty() ? before : present).filter(number -> number != 0);
-    if (lease.isEmpty()) {
+    Optional<LeaseId> lease =
+        (store.leader().isEmpty() ? before : present).filter(id -> !id.isNone());
+    if (lease.isEmpty() || !parts.dcs().capabilities().contains(StoreCapability.LEASE_LEFT)) {
       return Optional.empty();
     }
     queriedLease = lease.get();
     return query
         .latest(LIMIT)
         .flatMap(answer -> answer)
-        .filter(answer -> answer.lease() == lease.get());
+        .filter(answer -> answer.lease().equals(lease.get()));
   }
 
   private Optional<RemainingLease> ask() {
-    long lease = queriedLease;
+    LeaseId lease = queriedLease;
     Moment sent = parts.world().monotonic();
     try {
       Optional<Duration> left = parts.dcs().leaseLeft(lease);

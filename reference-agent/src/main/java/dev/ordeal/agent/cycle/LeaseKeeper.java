@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 import static dev.ordeal.agent.policy.model.Comparables.min;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -20,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * does not delay a renewal. It renews only while cycles complete, because a key held by a hanging
  * agent would prevent a failover.
  *
- * <p>Deadlines count from the sending of a renewal, since the store may count from then. While the
- * server may accept writes, the lease that holds the leader key decides, because no other lease
- * prevents a failover; while the key is being moved between two leases, the earlier deadline
- * applies.
+ * <p>Deadlines count from the sending of a renewal, since the store may count from then, and use
+ * the time to live that the store has granted if that is shorter. While the server may accept
+ * writes, the lease that holds the leader key decides, because no other lease prevents a failover;
+ * while the key is being moved between two leases, the earlier deadline applies.
  *
  * <p>The monotonic clock does not count the time during which a machine was suspended or a virtual
  * one paused. The wall clock does, but it also jumps when it is set. Only the store can tell the
@@ -47,20 +48,21 @@ final class LeaseKeeper {
   private final Mailbox<Boolean> wakeUps;
   private final Runnable onChange;
 
-  private final Set<Long> ownLeases = ConcurrentHashMap.newKeySet();
+  private final Set<LeaseId> ownLeases = ConcurrentHashMap.newKeySet();
 
   private volatile LeaseView view;
   private volatile Duration timeToLive = Duration.ZERO;
   private volatile LeaseTiming timing =
       LeaseTiming.of(Duration.ofSeconds(30), Duration.ofSeconds(10));
-  private volatile Duration grantedFor = Duration.ZERO;
+  private volatile LeaseTerms terms = LeaseTerms.NONE;
   private Moment renewalSent;
   private Duration wallClockAhead;
   private volatile Moment suspendedUntil;
   private volatile Duration loopWait = Duration.ofSeconds(10);
   private volatile Moment cycleEnded;
   private volatile boolean guarding;
-  private long guardedBy;
+  private LeaseId guardedBy = LeaseId.NONE;
+  private boolean uncounted;
   private volatile boolean feeding;
   private volatile @Nullable Moment agreedSent;
   private volatile boolean silenceLogged;
@@ -130,7 +132,7 @@ final class LeaseKeeper {
     }
     wallClockAhead = ahead;
     suspendedUntil = world.monotonic();
-    if (grantedFor.isZero()) {
+    if (terms.equals(LeaseTerms.NONE)) {
       return;
     }
     renewalSent = asIfSent(renewalSent, suspended);
@@ -166,12 +168,17 @@ final class LeaseKeeper {
   }
 
   /** Whether {@code lease} was granted to this process, even if it has since been replaced. */
-  boolean isOwn(long lease) {
+  boolean isOwn(LeaseId lease) {
     return ownLeases.contains(lease);
   }
 
   LeaseTiming timing() {
     return timing;
+  }
+
+  /** How long the store keeps the last lease after a renewal; zero before the first grant. */
+  Duration grantedTimeToLive() {
+    return terms.granted();
   }
 
   /**
@@ -181,8 +188,7 @@ final class LeaseKeeper {
    */
   void useTiming(Duration newTimeToLive, Duration newLoopWait) {
     loopWait = newLoopWait;
-    timing = LeaseTiming.of(newTimeToLive, newLoopWait);
-    watchdog.useTiming(newTimeToLive, newLoopWait);
+    adjustTiming(newTimeToLive);
     if (timeToLive.isZero()) {
       // An agent started beside a running primary lets it continue until the first lease can be
       // granted.
@@ -193,6 +199,12 @@ final class LeaseKeeper {
       timeToLive = newTimeToLive;
       wakeUps.put(true);
     }
+  }
+
+  private void adjustTiming(Duration requested) {
+    Duration expected = terms.expectedFor(requested);
+    timing = LeaseTiming.of(expected, loopWait);
+    watchdog.useTiming(expected, loopWait);
   }
 
   void cycleEnded() {
@@ -208,8 +220,8 @@ final class LeaseKeeper {
    * @param lease lease that holds the leader key, or will hold it
    * @return false, without any change, if that is no longer this agent's lease
    */
-  synchronized boolean guardServer(long lease) {
-    if (view.id().filter(id -> id == lease).isEmpty()) {
+  synchronized boolean guardServer(LeaseId lease) {
+    if (view.id().filter(lease::equals).isEmpty()) {
       return false;
     }
     guardedBy = lease;
@@ -217,6 +229,7 @@ final class LeaseKeeper {
     feeding = true;
     view = counted(view.id(), renewalSent, held());
     allow();
+    repeatUncountedRenewal();
     return true;
   }
 
@@ -245,6 +258,7 @@ final class LeaseKeeper {
   void releaseServer() {
     guarding = false;
     forget();
+    repeatUncountedRenewal();
     watchdog.disable();
   }
 
@@ -295,13 +309,13 @@ final class LeaseKeeper {
     Duration ahead = wallClockAhead();
     Moment sent = world.monotonic();
     try {
-      Optional<Long> id = view.id();
-      if (id.isEmpty() || !grantedFor.equals(timeToLive)) {
+      Optional<LeaseId> id = view.id();
+      if (id.isEmpty() || !terms.requested().equals(timeToLive)) {
         grant(sent, ahead);
       } else if (dcs.renewLease(id.get())) {
+        boolean recorded = dcs.recordRenewal(id.get());
         boolean hadLapsed = !view.holds(world.monotonic());
-        renewed(id.get(), sent, ahead, grantedFor);
-        if (hadLapsed) {
+        if (countRenewal(recorded, id.get(), sent, ahead) && hadLapsed) {
           onChange.run();
         }
       } else {
@@ -319,37 +333,61 @@ final class LeaseKeeper {
 
   private void grant(Moment sent, Duration ahead) {
     Duration wanted = timeToLive;
-    long id = dcs.grantLease(wanted);
-    ownLeases.add(id);
-    renewed(id, sent, ahead, wanted);
+    Lease lease = dcs.grantLease(wanted);
+    ownLeases.add(lease.id());
+    LeaseTerms before = terms;
+    renewed(lease.id(), sent, ahead, LeaseTerms.of(wanted, lease));
+    if (!terms.equals(before)) {
+      terms.warning().ifPresent(log::warning);
+    }
+    if (terms.isShortened() || before.isShortened()) {
+      adjustTiming(timeToLive);
+    }
     onChange.run();
+  }
+
+  /** A server that accepts writes gains nothing by a renewal that the others cannot see. */
+  private synchronized boolean countRenewal(
+      boolean recorded, LeaseId id, Moment sent, Duration ahead) {
+    uncounted = !recorded && guarding && id.equals(guardedBy);
+    if (!uncounted) {
+      renewed(id, sent, ahead, terms);
+    }
+    return !uncounted;
+  }
+
+  private synchronized void repeatUncountedRenewal() {
+    if (uncounted) {
+      uncounted = false;
+      wakeUps.put(true);
+    }
   }
 
   /**
    * @param ahead by how much the wall clock was ahead of the monotonic one before the renewal was
    *     sent
    */
-  private synchronized void renewed(long id, Moment sent, Duration ahead, Duration granted) {
+  private synchronized void renewed(LeaseId id, Moment sent, Duration ahead, LeaseTerms granted) {
     renewalSent = sent;
     wallClockAhead = ahead;
-    grantedFor = granted;
+    terms = granted;
     LeaseView counted = counted(Optional.of(id), sent, held());
     if (!guarding) {
       view = counted;
       return;
     }
-    view = id == guardedBy ? counted : counted.noLaterThan(view);
+    view = id.equals(guardedBy) ? counted : counted.noLaterThan(view);
     allow();
-    if (id == guardedBy && feeding) {
+    if (id.equals(guardedBy) && feeding) {
       watchdog.feed(sent);
     }
   }
 
   private LeaseTiming held() {
-    return LeaseTiming.of(grantedFor, loopWait);
+    return LeaseTiming.of(terms.reliedOn(), loopWait);
   }
 
-  private static LeaseView counted(Optional<Long> id, Moment sent, LeaseTiming held) {
+  private static LeaseView counted(Optional<LeaseId> id, Moment sent, LeaseTiming held) {
     return new LeaseView(id, sent.plus(held.demoteAfter()), sent.plus(held.fenceAfter()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class MemberKey {
   }
 
   private void write(Observation seen, Optional<NodeSnapshot.ScheduledRestart> scheduled) {
-    Optional<Long> lease = keeper.view().id();
+    Optional<LeaseId> lease = keeper.view().id();
     if (!seen.storeReachable() || !seen.hasItsName() || lease.isEmpty()) {
       return;
     }
@@ -49,7 +50,7 @@ final class MemberKey {
             parts.postgres().pendingRestart(),
             scheduled);
     Optional<Member> there =
-        seen.store().member(seen.me()).filter(member -> member.lease() == lease.get());
+        seen.store().member(seen.me()).filter(member -> member.lease().equals(lease.get()));
     if (there.isPresent()
         && (isHeldUp(seen) || PlainValues.areSame(value, there.get().written()))) {
       return;

@@ -7,6 +7,7 @@ import static dev.ordeal.agent.policy.model.Comparables.min;
 import dev.ordeal.agent.policy.PeersToAsk;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.PeerReport;
 import dev.ordeal.agent.policy.model.Observation.ServerReport;
@@ -17,6 +18,7 @@ import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.SilentSince;
 import dev.ordeal.agent.policy.model.Stall;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.model.WalComparison;
@@ -167,7 +169,7 @@ final class Observer {
         duplicateName.holder(
             Optional.of(store).filter(_ -> agentState.storeReachable),
             server,
-            settings.timing().timeToLive(),
+            max(settings.timing().timeToLive(), keeper.grantedTimeToLive()),
             peerLimit(keeper.timing()));
     Optional<Job> busy = before.or(() -> endedSince(inspection));
     boolean mayWork = busy.isPresent() || agentState.storeReachable;
@@ -210,7 +212,7 @@ final class Observer {
   }
 
   /** The lease of a former leader that lost its key and may still write. */
-  private Optional<Long> formerLeaderLease() {
+  private Optional<LeaseId> formerLeaderLease() {
     return TakeoverDelay.isWaitedFor(agentState.memory)
         ? agentState.memory.lastLeader().leaseLeft().map(RemainingLease::lease)
         : Optional.empty();
@@ -237,6 +239,7 @@ final class Observer {
   private boolean isPerhapsHandedOver() {
     StoreView store = agentState.store;
     return agentState.storeReachable
+        && parts.dcs().capabilities().contains(StoreCapability.HANDOVER)
         && store.leader().isEmpty()
         && store.failover().isPresent()
         && agentState
@@ -313,7 +316,8 @@ final class Observer {
             agentState.store,
             // While the store is unreachable, failsafe mode asks the members in every cycle.
             agentState.storeReachable ? keeper.view() : keeper.byStore(),
-            leaderLease),
+            leaderLease,
+            parts.dcs().capabilities()),
         new ServerReport(server, silentSince, comparison, stall),
         new PeerReport(
             answers, agentState.failsafeLeader(parts.world().monotonic()), failsafeAgreed),

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.etcd;
 
+import dev.ordeal.agent.store.StoreAccess;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * Connects to the configured etcd members and those found by {@link MemberSearch}. A configuration
  * reload can change endpoints, user and certificates at runtime.
  */
-public final class EtcdAccess {
+public final class EtcdAccess implements StoreAccess<EtcdSettings> {
   /** Time that the start waits for members found by DNS. */
   private static final Duration FIRST_SEARCH = Duration.ofSeconds(2);
 
@@ -31,7 +32,7 @@ public final class EtcdAccess {
   private final ServiceRecords records;
   private final ExecutorService executor =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("etcd-", 0).factory());
-  private final EtcdDcs dcs;
+  private final EtcdStore store;
   private Map<URI, EtcdMember> members;
   private EtcdSettings settings;
   private List<String> certificates = List.of();
@@ -54,7 +55,7 @@ public final class EtcdAccess {
     this.records = records;
     this.settings = settings;
     this.members = connect(settings.endpoints(), settings, Map.of());
-    this.dcs = new EtcdDcs(world, List.copyOf(members.values()), tasks, namespace, scope);
+    this.store = new EtcdStore(world, List.copyOf(members.values()), tasks, namespace, scope);
     try {
       certificates = contents(settings);
     } catch (IOException e) {
@@ -67,8 +68,9 @@ public final class EtcdAccess {
     }
   }
 
-  public EtcdDcs dcs() {
-    return dcs;
+  @Override
+  public EtcdStore store() {
+    return store;
   }
 
   /**
@@ -77,6 +79,7 @@ public final class EtcdAccess {
    *
    * @throws IOException when the certificates are invalid; the old settings then stay in use
    */
+  @Override
   public synchronized void use(EtcdSettings fresh) throws IOException {
     List<String> files = contents(fresh);
     if (fresh.equals(settings) && files.equals(certificates)) {
@@ -89,7 +92,7 @@ public final class EtcdAccess {
       throw new IOException(e.getMessage(), e);
     }
     members = connected;
-    dcs.use(List.copyOf(connected.values()));
+    store.use(List.copyOf(connected.values()));
     settings = fresh;
     certificates = files;
     search(fresh);
@@ -117,7 +120,7 @@ public final class EtcdAccess {
     }
     if (!found.equals(List.copyOf(members.keySet()))) {
       members = connect(found, settings, members);
-      dcs.use(List.copyOf(members.values()));
+      store.use(List.copyOf(members.values()));
     }
     return true;
   }

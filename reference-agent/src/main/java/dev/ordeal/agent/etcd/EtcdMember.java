@@ -1,5 +1,6 @@
 package dev.ordeal.agent.etcd;
 
+import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.agent.tls.PemFiles;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;

@@ -1,11 +1,12 @@
 package dev.ordeal.agent.etcd;
 
+import dev.ordeal.agent.store.MemberFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The operations of etcd's v3 API that {@link EtcdDcs} needs, on one member. Each call waits at
+ * The operations of etcd's v3 API that {@link EtcdStore} needs, on one member. Each call waits at
  * most for its limit. Reads are linearizable.
  */
 public interface EtcdMemberApi extends AutoCloseable {

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.etcd;
 
+import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.World;
 import io.etcd.jetcd.Watch;

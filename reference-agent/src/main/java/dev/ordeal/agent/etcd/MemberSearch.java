@@ -1,5 +1,6 @@
 package dev.ordeal.agent.etcd;
 
+import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.world.World;
 import java.net.URI;
 import java.time.Duration;

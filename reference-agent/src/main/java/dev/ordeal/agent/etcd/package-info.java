@@ -1,4 +1,4 @@
-/** Stores the cluster state in etcd, with Patroni's keys and values. */
+/** The client of etcd. */
 @NullMarked
 package dev.ordeal.agent.etcd;
 

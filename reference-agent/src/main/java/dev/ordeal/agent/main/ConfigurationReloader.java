@@ -64,6 +64,11 @@ final class ConfigurationReloader {
           "configuration not reloaded: changing scope or name requires a restart of the agent");
       return;
     }
+    if (!fresh.dcs().kind().equals(configuration.dcs().kind())) {
+      log.error(
+          "configuration not reloaded: changing the kind of DCS requires a restart of the agent");
+      return;
+    }
     configuration = fresh;
     AgentLogging.configure(fresh.log()).forEach(log::warning);
     ConfigurationReader.warnings(fresh).forEach(log::warning);

@@ -12,8 +12,6 @@ import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.cycle.AgentParts;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.etcd.EtcdAccess;
-import dev.ordeal.agent.etcd.EtcdDcs;
 import dev.ordeal.agent.guardian.GuardianFile;
 import dev.ordeal.agent.guardian.GuardianProcess;
 import dev.ordeal.agent.logging.AgentLogging;
@@ -25,6 +23,7 @@ import dev.ordeal.agent.postgres.PostgresServer;
 import dev.ordeal.agent.postgres.process.InstalledServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.rest.RestServer;
+import dev.ordeal.agent.store.KeyValueDcs;
 import dev.ordeal.agent.watchdog.DeviceWatchdog;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.TaskFailed;
@@ -118,14 +117,8 @@ public final class Program {
     }
     ServerSettings settings =
         Wiring.server(configuration, EffectivePostgresql.section(Map.of(), configuration));
-    var store =
-        new EtcdAccess(
-            world,
-            Wiring.etcd(configuration.dcs()),
-            group,
-            configuration.namespace(),
-            configuration.scope());
-    EtcdDcs dcs = store.dcs();
+    var store = StoreClients.connect(world, configuration, group, log);
+    var dcs = new KeyValueDcs(world, store.store());
     var postgres = new PostgresServer(world, settings);
     var installed = new InstalledServer(settings);
     var effective =
@@ -195,7 +188,7 @@ public final class Program {
       addresses.use(fresh);
       calls.use(Wiring.credentials(fresh.ctl()), Wiring.towardsPeers(fresh.ctl()));
       warmUp(group, calls, addresses);
-      store.use(Wiring.etcd(fresh.dcs()));
+      store.use(fresh.dcs());
     });
     onSignal("TERM", () -> end(code, 0, ended));
     onSignal("INT", () -> end(code, 0, ended));

@@ -38,7 +38,7 @@ class ConfigurationReaderTest {
     assertThat(local.restApi().verifyClient()).isEqualTo(RestApiSection.VerifyClient.NONE);
     assertThat(local.restApi().authentication()).isEmpty();
     assertThat(local.ctl().authentication()).isEmpty();
-    assertThat(local.dcs().endpoints())
+    assertThat(((EtcdSection) local.dcs()).endpoints())
         .containsExactly(URI.create("http://etcd1:2379"), URI.create("http://etcd2:2379"));
     assertThat(local.watchdog().mode()).isEqualTo(WatchdogSection.Mode.AUTOMATIC);
     assertThat(local.watchdog().timeout(Duration.ofSeconds(30))).isEqualTo(Duration.ofSeconds(25));
@@ -213,7 +213,8 @@ class ConfigurationReaderTest {
       })
   void where_the_store_is(String keys, String endpoints) {
     EtcdSection etcd =
-        Local.of(Local.MINIMAL.replace("hosts: 'etcd1:2379,etcd2:2379'", keys), Map.of()).dcs();
+        (EtcdSection)
+            Local.of(Local.MINIMAL.replace("hosts: 'etcd1:2379,etcd2:2379'", keys), Map.of()).dcs();
     assertThat(etcd.endpoints()).map(URI::toString).containsExactly(endpoints.split(" "));
     assertThat(etcd.https()).isEqualTo(endpoints.startsWith("https"));
     assertThat(etcd.useProxies()).isEqualTo(keys.startsWith("proxy"));
@@ -226,12 +227,14 @@ class ConfigurationReaderTest {
   @Test
   void the_store_may_be_found_by_service_records_and_ask_for_a_user() {
     EtcdSection etcd =
-        Local.of(
-                Local.MINIMAL.replace(
-                    "hosts: 'etcd1:2379,etcd2:2379'",
-                    "srv: example.org, srv_suffix: prod, username: u, password: p, cacert: /ca"),
-                Map.of())
-            .dcs();
+        (EtcdSection)
+            Local.of(
+                    Local.MINIMAL.replace(
+                        "hosts: 'etcd1:2379,etcd2:2379'",
+                        "srv: example.org, srv_suffix: prod, username: u, password: p, cacert:"
+                            + " /ca"),
+                    Map.of())
+                .dcs();
     assertThat(etcd.endpoints()).isEmpty();
     assertThat(etcd.discovery()).contains("example.org");
     assertThat(etcd.discoverySuffix()).contains("prod");

@@ -3,6 +3,7 @@ package dev.ordeal.agent.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ class EnvironmentLayerTest {
                 "PATRONI_REPLICATION_USERNAME", "replicator"));
     assertThat(local.namespace()).isEqualTo("/service");
     assertThat(local.scope()).isEqualTo("orders");
-    assertThat(local.dcs().endpoints()).hasSize(2);
+    assertThat(((EtcdSection) local.dcs()).endpoints()).hasSize(2);
     assertThat(local.postgresql().logins().replication().username()).contains("replicator");
   }
 
@@ -82,10 +83,10 @@ class EnvironmentLayerTest {
 
   @Test
   void where_the_store_is_comes_whole_from_one_layer() {
-    assertThat(with("PATRONI_ETCD3_HOST", "c:3").dcs().endpoints())
+    assertThat(((EtcdSection) with("PATRONI_ETCD3_HOST", "c:3").dcs()).endpoints())
         .singleElement()
         .hasToString("http://c:3");
-    assertThat(with("PATRONI_ETCD3_PROTOCOL", "https").dcs().endpoints())
+    assertThat(((EtcdSection) with("PATRONI_ETCD3_PROTOCOL", "https").dcs()).endpoints())
         .map(Object::toString)
         .containsExactly("https://etcd1:2379", "https://etcd2:2379");
   }
@@ -101,7 +102,7 @@ class EnvironmentLayerTest {
     assertThat(local.restApi().allowList()).containsExactly("10.0.0.1", "monitor");
     assertThat(local.restApi().extraHeaders()).isEqualTo(Map.of("X-One", "1"));
     assertThat(local.log().loggers()).isEqualTo(Map.of("etcd", "DEBUG"));
-    assertThat(local.dcs().endpoints()).hasSize(2);
+    assertThat(((EtcdSection) local.dcs()).endpoints()).hasSize(2);
     assertThat(with("PATRONI_RESTAPI_ALLOWLIST", "a, b").restApi().allowList())
         .containsExactly("a", "b");
   }

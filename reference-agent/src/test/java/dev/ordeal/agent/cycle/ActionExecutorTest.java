@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -143,7 +144,7 @@ class ActionExecutorTest {
   private static Object answer(String method, boolean claimed) {
     return switch (method) {
       case "read" -> StoreView.EMPTY;
-      case "grantLease" -> 7L;
+      case "grantLease" -> LeaseId.of(7);
       case "claimTimeline" -> claimed;
       default -> false;
     };

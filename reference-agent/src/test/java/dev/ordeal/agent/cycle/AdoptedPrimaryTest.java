@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.SimulatedWorld;
@@ -13,15 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /**
  * An agent that starts beside a running primary, whose key still has the previous agent's lease.
  */
 class AdoptedPrimaryTest {
-  private static final long BEFORE = 6;
-  private static final long MINE = 7;
+  private static final LeaseId BEFORE = LeaseId.of(6);
+  private static final LeaseId MINE = LeaseId.of(7);
   private static final Duration GRANTING = Duration.ofMillis(20);
   private static final Duration MOVING = Duration.ofSeconds(2);
 
@@ -36,7 +37,7 @@ class AdoptedPrimaryTest {
         1,
         SimulationLimits.USUAL,
         world -> {
-          AtomicLong lease = new AtomicLong(BEFORE);
+          AtomicReference<LeaseId> lease = new AtomicReference<>(BEFORE);
           Dcs dcs =
               Ports.port(
                   Dcs.class,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
@@ -80,7 +81,7 @@ class AgentStopTest {
         (method, arguments) ->
             switch (method) {
               case "read" -> ledByAnother(simulated.synchronous);
-              case "grantLease" -> 7L;
+              case "grantLease" -> LeaseId.of(7);
               case "leaseLeft" -> Optional.empty();
               case "watch" -> {
                 simulated.watcher = consumer(arguments[0]);
@@ -123,7 +124,7 @@ class AgentStopTest {
 
   private static StoreView ledByAnother(Set<String> synchronous) {
     return new StoreView(
-        Optional.of(new LeaderKey("node2", 8, 5)),
+        Optional.of(new LeaderKey("node2", LeaseId.of(8), 5)),
         new TreeMap<>(),
         new StoreView.Configuration(Optional.of(CONFIGURATION), 1),
         Optional.of("71"),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Policy;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -138,7 +139,7 @@ class AgentTest {
         }
         yield StoreView.EMPTY;
       }
-      case "grantLease" -> 7L;
+      case "grantLease" -> LeaseId.of(7);
       case "writeMember" -> {
         world.sleep(CYCLE);
         yield true;

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
@@ -58,7 +59,8 @@ class BootstrapFailsTest {
           Postgres postgres = Ports.port(Postgres.class, answers);
           AgentParts parts = Ports.parts(world, dcs, postgres, code -> done.add("exit " + code));
           try {
-            new Bootstrap(parts).createCluster("node1", TimelineClaim.NONE, () -> Optional.of(7L));
+            new Bootstrap(parts)
+                .createCluster("node1", TimelineClaim.NONE, () -> Optional.of(LeaseId.of(7)));
           } catch (PortFailure e) {
             done.add(e.getMessage());
           }

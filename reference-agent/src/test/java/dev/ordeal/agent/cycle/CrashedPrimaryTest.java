@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -56,7 +57,7 @@ final class CrashedPrimaryTest {
                   method ->
                       switch (method) {
                         case "read" -> store.get();
-                        case "grantLease" -> 7L;
+                        case "grantLease" -> LeaseId.of(7);
                         case "leaseLeft" -> Optional.empty();
                         case "releaseLeaderKey" -> {
                           store.set(ledBy("node2"));

@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -32,8 +33,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DuplicateMemberNameTest {
   private static final String HERE = "http://here:8008/patroni";
   private static final String FAR = "http://far:8008/patroni";
-  private static final long THEIRS = 6;
-  private static final long MINE = 7;
+  private static final LeaseId THEIRS = LeaseId.of(6);
+  private static final LeaseId MINE = LeaseId.of(7);
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final String[] WRITES = {"releaseLeaderKey", "moveLeaderKey", "writeMember"};
 
@@ -117,7 +118,7 @@ class DuplicateMemberNameTest {
 
   @Test
   void a_twin_of_a_replica_leaves_its_member_key_alone_and_does_not_stream() {
-    key = new LeaderKey("node2", 9, 5);
+    key = new LeaderKey("node2", LeaseId.of(9), 5);
     server = Data.PRIMARY.server();
     runFor(SECOND.multipliedBy(20));
     assertThat(calls).doesNotContain(WRITES).doesNotContain("startAsReplica");
@@ -265,7 +266,7 @@ class DuplicateMemberNameTest {
                   Tags.NONE,
                   unknown,
                   Map.of(),
-                  0)
+                  LeaseId.NONE)
               .under(THEIRS));
     }
     StoreView rest = StoreView.onlyConfigured(Map.of());

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -123,7 +124,7 @@ class FailsafeInTimeTest {
       }
       return switch (method) {
         case "read" -> ledByNode1();
-        case "grantLease" -> 7L;
+        case "grantLease" -> LeaseId.of(7);
         case "leaseLeft" -> Optional.empty();
         default -> true;
       };
@@ -149,6 +150,6 @@ class FailsafeInTimeTest {
         unknown.tags(),
         unknown.replication(),
         Map.of("agent", "reference"),
-        7);
+        LeaseId.of(7));
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -129,7 +130,7 @@ class FailsafeSlotsTest {
           }
           return switch (method) {
             case "read" -> view;
-            case "grantLease" -> 7L;
+            case "grantLease" -> LeaseId.of(7);
             case "leaseLeft" -> Optional.empty();
             default -> true;
           };

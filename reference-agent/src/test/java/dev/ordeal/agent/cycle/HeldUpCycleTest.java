@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Policy;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -50,8 +51,8 @@ class HeldUpCycleTest {
   private static Object store(World world, Duration waits, List<String> requests, String method) {
     requests.add(method);
     return switch (method) {
-      case "read" -> Views.with(Member.unknown("node1").under(7));
-      case "grantLease" -> 7L;
+      case "read" -> Views.with(Member.unknown("node1").under(LeaseId.of(7)));
+      case "grantLease" -> LeaseId.of(7);
       case "clearFailover" -> {
         world.sleep(waits);
         throw new PortFailure.Unavailable("no answer in time");

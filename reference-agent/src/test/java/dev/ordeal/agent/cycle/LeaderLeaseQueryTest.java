@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Moment;
@@ -20,7 +21,7 @@ final class LeaderLeaseQueryTest {
   private static final Duration LEFT = Duration.ofSeconds(4);
   private static final Duration LATE = Duration.ofMillis(300);
 
-  private final List<Long> queriedLeases = new ArrayList<>();
+  private final List<LeaseId> queriedLeases = new ArrayList<>();
   private volatile Supplier<Optional<Duration>> store = () -> Optional.of(LEFT);
 
   private void run(BiConsumer<SimulatedWorld, LeaderLeaseQuery> test) {
@@ -32,7 +33,7 @@ final class LeaderLeaseQueryTest {
               Ports.portOf(
                   Dcs.class,
                   (_, arguments) -> {
-                    queriedLeases.add((Long) arguments[0]);
+                    queriedLeases.add((LeaseId) arguments[0]);
                     return store.get();
                   });
           Postgres postgres = Ports.port(Postgres.class, _ -> Optional.empty());
@@ -45,27 +46,28 @@ final class LeaderLeaseQueryTest {
   void the_remaining_time_counts_from_the_query() {
     run((world, poll) -> {
       Moment before = world.monotonic();
-      assertThat(poll.poll(Views.ledBy("node2", 8), Optional.empty()))
-          .contains(RemainingLease.ofAnswer(8, LEFT, before, before));
-      assertThat(queriedLeases).containsExactly(8L);
+      assertThat(poll.poll(Views.ledBy("node2", LeaseId.of(8)), Optional.empty()))
+          .contains(RemainingLease.ofAnswer(LeaseId.of(8), LEFT, before, before));
+      assertThat(queriedLeases).containsExactly(LeaseId.of(8));
     });
   }
 
   @Test
   void while_the_key_is_free_the_former_leaders_lease_is_queried() {
     run((_, poll) -> {
-      assertThat(poll.poll(StoreView.EMPTY, Optional.of(8L))).isPresent();
-      assertThat(poll.poll(Views.ledBy("node1", 9), Optional.of(8L))).isEmpty();
-      assertThat(queriedLeases).containsExactly(8L);
+      assertThat(poll.poll(StoreView.EMPTY, Optional.of(LeaseId.of(8)))).isPresent();
+      assertThat(poll.poll(Views.ledBy("node1", LeaseId.of(9)), Optional.of(LeaseId.of(8))))
+          .isEmpty();
+      assertThat(queriedLeases).containsExactly(LeaseId.of(8));
     });
   }
 
   @Test
   void without_another_leader_or_a_lease_there_is_no_query() {
     run((_, poll) -> {
-      assertThat(poll.poll(Views.ledBy("node1", 8), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node1", LeaseId.of(8)), Optional.empty())).isEmpty();
       assertThat(poll.poll(StoreView.EMPTY, Optional.empty())).isEmpty();
-      assertThat(poll.poll(Views.ledBy("node2", 0), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node2", LeaseId.of(0)), Optional.empty())).isEmpty();
       assertThat(queriedLeases).isEmpty();
     });
   }
@@ -74,12 +76,12 @@ final class LeaderLeaseQueryTest {
   void an_unknown_lease_or_a_missing_answer_gives_no_result() {
     run((_, poll) -> {
       store = Optional::empty;
-      assertThat(poll.poll(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node2", LeaseId.of(8)), Optional.empty())).isEmpty();
       store =
           () -> {
             throw new PortFailure.Unavailable("no answer");
           };
-      assertThat(poll.poll(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node2", LeaseId.of(8)), Optional.empty())).isEmpty();
     });
   }
 
@@ -92,11 +94,14 @@ final class LeaderLeaseQueryTest {
             world.sleep(LATE);
             return Optional.of(LEFT);
           };
-      assertThat(poll.poll(Views.ledBy("node2", 8), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node2", LeaseId.of(8)), Optional.empty())).isEmpty();
       world.sleep(LATE);
-      assertThat(poll.poll(Views.ledBy("node3", 9), Optional.empty())).isEmpty();
+      assertThat(poll.poll(Views.ledBy("node3", LeaseId.of(9)), Optional.empty())).isEmpty();
       world.sleep(LATE);
-      assertThat(poll.poll(Views.ledBy("node3", 9), Optional.empty()).orElseThrow().asked())
+      assertThat(
+              poll.poll(Views.ledBy("node3", LeaseId.of(9)), Optional.empty())
+                  .orElseThrow()
+                  .asked())
           .isGreaterThan(before);
     });
   }

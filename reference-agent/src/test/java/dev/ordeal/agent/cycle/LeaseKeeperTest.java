@@ -1,14 +1,19 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.min;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +58,7 @@ class LeaseKeeperTest {
       keeper.failsafeAgreed(sent);
       Moment agreed = sent.plus(keeper.timing().fenceAfter());
       assertThat(watched.deadline).isEqualTo(agreed);
-      keeper.guardServer(1);
+      keeper.guardServer(LeaseId.of(1));
       assertThat(watched.deadline).isEqualTo(agreed);
     });
   }
@@ -96,8 +101,57 @@ class LeaseKeeperTest {
       keeper.failsafeAgreed(simulated.monotonic().plus(SECOND.multipliedBy(5)));
       keeper.releaseServer();
       assertThat(watched.deadline).isNull();
-      keeper.guardServer(1);
+      keeper.guardServer(LeaseId.of(1));
       assertThat(watched.deadline).isEqualTo(keeper.view().fenceBy());
+    });
+  }
+
+  @Test
+  void the_deadline_follows_a_shortened_lease_and_the_log_says_so_once() {
+    guarded((simulated, keeper, store, watched) -> {
+      store.longest = SECOND.multipliedBy(10);
+      keeper.useTiming(SECOND.multipliedBy(40), SECOND);
+      simulated.sleep(Duration.ofMillis(10));
+      assertThat(keeper.guardServer(LeaseId.of(2))).isTrue();
+      simulated.sleep(SECOND.multipliedBy(30));
+      keeper.useTiming(SECOND.multipliedBy(40), SECOND);
+      assertThat(keeper.timing()).isEqualTo(LeaseTiming.of(store.longest, SECOND));
+      assertThat(requireNonNull(watched.deadline).since(simulated.monotonic()))
+          .isBetween(SECOND.multipliedBy(8), SECOND.multipliedBy(9));
+      assertThat(store.leases).as("it is not requested again").isEqualTo(2);
+      store.forgotten = 2;
+      simulated.sleep(SECOND.multipliedBy(2));
+      assertThat(store.warnings)
+          .containsExactly(
+              "the DCS granted a session timeout of 10 s instead of ttl 40 s; the write deadline"
+                  + " follows the granted timeout; raise maxSessionTimeout or lower ttl",
+              "the DCS lease has expired or was revoked; requesting a new one");
+    });
+  }
+
+  @Test
+  void a_longer_lease_does_not_extend_the_deadline() {
+    var lease = new Lease(LeaseId.of(1), SECOND.multipliedBy(20), Optional.of("session_ttl_min"));
+    LeaseTerms terms = LeaseTerms.of(SECOND.multipliedBy(5), lease);
+    assertThat(terms.reliedOn()).isEqualTo(SECOND.multipliedBy(5));
+    assertThat(terms.warning())
+        .contains(
+            "the DCS granted a session timeout of 20 s instead of ttl 5 s; a failover takes at"
+                + " least that long; lower session_ttl_min or raise ttl");
+  }
+
+  @Test
+  void a_renewal_that_is_not_recorded_counts_only_once_the_server_is_released() {
+    guarded((simulated, keeper, store, watched) -> {
+      Moment before = watched.deadline;
+      store.recorded = false;
+      simulated.sleep(Duration.ofMillis(10_500));
+      keeper.guardServer(LeaseId.of(1));
+      simulated.sleep(Duration.ofMillis(10));
+      assertThat(watched.deadline).isEqualTo(before);
+      keeper.releaseServer();
+      simulated.sleep(Duration.ofMillis(10));
+      assertThat(keeper.view().holds(simulated.monotonic().plus(SECOND.multipliedBy(24)))).isTrue();
     });
   }
 
@@ -107,6 +161,9 @@ class LeaseKeeperTest {
     private long leases;
     private long forgotten;
     private boolean unreachable;
+    private boolean recorded = true;
+    private Duration longest = Duration.ofDays(1);
+    private final List<String> warnings = new ArrayList<>();
 
     Granting(TaskGroup group) {
       this.group = group;
@@ -122,8 +179,13 @@ class LeaseKeeperTest {
                   throw new PortFailure.Unavailable("out of reach");
                 }
                 return switch (method.getName()) {
-                  case "grantLease" -> ++leases;
-                  case "renewLease" -> (Long) arguments[0] > forgotten;
+                  case "grantLease" ->
+                      new Lease(
+                          LeaseId.of(++leases),
+                          min((Duration) arguments[0], longest),
+                          Optional.of("maxSessionTimeout"));
+                  case "recordRenewal" -> recorded;
+                  case "renewLease" -> ((LeaseId) arguments[0]).number() > forgotten;
                   default -> throw new AssertionError(method + " was called");
                 };
               });
@@ -142,13 +204,16 @@ class LeaseKeeperTest {
         simulated -> {
           Watched watched = new Watched();
           Granting store = new Granting(simulated.group("agent"));
-          AgentMessages log = Ports.port(AgentMessages.class, method -> method);
+          AgentMessages log =
+              Ports.portOf(
+                  AgentMessages.class,
+                  (_, arguments) -> store.warnings.add(String.valueOf(arguments[0])));
           LeaseKeeper keeper =
               new LeaseKeeper(simulated, store.dcs(), watched, Watchdog.NONE, log, () -> {});
           keeper.useTiming(SECOND.multipliedBy(30), SECOND);
           keeper.start(store.group);
           simulated.sleep(Duration.ofMillis(10));
-          assertThat(keeper.guardServer(1)).isTrue();
+          assertThat(keeper.guardServer(LeaseId.of(1))).isTrue();
           steps.run(simulated, keeper, store, watched);
         });
   }
@@ -172,7 +237,7 @@ class LeaseKeeperTest {
           assertThat(keeper.view().id()).isEmpty();
           keeper.useTiming(SECOND.multipliedBy(5), SECOND);
           simulated.sleep(Duration.ofMillis(1));
-          assertThat(keeper.view().id()).contains(1L);
+          assertThat(keeper.view().id()).contains(LeaseId.of(1));
           assertThat(keeper.view().fenceBy().since(simulated.monotonic()))
               .isLessThan(SECOND.multipliedBy(5));
         });
@@ -184,7 +249,7 @@ class LeaseKeeperTest {
     guarded((simulated, keeper, store, watched) -> {
       keeper.useTiming(shorter, SECOND);
       simulated.sleep(Duration.ofMillis(10));
-      assertThat(keeper.view().id()).contains(2L);
+      assertThat(keeper.view().id()).contains(LeaseId.of(2));
       assertThat(watched.deadline).isNotNull().isLessThan(simulated.monotonic().plus(shorter));
     });
   }
@@ -195,10 +260,10 @@ class LeaseKeeperTest {
     guarded((simulated, keeper, store, watched) -> {
       keeper.useTiming(SECOND.multipliedBy(40), SECOND);
       simulated.sleep(Duration.ofMillis(10));
-      assertThat(keeper.view().id()).contains(2L);
+      assertThat(keeper.view().id()).contains(LeaseId.of(2));
       assertThat(keeper.view().fenceBy()).isLessThan(simulated.monotonic().plus(before));
       assertThat(watched.deadline).isEqualTo(keeper.view().fenceBy());
-      assertThat(keeper.guardServer(2)).isTrue();
+      assertThat(keeper.guardServer(LeaseId.of(2))).isTrue();
       assertThat(watched.deadline).isGreaterThan(simulated.monotonic().plus(before));
     });
   }
@@ -215,10 +280,10 @@ class LeaseKeeperTest {
         simulated.sleep(SECOND);
         keeper.cycleEnded();
       }
-      assertThat(keeper.view().id()).contains(2L);
+      assertThat(keeper.view().id()).contains(LeaseId.of(2));
       assertThat(watched.deadline).isLessThan(deadline.plus(SECOND.multipliedBy(6)));
       assertThat(keeper.view().holds(simulated.monotonic().plus(SECOND.multipliedBy(6)))).isFalse();
-      assertThat(keeper.guardServer(1)).as("by a lease that is lost").isFalse();
+      assertThat(keeper.guardServer(LeaseId.of(1))).as("by a lease that is lost").isFalse();
     });
   }
 
@@ -271,7 +336,7 @@ class LeaseKeeperTest {
           keeper.start(simulated.group("agent"));
           simulated.sleep(second.multipliedBy(3));
           assertThat(fed.times).isZero();
-          assertThat(keeper.guardServer(1)).isTrue();
+          assertThat(keeper.guardServer(LeaseId.of(1))).isTrue();
           simulated.sleep(second.multipliedBy(3));
           int before = fed.times;
           assertThat(before).isBetween(2, 4);

@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.json.Json;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -24,14 +25,14 @@ import org.junit.jupiter.api.Test;
 
 /** When a node writes its member key. */
 class MemberKeyTest {
-  private static final long LEASE = 7;
+  private static final LeaseId LEASE = LeaseId.of(7);
   private static final Duration AT_REST = Duration.ofMinutes(2);
 
   /** A store with one member key, as JSON text. */
   private static final class Store {
     final List<String> written = new ArrayList<>();
     Optional<String> value = Optional.empty();
-    long lease = LEASE;
+    LeaseId lease = LEASE;
 
     StoreView view() {
       return value.map(text -> Views.with(member(text))).orElse(StoreView.EMPTY);
@@ -117,7 +118,7 @@ class MemberKeyTest {
 
   @Test
   void a_key_under_another_lease_is_written_again() {
-    Store store = after(late -> late.lease = LEASE - 1);
+    Store store = after(late -> late.lease = LeaseId.of(6));
     assertThat(store.written).hasSize(1);
     assertThat(store.lease).isEqualTo(LEASE);
   }

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -41,7 +42,7 @@ class MemberValueTest {
                   (method, arguments) ->
                       switch (method) {
                         case "read" -> StoreView.EMPTY;
-                        case "grantLease" -> 7L;
+                        case "grantLease" -> LeaseId.of(7);
                         case "leaseLeft" -> Optional.empty();
                         case "writeMember" -> {
                           written.clear();

@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
@@ -38,14 +39,14 @@ class NewStandbyClusterTest {
               (method, arguments) ->
                   switch (method) {
                     case "read" -> holding(store.initialize, store.leader, store.configuration);
-                    case "grantLease" -> 7L;
+                    case "grantLease" -> LeaseId.of(7);
                     case "leaseLeft" -> Optional.empty();
                     case "createInitialize" -> {
                       store.initialize = Optional.of(String.valueOf(arguments[1]));
                       yield true;
                     }
                     case "takeLeaderKey", "takeLeaderKeyToBePromoted" -> {
-                      store.leader = Optional.of(new LeaderKey("node1", 7, 5));
+                      store.leader = Optional.of(new LeaderKey("node1", LeaseId.of(7), 5));
                       yield done.add(method);
                     }
                     case "replaceConfiguration" -> {

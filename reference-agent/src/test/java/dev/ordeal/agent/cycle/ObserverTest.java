@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
@@ -231,7 +232,7 @@ class ObserverTest {
 
   private static final StoreView LED_BY_ANOTHER =
       new StoreView(
-          Optional.of(new LeaderKey("node2", 8, 5)),
+          Optional.of(new LeaderKey("node2", LeaseId.of(8), 5)),
           new TreeMap<>(
               Map.of(
                   "node2",
@@ -245,7 +246,7 @@ class ObserverTest {
                       new Member.Replication(
                           Optional.of(new Lsn(1000)), Optional.of(1), Optional.empty()),
                       Map.of(),
-                      0))),
+                      LeaseId.NONE))),
           new StoreView.Configuration(Optional.empty(), 0),
           Optional.of("71"),
           Optional.empty(),

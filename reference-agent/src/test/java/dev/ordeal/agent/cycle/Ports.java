@@ -1,13 +1,17 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Policy;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.world.World;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -28,7 +32,8 @@ final class Ports {
 
   /**
    * A port whose answers are looked up by the name of the method and its arguments; what the port
-   * itself can answer stays as it is.
+   * itself can answer stays as it is. A store has all capabilities, and grants the lease with the
+   * ID that is looked up as requested.
    */
   static <T> T portOf(Class<T> type, BiFunction<String, Object[], Object> answers) {
     return type.cast(
@@ -38,8 +43,17 @@ final class Ports {
             (proxy, method, arguments) ->
                 method.isDefault()
                     ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                    : answers.apply(
-                        method.getName(), arguments == null ? new Object[0] : arguments)));
+                    : switch (method.getName()) {
+                      case "capabilities" -> EnumSet.allOf(StoreCapability.class);
+                      case "recordRenewal" -> true;
+                      case "grantLease" ->
+                          new Lease(
+                              (LeaseId) answers.apply("grantLease", arguments),
+                              (Duration) arguments[0]);
+                      default ->
+                          answers.apply(
+                              method.getName(), arguments == null ? new Object[0] : arguments);
+                    }));
   }
 
   /** A store that shows {@code view} and grants lease 7; the rest is looked up by name. */
@@ -49,7 +63,7 @@ final class Ports {
         method ->
             switch (method) {
               case "read" -> view;
-              case "grantLease" -> 7L;
+              case "grantLease" -> LeaseId.of(7);
               case "leaseLeft" -> Optional.empty();
               default -> others.apply(method);
             });

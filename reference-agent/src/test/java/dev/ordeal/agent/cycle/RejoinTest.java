@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Rewind;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
@@ -138,10 +139,10 @@ class RejoinTest {
             Tags.NONE,
             new Member.Replication(Optional.empty(), Optional.of(timeline), Optional.empty()),
             Map.of(),
-            0);
+            LeaseId.NONE);
     StoreView rest = StoreView.EMPTY;
     return new StoreView(
-        Optional.of(new LeaderKey("node2", 8, 5)),
+        Optional.of(new LeaderKey("node2", LeaseId.of(8), 5)),
         new TreeMap<>(Map.of("node2", leader)),
         rest.configuration(),
         Optional.of("71"),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -70,7 +71,7 @@ class StandbyLeaderTest {
                             world.monotonic().since(begin).compareTo(HALF) < 0
                                 ? Optional.of(FOLLOWING)
                                 : later);
-                    case "grantLease" -> 7L;
+                    case "grantLease" -> LeaseId.of(7);
                     case "writeMember" -> {
                       done.add("role " + ((Map<?, ?>) arguments[1]).get("role"));
                       yield true;
@@ -129,7 +130,7 @@ class StandbyLeaderTest {
 
   static StoreView ledBy(String name, Optional<Map<String, Object>> configuration) {
     return new StoreView(
-        Optional.of(new LeaderKey(name, 7, 5)),
+        Optional.of(new LeaderKey(name, LeaseId.of(7), 5)),
         new TreeMap<>(),
         new StoreView.Configuration(configuration, 1),
         Optional.of("71"),

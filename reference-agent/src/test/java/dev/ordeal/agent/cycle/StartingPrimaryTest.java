@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.names.Lsn;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A leader whose server was started and does not answer yet, for instance in crash recovery. */
 class StartingPrimaryTest {
-  private static final long LEASE = 7;
+  private static final LeaseId LEASE = LeaseId.of(7);
 
   @Test
   void stays_guarded_while_it_may_soon_take_writes() {

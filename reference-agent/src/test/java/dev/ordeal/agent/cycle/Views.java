@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -15,10 +16,10 @@ final class Views {
   private Views() {}
 
   static StoreView ledBy(String name) {
-    return ledBy(name, 7);
+    return ledBy(name, LeaseId.of(7));
   }
 
-  static StoreView ledBy(String name, long lease) {
+  static StoreView ledBy(String name, LeaseId lease) {
     return of(Optional.of(new LeaderKey(name, lease, 5)), new TreeMap<>(), Optional.empty());
   }
 
@@ -54,7 +55,7 @@ final class Views {
       failsafe.put(member.name(), "http://" + member.name() + ":8008/patroni");
     }
     return new StoreView(
-        Optional.of(new LeaderKey(leader, 7, 5)),
+        Optional.of(new LeaderKey(leader, LeaseId.of(7), 5)),
         byName,
         new StoreView.Configuration(Optional.of(configuration), 1),
         Optional.of("71"),

@@ -2,6 +2,8 @@ package dev.ordeal.agent.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.store.KeyValueDcs;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import java.lang.reflect.Proxy;
@@ -9,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests a reload that changes the etcd members. */
@@ -47,24 +48,28 @@ class ChangedMembersTest {
     }
   }
 
-  private static void play(BiConsumer<Member, EtcdDcs> steps) {
+  private interface Steps {
+    void run(Member first, EtcdStore store, Dcs dcs);
+  }
+
+  private static void play(Steps steps) {
     SimulatedWorld.run(
         1,
         SimulationLimits.USUAL,
         world -> {
           Member first = new Member();
           var group = world.group("agent");
-          steps.accept(
-              first, new EtcdDcs(world, List.of(first.api()), group, "/service", "orders"));
+          var store = new EtcdStore(world, List.of(first.api()), group, "/service", "orders");
+          steps.run(first, store, new KeyValueDcs(world, store));
         });
   }
 
   @Test
   void new_members_are_used_and_old_ones_closed() {
-    play((before, dcs) -> {
+    play((before, store, dcs) -> {
       Member after = new Member();
       dcs.read();
-      dcs.use(List.of(after.api()));
+      store.use(List.of(after.api()));
       dcs.read();
       assertThat(before.calls).containsExactly("range", "close");
       assertThat(after.calls).containsExactly("range");
@@ -73,12 +78,12 @@ class ChangedMembersTest {
 
   @Test
   void the_watch_continues_with_the_revisions_of_a_new_cluster() {
-    play((before, dcs) -> {
+    play((before, store, dcs) -> {
       Member after = new Member();
       List<String> changed = new ArrayList<>();
       dcs.watch(changed::add);
       before.follower.orElseThrow().changed("leader", 90);
-      dcs.use(List.of(after.api()));
+      store.use(List.of(after.api()));
       after.follower.orElseThrow().changed("sync", 3);
       assertThat(changed).containsExactly("leader", "sync");
     });
@@ -86,17 +91,17 @@ class ChangedMembersTest {
 
   @Test
   void a_remaining_member_keeps_its_connection_and_watch() {
-    play((before, dcs) -> {
+    play((before, store, dcs) -> {
       Member after = new Member();
       List<String> changed = new ArrayList<>();
       dcs.watch(changed::add);
-      dcs.use(List.of(before.api(), after.api()));
+      store.use(List.of(before.api(), after.api()));
       assertThat(before.calls).containsExactly("follow");
       assertThat(after.calls).containsExactly("follow");
       before.follower.orElseThrow().changed("leader", 90);
       after.follower.orElseThrow().changed("leader", 90);
       assertThat(changed).as("news of one store are told once").containsExactly("leader");
-      dcs.use(List.of(after.api()));
+      store.use(List.of(after.api()));
       assertThat(before.calls).containsExactly("follow", "close");
       assertThat(after.calls).containsExactly("follow");
     });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.agent.store.KeyValueDcs;
 import dev.ordeal.agent.tls.Certificates;
 import dev.ordeal.world.RealWorld;
 import io.grpc.netty.GrpcSslContexts;
@@ -74,7 +75,7 @@ class EtcdAccessTest {
               Optional.of(certificates.certificateFile("client")),
               Optional.of(certificates.sec1KeyFile("client")));
       var access = new EtcdAccess(world, settings, world.group("agent"), "/service", "orders");
-      try (EtcdDcs dcs = access.dcs()) {
+      try (var dcs = new KeyValueDcs(world, access.store())) {
         assertThat(dcs.read().members()).isEmpty();
       }
     }

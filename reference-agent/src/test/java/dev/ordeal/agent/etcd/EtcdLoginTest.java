@@ -3,6 +3,7 @@ package dev.ordeal.agent.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.time.Duration;

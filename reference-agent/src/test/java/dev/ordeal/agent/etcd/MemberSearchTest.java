@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.store.KeyValueDcs;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.TaskGroup;
@@ -59,8 +60,13 @@ class MemberSearchTest {
             Optional.empty());
     var access =
         new EtcdAccess(WORLD, settings, tasks, "/service", "orders", new ServiceRecords(resolver));
-    access.dcs().useTiming(PATIENCE, PATIENCE);
     return access;
+  }
+
+  private static KeyValueDcs dcs(EtcdAccess access) {
+    var dcs = new KeyValueDcs(WORLD, access.store());
+    dcs.useTiming(PATIENCE, PATIENCE);
+    return dcs;
   }
 
   private static List<URI> endpoints(EtcdAccess access) {
@@ -77,20 +83,20 @@ class MemberSearchTest {
 
   @Test
   void other_members_answer_after_the_configured_one_has_failed() {
-    try (EtcdDcs dcs = connectToFirst(false)) {
+    try (KeyValueDcs dcs = connectToFirst(false)) {
       members.getFirst().close();
       assertThat(dcs.read().members()).isEmpty();
       assertThat(members.get(1).reads.get() + members.get(2).reads.get()).isPositive();
     }
   }
 
-  private EtcdDcs connectToFirst(boolean onlyEndpoints) {
+  private KeyValueDcs connectToFirst(boolean onlyEndpoints) {
     EtcdAccess access =
         access(List.of(members.getFirst().endpoint()), Optional.empty(), onlyEndpoints, "");
     if (!onlyEndpoints) {
       awaitMembers(access, 3);
     }
-    return access.dcs();
+    return dcs(access);
   }
 
   @Test
@@ -103,7 +109,7 @@ class MemberSearchTest {
 
   @Test
   void behind_a_proxy_no_other_member_is_used() {
-    try (EtcdDcs dcs = connectToFirst(true)) {
+    try (KeyValueDcs dcs = connectToFirst(true)) {
       assertThat(dcs.read().members()).isEmpty();
       members.getFirst().close();
       dcs.useTiming(IMPATIENCE, IMPATIENCE);
@@ -118,7 +124,7 @@ class MemberSearchTest {
     try (var dns = new FakeDns("_etcd-client._tcp.example.org", port, "127.0.0.1")) {
       EtcdAccess access = access(List.of(), Optional.of("example.org"), false, dns.url());
       awaitMembers(access, 3);
-      assertThat(access.dcs().read().members()).isEmpty();
+      assertThat(dcs(access).read().members()).isEmpty();
       // A client whose answer is late asks for the same name again.
       assertThat(dns.requestedNames().stream().distinct())
           .startsWith("_etcd-client-ssl._tcp.example.org", "_etcd-client._tcp.example.org");
@@ -129,12 +135,12 @@ class MemberSearchTest {
   void a_domain_without_members_leaves_the_configured_ones_in_use() throws IOException {
     try (var dns = new FakeDns("_other._tcp.example.org", 1, "127.0.0.1")) {
       EtcdAccess access = access(List.of(), Optional.of("example.org"), true, dns.url());
-      access.dcs().useTiming(IMPATIENCE, IMPATIENCE);
-      assertThatThrownBy(() -> access.dcs().read()).isInstanceOf(PortFailure.Unavailable.class);
+      assertThatThrownBy(() -> access.store().read(IMPATIENCE))
+          .isInstanceOf(PortFailure.Unavailable.class);
       EtcdAccess written =
           access(
               List.of(members.getFirst().endpoint()), Optional.of("example.org"), true, dns.url());
-      assertThat(written.dcs().read().members()).isEmpty();
+      assertThat(dcs(written).read().members()).isEmpty();
     }
   }
 }

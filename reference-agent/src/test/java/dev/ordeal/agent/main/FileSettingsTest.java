@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.ConfigurationReader;
 import dev.ordeal.agent.configuration.LocalConfiguration;
+import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import dev.ordeal.agent.etcd.EtcdSettings;
 import dev.ordeal.agent.rest.RestSettings;
 import java.net.URI;
@@ -92,7 +93,7 @@ final class FileSettingsTest {
 
   @Test
   void those_of_etcd() {
-    assertThat(Wiring.etcd(file.dcs()))
+    assertThat(Wiring.etcd((EtcdSection) file.dcs()))
         .isEqualTo(
             new EtcdSettings(
                 List.of(URI.create("https://etcd1:2479")),

@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LastStoreRead;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
@@ -16,16 +17,19 @@ import dev.ordeal.agent.policy.model.NameHolder;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.RecordedRenewal;
 import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SilentSince;
 import dev.ordeal.agent.policy.model.Stall;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.model.UnreadableKey;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.rules.HaPolicy;
@@ -35,6 +39,7 @@ import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,19 +53,23 @@ import java.util.TreeSet;
  */
 public final class Seen {
   public static final Moment NOW = new Moment(Duration.ofSeconds(1000).toNanos());
-  static final long LEASE = 7;
+  static final LeaseId LEASE = LeaseId.of(7);
 
   /** The revision of the key {@code leader} until {@link #ledBy}. */
   public static final long LEADER_KEY = 5;
 
   private DynamicSettings settings = DynamicSettings.DEFAULTS;
   private boolean reachable = true;
-  private Optional<LeaderKey> leader = Optional.of(new LeaderKey("node2", 8, LEADER_KEY));
+  private Optional<LeaderKey> leader =
+      Optional.of(new LeaderKey("node2", LeaseId.of(8), LEADER_KEY));
   private final SortedMap<String, Member> members = new TreeMap<>();
   private Optional<ManualFailover> failover = Optional.empty();
   private Optional<String> initialize = Optional.of("71");
   private Optional<List<HistoryLine>> history = Optional.empty();
   private long released;
+  private Set<UnreadableKey> unreadable = Set.of();
+  private final Set<StoreCapability> capabilities = EnumSet.allOf(StoreCapability.class);
+  private Optional<RecordedRenewal> renewal = Optional.empty();
   private TimelineClaim claim = TimelineClaim.NONE;
   private Map<String, String> failsafe = Map.of();
   private SyncState sync = SyncState.ABSENT;
@@ -100,7 +109,7 @@ public final class Seen {
 
   private Seen() {
     for (String name : List.of("node1", "node2", "node3")) {
-      members.put(name, member(name, Tags.NONE).under(name.equals("node2") ? 8 : 9));
+      members.put(name, member(name, Tags.NONE).under(LeaseId.of(name.equals("node2") ? 8 : 9)));
     }
   }
 
@@ -135,7 +144,7 @@ public final class Seen {
         AgentMemory.NONE.failures(),
         new AgentMemory.LastLeader(
             Optional.of("node2"), new TreeMap<>(), Optional.empty(), Optional.empty()),
-        Optional.of(new LastStoreRead(NOW, 8, 0, 0, Optional.empty())),
+        Optional.of(new LastStoreRead(NOW, LeaseId.of(8), false, 0, 0, 0, Optional.empty())),
         Optional.empty(),
         false,
         new AgentMemory.Synchronous(
@@ -153,7 +162,7 @@ public final class Seen {
         new Member.Replication(
             Optional.of(new Lsn(1000)), Optional.of(1), Optional.of("streaming")),
         Map.of(),
-        0);
+        LeaseId.NONE);
   }
 
   public Seen offersItself(String name) {
@@ -191,7 +200,7 @@ public final class Seen {
 
   /** The member key of {@code name} has another lease than before. */
   public Seen anotherLease(String name) {
-    members.computeIfPresent(name, (_, member) -> member.under(10));
+    members.computeIfPresent(name, (_, member) -> member.under(LeaseId.of(10)));
     return this;
   }
 
@@ -218,13 +227,29 @@ public final class Seen {
   }
 
   public Seen ledBy(String name) {
-    leader = Optional.of(new LeaderKey(name, 9, 6));
+    leader = Optional.of(new LeaderKey(name, LeaseId.of(9), 6));
     return this;
   }
 
   /** The store has just reported this remaining time of node2's lease. */
   public Seen leaseLeft(Duration left) {
-    leaseLeft = Optional.of(RemainingLease.ofAnswer(8, left, now, now));
+    leaseLeft = Optional.of(RemainingLease.ofAnswer(LeaseId.of(8), left, now, now));
+    return this;
+  }
+
+  public Seen storeWithout(StoreCapability capability) {
+    capabilities.remove(capability);
+    return this;
+  }
+
+  /** The key {@code renewed}. */
+  public Seen renewal(RecordedRenewal last) {
+    renewal = Optional.of(last);
+    return this;
+  }
+
+  public Seen unreadable(UnreadableKey key) {
+    unreadable = Set.of(key);
     return this;
   }
 
@@ -412,7 +437,8 @@ public final class Seen {
             memory.server(),
             memory.failures(),
             memory.lastLeader(),
-            Optional.of(new LastStoreRead(now.minus(time), LEASE, 0, 0, Optional.empty())),
+            Optional.of(
+                new LastStoreRead(now.minus(time), LEASE, false, 0, 0, 0, Optional.empty())),
             memory.vacancy(),
             memory.takeUnanswered(),
             memory.synchronous());
@@ -578,7 +604,9 @@ public final class Seen {
             released,
             new ClusterStatus(optime, new TreeMap<>(), new TreeSet<>(retained)),
             sync,
-            failsafe);
+            failsafe,
+            renewal,
+            unreadable);
     Server server =
         new Server(
             state,
@@ -597,7 +625,7 @@ public final class Seen {
         Instant.parse("2026-11-25T00:00:00Z"),
         new Observation.ThisNode("node1", tags, watchdogFailed, NameHolder.THIS_NODE),
         settings,
-        new Observation.StoreReport(reachable, store, lease, leaseLeft),
+        new Observation.StoreReport(reachable, store, lease, leaseLeft, capabilities),
         new Observation.ServerReport(server, silentSince, fit, stall),
         new Observation.PeerReport(peers, failsafeLeader, failsafeAgreed),
         job,

@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres;
 
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.CustomMethod;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Tags;
@@ -127,6 +128,6 @@ public final class Servers {
         new Tags(tags),
         new Member.Replication(Optional.of(new Lsn(900)), Optional.of(1), Optional.of("streaming")),
         Map.of(),
-        0);
+        LeaseId.NONE);
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Requests.Outcome;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -115,7 +116,7 @@ class AccessTest {
             node2.tags(),
             node2.replication(),
             Map.of(),
-            0);
+            LeaseId.NONE);
     return Nodes.withMembers(Nodes.cluster(), members -> Map.of("node2", there));
   }
 

@@ -1,11 +1,14 @@
 package dev.ordeal.agent.rest;
 
 import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.cycle.Lease;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TimelineClaim;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** A store that returns one fixed view until it is replaced, and records all writes. */
@@ -77,37 +81,48 @@ final class FakeDcs implements Dcs {
   }
 
   @Override
-  public long grantLease(Duration timeToLive) {
+  public Set<StoreCapability> capabilities() {
     throw notOfRest();
   }
 
   @Override
-  public boolean renewLease(long lease) {
+  public boolean recordRenewal(LeaseId lease) {
     throw notOfRest();
   }
 
   @Override
-  public Optional<Duration> leaseLeft(long lease) {
+  public Lease grantLease(Duration timeToLive) {
     throw notOfRest();
   }
 
   @Override
-  public boolean takeLeaderKey(String name, long lease, TimelineClaim seen) {
+  public boolean renewLease(LeaseId lease) {
     throw notOfRest();
   }
 
   @Override
-  public boolean takeLeaderKeyToBePromoted(String name, long lease, TimelineClaim claim) {
+  public Optional<Duration> leaseLeft(LeaseId lease) {
     throw notOfRest();
   }
 
   @Override
-  public boolean replaceLeaderKey(LeaderKey outdated, String name, long lease, TimelineClaim seen) {
+  public boolean takeLeaderKey(String name, LeaseId lease, TimelineClaim seen) {
     throw notOfRest();
   }
 
   @Override
-  public boolean moveLeaderKey(String name, long lease) {
+  public boolean takeLeaderKeyToBePromoted(String name, LeaseId lease, TimelineClaim claim) {
+    throw notOfRest();
+  }
+
+  @Override
+  public boolean replaceLeaderKey(
+      LeaderKey outdated, String name, LeaseId lease, TimelineClaim seen) {
+    throw notOfRest();
+  }
+
+  @Override
+  public boolean moveLeaderKey(String name, LeaseId lease) {
     throw notOfRest();
   }
 
@@ -123,7 +138,7 @@ final class FakeDcs implements Dcs {
   }
 
   @Override
-  public void writeMember(String name, Map<String, Object> value, long lease) {
+  public void writeMember(String name, Map<String, Object> value, LeaseId lease) {
     throw notOfRest();
   }
 

@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
@@ -113,7 +114,7 @@ final class Nodes {
     configuration.put("ttl", 30);
     configuration.put("loop_wait", 10);
     return new StoreView(
-        Optional.of(new LeaderKey("node1", 77, 5)),
+        Optional.of(new LeaderKey("node1", LeaseId.of(77), 5)),
         new TreeMap<>(
             Map.of(
                 "node1", member("node1", MemberRole.PRIMARY, Optional.empty()),
@@ -154,12 +155,15 @@ final class Nodes {
         Tags.NONE,
         new Member.Replication(Optional.of(LEADER_AT), Optional.of(3), replicationState),
         Map.of(),
-        0);
+        LeaseId.NONE);
   }
 
   static StoreView withLeader(StoreView view, Optional<String> leader) {
     return change(
-        view, leader.map(name -> new LeaderKey(name, 78, 20)), view.failover(), view.sync());
+        view,
+        leader.map(name -> new LeaderKey(name, LeaseId.of(78), 20)),
+        view.failover(),
+        view.sync());
   }
 
   static StoreView withFailover(StoreView view, Optional<ManualFailover> failover) {

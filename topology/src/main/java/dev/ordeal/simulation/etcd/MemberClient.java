@@ -1,7 +1,7 @@
 package dev.ordeal.simulation.etcd;
 
 import dev.ordeal.agent.etcd.EtcdMemberApi;
-import dev.ordeal.agent.etcd.MemberFailure;
+import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.environment.Link;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.network.Connection;

@@ -1,9 +1,10 @@
 package dev.ordeal.simulation.etcd;
 
 import dev.ordeal.agent.cycle.Dcs;
-import dev.ordeal.agent.etcd.EtcdDcs;
 import dev.ordeal.agent.etcd.EtcdMemberApi;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
+import dev.ordeal.agent.etcd.EtcdStore;
+import dev.ordeal.agent.store.KeyValueDcs;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
@@ -95,7 +96,9 @@ public final class SimulatedEtcd extends RaftCluster<EntryCommand, EtcdServer> {
             .map(member ->
                 new MemberClient(world(), network(), client.process(), member, client.stepNanos()))
             .toList();
-    return new EtcdDcs(world(), members, client.tasks(), client.namespace(), client.scope());
+    return new KeyValueDcs(
+        world(),
+        new EtcdStore(world(), members, client.tasks(), client.namespace(), client.scope()));
   }
 
   @Override

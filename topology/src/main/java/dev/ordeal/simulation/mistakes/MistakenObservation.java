@@ -38,7 +38,8 @@ final class MistakenObservation {
             original.storeReachable(),
             store(original.store(), noLag, noTimelines),
             lease(original),
-            original.fromStore().leaderLease()),
+            original.fromStore().leaderLease(),
+            original.fromStore().capabilities()),
         original.fromServer(),
         new PeerReport(
             noLag ? withoutPositions(peers.answers()) : peers.answers(),
@@ -73,7 +74,9 @@ final class MistakenObservation {
             original.released(),
             noLag ? ClusterStatus.UNKNOWN : original.status(),
             original.sync(),
-            original.failsafe())
+            original.failsafe(),
+            original.renewal(),
+            original.unreadable())
         : original;
   }
 

@@ -1,8 +1,8 @@
 package dev.ordeal.contracts.dcs;
 
 import dev.ordeal.agent.etcd.EtcdAccess;
-import dev.ordeal.agent.etcd.EtcdDcs;
 import dev.ordeal.agent.etcd.EtcdSettings;
+import dev.ordeal.agent.store.KeyValueDcs;
 import dev.ordeal.containers.StoreContainers;
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.environment.plan.StorePlan;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the contract on a real etcd. Each test has its own cluster name, and so its own prefix. */
 @Tag("container")
-final class EtcdDcsIT implements DcsContract {
+final class EtcdDcsIT implements EtcdContract {
   private static final List<NodeName> MEMBERS =
       List.of(new NodeName("etcd1"), new NodeName("etcd2"), new NodeName("etcd3"));
   private static final World WORLD = RealWorld.of(1);
@@ -42,9 +42,9 @@ final class EtcdDcsIT implements DcsContract {
   public void at(TestBody body) {
     TaskGroup tasks = WORLD.group("agents");
     String scope = "story" + TEST_NUMBER.incrementAndGet() + ".";
-    try (EtcdDcs dcs = connect(tasks, scope);
-        EtcdDcs another = connect(tasks, scope);
-        EtcdDcs otherCluster = connect(tasks, scope + "2")) {
+    try (KeyValueDcs dcs = connect(tasks, scope);
+        KeyValueDcs another = connect(tasks, scope);
+        KeyValueDcs otherCluster = connect(tasks, scope + "2")) {
       Place place = new RealPlace(dcs, another, otherCluster);
       place.until(
           Duration.ofSeconds(30),
@@ -60,14 +60,16 @@ final class EtcdDcsIT implements DcsContract {
     }
   }
 
-  private static EtcdDcs connect(TaskGroup tasks, String scope) {
+  private static KeyValueDcs connect(TaskGroup tasks, String scope) {
     EtcdSettings settings = EtcdSettings.only(MEMBERS.stream().map(store::endpoint).toList());
-    EtcdDcs dcs = new EtcdAccess(WORLD, settings, tasks, "/service", scope).dcs();
+    KeyValueDcs dcs =
+        new KeyValueDcs(WORLD, new EtcdAccess(WORLD, settings, tasks, "/service", scope).store());
     dcs.useTiming(LIMIT, LIMIT);
     return dcs;
   }
 
-  private record RealPlace(EtcdDcs dcs, EtcdDcs another, EtcdDcs otherCluster) implements Place {
+  private record RealPlace(KeyValueDcs dcs, KeyValueDcs another, KeyValueDcs otherCluster)
+      implements Place {
     @Override
     public World world() {
       return WORLD;

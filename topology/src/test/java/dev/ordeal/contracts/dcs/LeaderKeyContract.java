@@ -6,7 +6,9 @@ import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TimelineClaim;
@@ -23,14 +25,14 @@ public interface LeaderKeyContract extends StoreFixture {
   @Test
   default void the_leader_key_is_taken_once_and_given_back_by_its_owner_alone() {
     at(place -> {
-      long lease = place.dcs().grantLease(TIME_TO_LIVE);
+      LeaseId lease = place.dcs().grantLease(TIME_TO_LIVE).id();
       assertThat(place.dcs().takeLeaderKey("node1", lease, TimelineClaim.NONE)).isTrue();
       assertThat(place.dcs().takeLeaderKey("node1", lease, TimelineClaim.NONE)).isFalse();
       assertThat(
               place
                   .another()
                   .takeLeaderKey(
-                      "node2", place.another().grantLease(TIME_TO_LIVE), TimelineClaim.NONE))
+                      "node2", place.another().grantLease(TIME_TO_LIVE).id(), TimelineClaim.NONE))
           .isFalse();
       assertThat(place.another().releaseLeaderKey("node2")).isFalse();
       LeaderKey key = place.another().read().leader().orElseThrow();
@@ -41,7 +43,9 @@ public interface LeaderKeyContract extends StoreFixture {
       assertThat(place.dcs().releaseLeaderKey("node1")).isFalse();
       StoreView free = place.another().read();
       assertThat(free.leader()).isEmpty();
-      assertThat(free.released()).isGreaterThan(key.modRevision());
+      assertThat(free.released())
+          .isGreaterThan(
+              capabilities().contains(StoreCapability.SHARED_REVISIONS) ? key.modRevision() : 0);
     });
   }
 
@@ -51,76 +55,23 @@ public interface LeaderKeyContract extends StoreFixture {
     at(place -> {
       Dcs dcs = place.dcs();
       Dcs other = place.another();
-      long otherLease = other.grantLease(TIME_TO_LIVE);
+      LeaseId otherLease = other.grantLease(TIME_TO_LIVE).id();
       TimelineClaim second = new TimelineClaim(2, 0);
       assertThat(other.takeLeaderKeyToBePromoted("node2", otherLease, second)).isTrue();
       StoreView led = dcs.read();
       assertThat(led.timelines().claim().timeline()).isEqualTo(2);
-      assertThat(led.leader())
-          .as("claimed with the key")
-          .contains(new LeaderKey("node2", otherLease, led.timelines().claim().revision()));
+      assertThat(led.leader()).map(LeaderKey::lease).contains(otherLease);
+      if (capabilities().contains(StoreCapability.SHARED_REVISIONS)) {
+        assertThat(led.leader())
+            .as("claimed with the key")
+            .contains(new LeaderKey("node2", otherLease, led.timelines().claim().revision()));
+      }
       assertThat(other.releaseLeaderKey("node2")).isTrue();
-      long ownLease = dcs.grantLease(TIME_TO_LIVE);
+      LeaseId ownLease = dcs.grantLease(TIME_TO_LIVE).id();
       assertThat(dcs.takeLeaderKey("node1", ownLease, TimelineClaim.NONE)).isFalse();
       assertThat(dcs.takeLeaderKeyToBePromoted("node1", ownLease, second)).isFalse();
       assertThat(dcs.read().leader()).isEmpty();
       assertThat(dcs.takeLeaderKey("node1", ownLease, dcs.read().timelines().claim())).isTrue();
-    });
-  }
-
-  @Test
-  default void the_leader_key_is_handed_to_a_member_under_its_lease_unless_it_was_written_since() {
-    at(place -> {
-      Dcs dcs = place.dcs();
-      long ownLease = dcs.grantLease(TIME_TO_LIVE);
-      long otherLease = place.another().grantLease(TIME_TO_LIVE);
-      ClusterStatus status = ClusterStatus.at(new Lsn(4711));
-      dcs.takeLeaderKey("node1", ownLease, TimelineClaim.NONE);
-      place.another().writeMember("node2", Map.of("state", "running"), otherLease);
-      StoreView before = dcs.read();
-      Member successor = before.member("node2").orElseThrow();
-      LeaderKey held = before.leader().orElseThrow();
-      TimelineClaim claim = new TimelineClaim(2, 0);
-      assertThat(dcs.moveLeaderKey("node1", ownLease)).isTrue();
-      assertThat(dcs.handLeaderKey(held, successor, status, claim)).as("written since").isFalse();
-      LeaderKey now = dcs.read().leader().orElseThrow();
-      assertThat(now.name()).isEqualTo("node1");
-      assertThat(dcs.handLeaderKey(now, successor, status, claim)).isTrue();
-      StoreView view = place.another().read();
-      assertThat(view.leader()).map(LeaderKey::name).contains("node2");
-      assertThat(view.leader()).map(LeaderKey::lease).contains(otherLease);
-      assertThat(view.released()).isGreaterThan(now.modRevision());
-      assertThat(view.status()).isEqualTo(status);
-      assertThat(view.timelines().claim().timeline()).isEqualTo(2);
-      assertThat(view.leader())
-          .as("claimed with the key")
-          .map(LeaderKey::modRevision)
-          .contains(view.timelines().claim().revision());
-      assertThat(dcs.handLeaderKey(now, successor, status, claim))
-          .as("handed over already")
-          .isFalse();
-      assertThat(dcs.releaseLeaderKey("node1")).isFalse();
-    });
-  }
-
-  /** Otherwise a delayed request would promote a second primary beside the next leader. */
-  @Test
-  default void a_leader_key_that_is_handed_over_comes_free_where_a_timeline_was_claimed_since() {
-    at(place -> {
-      Dcs dcs = place.dcs();
-      long ownLease = dcs.grantLease(TIME_TO_LIVE);
-      dcs.takeLeaderKey("node1", ownLease, TimelineClaim.NONE);
-      place.another().writeMember("node2", Map.of("state", "running"), ownLease);
-      StoreView before = dcs.read();
-      assertThat(dcs.claimTimeline(new TimelineClaim(2, 0), "node1")).isTrue();
-      assertThat(
-              dcs.handLeaderKey(
-                  before.leader().orElseThrow(),
-                  before.member("node2").orElseThrow(),
-                  ClusterStatus.at(new Lsn(4711)),
-                  new TimelineClaim(2, 0)))
-          .isFalse();
-      assertThat(dcs.read().leader()).isEmpty();
     });
   }
 
@@ -138,7 +89,9 @@ public interface LeaderKeyContract extends StoreFixture {
             () -> {
               boolean won =
                   client.takeLeaderKey(
-                      name, client.grantLease(TIME_TO_LIVE.multipliedBy(5)), TimelineClaim.NONE);
+                      name,
+                      client.grantLease(TIME_TO_LIVE.multipliedBy(5)).id(),
+                      TimelineClaim.NONE);
               ends.put(Optional.of(name).filter(each -> won));
             });
       }
@@ -167,7 +120,9 @@ public interface LeaderKeyContract extends StoreFixture {
       place
           .dcs()
           .takeLeaderKey(
-              "node1", place.dcs().grantLease(TIME_TO_LIVE.multipliedBy(5)), TimelineClaim.NONE);
+              "node1",
+              place.dcs().grantLease(TIME_TO_LIVE.multipliedBy(5)).id(),
+              TimelineClaim.NONE);
       writesOfALeader(place, "node2", false);
       writesOfALeader(place, "node1", true);
       StoreView view = place.another().read();
@@ -209,8 +164,8 @@ public interface LeaderKeyContract extends StoreFixture {
     at(place -> {
       Dcs dcs = place.dcs();
       Dcs other = place.another();
-      long mine = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5));
-      long theirs = other.grantLease(TIME_TO_LIVE.multipliedBy(5));
+      LeaseId mine = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      LeaseId theirs = other.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
       other.takeLeaderKey("node2", theirs, TimelineClaim.NONE);
       var first = dcs.read().leader().orElseThrow();
       other.moveLeaderKey("node2", theirs);
@@ -221,6 +176,44 @@ public interface LeaderKeyContract extends StoreFixture {
       TimelineClaim claim = dcs.read().timelines().claim();
       assertThat(dcs.replaceLeaderKey(second, "node1", mine, claim)).isTrue();
       assertThat(other.read().isLeader("node1")).isTrue();
+    });
+  }
+
+  /** ZooKeeper's versions start again with each node, and Consul ignores an equal value. */
+  @Test
+  default void a_key_that_is_written_again_with_the_same_value_has_a_greater_revision() {
+    at(place -> {
+      Dcs dcs = place.dcs();
+      LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
+      LeaderKey first = dcs.read().leader().orElseThrow();
+      dcs.releaseLeaderKey("node1");
+      long released = dcs.read().released();
+      dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
+      LeaderKey second = dcs.read().leader().orElseThrow();
+      assertThat(second.modRevision()).isGreaterThan(first.modRevision());
+      assertThat(dcs.replaceLeaderKey(first, "node2", lease, TimelineClaim.NONE)).isFalse();
+      dcs.moveLeaderKey("node1", lease);
+      assertThat(dcs.read().leader().orElseThrow().modRevision())
+          .isGreaterThan(second.modRevision());
+      dcs.releaseLeaderKey("node1");
+      assertThat(dcs.read().released()).isGreaterThan(released);
+    });
+  }
+
+  /** As after a restart of the agent. */
+  @Test
+  default void another_client_with_the_same_name_moves_the_keys_to_its_own_lease() {
+    at(place -> {
+      LeaseId before = place.dcs().grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      place.dcs().takeLeaderKey("node1", before, TimelineClaim.NONE);
+      place.dcs().writeMember("node1", Map.of(), before);
+      LeaseId after = place.another().grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      assertThat(place.another().moveLeaderKey("node1", after)).isTrue();
+      place.another().writeMember("node1", Map.of(), after);
+      StoreView view = place.dcs().read();
+      assertThat(view.leader()).map(LeaderKey::lease).contains(after);
+      assertThat(view.member("node1")).map(Member::lease).contains(after);
     });
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.LeaseId;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
@@ -44,7 +46,7 @@ public interface OutageContract extends StoreFixture {
     Dcs dcs = place.dcs();
     assertThat(
             place.time(() -> {
-              long lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5));
+              LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
               assertThat(dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE)).isTrue();
               assertThat(dcs.read().isLeader("node1")).isTrue();
               assertThat(dcs.renewLease(lease)).isTrue();
@@ -65,21 +67,26 @@ public interface OutageContract extends StoreFixture {
   }
 
   /** Makes calls without two of the members, then restores them. */
-  private static void withoutMajority(
+  private void withoutMajority(
       Place place,
       java.util.function.Consumer<NodeName> away,
       java.util.function.Consumer<NodeName> back) {
     Dcs dcs = place.dcs();
     dcs.writeInitialize("71");
-    long lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(10));
+    LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(10)).id();
     List<NodeName> gone = place.members().subList(0, 2);
     gone.forEach(away);
     dcs.useTiming(RETRY, RENEWAL);
     unavailable(place, RETRY, () -> dcs.writeInitialize("72"));
     unavailable(place, RETRY, dcs::read);
     unavailable(place, RETRY, () -> dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE));
-    unavailable(place, RENEWAL, () -> dcs.renewLease(lease));
-    unavailable(place, RENEWAL, () -> dcs.grantLease(TIME_TO_LIVE));
+    if (capabilities().contains(StoreCapability.LEASE_LEFT)) {
+      unavailable(place, RENEWAL, () -> dcs.renewLease(lease));
+    } else {
+      // A leader that has lost its majority may still answer the renewal itself.
+      unavailable(place, RENEWAL, () -> dcs.recordRenewal(lease));
+    }
+    unavailable(place, RENEWAL, () -> dcs.grantLease(TIME_TO_LIVE).id());
     gone.forEach(back);
     dcs.useTiming(LIMIT, LIMIT);
     place.until(Duration.ofSeconds(10), () -> answers(dcs));

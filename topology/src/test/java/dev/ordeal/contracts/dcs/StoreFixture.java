@@ -1,14 +1,19 @@
 package dev.ordeal.contracts.dcs;
 
 import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** The test environment of the store's contract: three running members without any keys. */
+/**
+ * The test environment of the store's contract: three running members without any keys, which grant
+ * leases of 2 s to 60 s as requested.
+ */
 public interface StoreFixture {
   /** The default limit of every call, including renewals. */
   Duration LIMIT = Duration.ofSeconds(3);
@@ -17,6 +22,9 @@ public interface StoreFixture {
   Duration SLACK = Duration.ofSeconds(1);
 
   Duration TIME_TO_LIVE = Duration.ofSeconds(2);
+
+  /** The capabilities that the store is expected to declare. */
+  Set<StoreCapability> capabilities();
 
   /** Runs {@code body}; all members run again afterwards. */
   void at(TestBody body);

@@ -3,6 +3,7 @@ package dev.ordeal.contracts.dcs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
@@ -23,25 +24,10 @@ public interface WatchContract extends StoreFixture {
       place.another().writeFailover(Map.of("leader", "node1"));
       place.otherCluster().writeInitialize("72");
       place.another().writeConfiguration(Map.of("ttl", 30));
-      place.another().writeMember("node2", Map.of(), place.another().grantLease(TIME_TO_LIVE));
+      place.another().writeMember("node2", Map.of(), place.another().grantLease(TIME_TO_LIVE).id());
       place.another().deleteInitialize("node2");
       assertThat(changesWithin(place, changes, Duration.ofSeconds(1)))
-          .containsExactly("failover", "config", "members/node2");
-    });
-  }
-
-  @Test
-  default void a_watch_reports_its_start_at_each_member() {
-    at(place -> {
-      NodeName leader = place.leader();
-      NodeName frozen =
-          place.members().stream().filter(each -> !each.equals(leader)).findFirst().orElseThrow();
-      place.freeze(frozen);
-      Mailbox<String> changes = place.world().mailbox();
-      place.dcs().watch(changes::put);
-      assertThat(changesWithin(place, changes, Duration.ofMillis(1_500))).containsExactly("", "");
-      place.thaw(frozen);
-      awaitChange(place, changes, "");
+          .satisfies(reported -> areReported(reported, "failover", "config", "members/node2"));
     });
   }
 
@@ -49,7 +35,7 @@ public interface WatchContract extends StoreFixture {
   default void a_watch_reports_every_key_that_ends_with_a_lease() {
     at(place -> {
       Dcs other = place.another();
-      long lease = other.grantLease(TIME_TO_LIVE);
+      LeaseId lease = other.grantLease(TIME_TO_LIVE).id();
       other.takeLeaderKey("node2", lease, TimelineClaim.NONE);
       other.writeMember("node2", Map.of(), lease);
       other.writeMember("node3", Map.of(), lease);
@@ -64,7 +50,7 @@ public interface WatchContract extends StoreFixture {
             return !reported.isEmpty();
           });
       reported.addAll(changesWithin(place, changes, Duration.ofMillis(500)));
-      assertThat(reported).containsExactly("leader", "members/node2", "members/node3");
+      areReported(reported, "leader", "members/node2", "members/node3");
     });
   }
 
@@ -76,7 +62,7 @@ public interface WatchContract extends StoreFixture {
         NodeName away = place.members().get(i);
         String name = "node" + i;
         place.freeze(away);
-        long lease = place.another().grantLease(TIME_TO_LIVE.multipliedBy(10));
+        LeaseId lease = place.another().grantLease(TIME_TO_LIVE.multipliedBy(10)).id();
         place.another().writeMember(name, Map.of(), lease);
         awaitChange(place, changes, "members/" + name);
         place.thaw(away);
@@ -99,20 +85,24 @@ public interface WatchContract extends StoreFixture {
     });
   }
 
-  /** Starts a watch and waits until it has begun at all members. */
-  private static Mailbox<String> startWatch(Place place) {
+  /**
+   * Asserts that each key is reported once. A store may report several changes at once, in any
+   * order.
+   */
+  default void areReported(List<? extends String> reported, String... keys) {
+    assertThat(List.<String>copyOf(reported)).containsExactlyInAnyOrder(keys);
+  }
+
+  /** Starts a watch and waits until it has begun, at one member or at several. */
+  default Mailbox<String> startWatch(Place place) {
     Mailbox<String> changes = place.world().mailbox();
     place.dcs().watch(changes::put);
-    List<String> starts = new ArrayList<>();
-    while (starts.size() < place.members().size()) {
-      Optional<String> reported = changes.take(LIMIT);
-      assertThat(reported).as("how a watch begins, after " + starts).contains("");
-      starts.add("");
-    }
+    assertThat(changes.take(LIMIT)).as("the start of the watch").contains("");
+    assertThat(changesWithin(place, changes, Duration.ofMillis(500))).allMatch(String::isEmpty);
     return changes;
   }
 
-  private static List<String> changesWithin(Place place, Mailbox<String> changes, Duration within) {
+  static List<String> changesWithin(Place place, Mailbox<String> changes, Duration within) {
     Moment end = place.world().monotonic().plus(within);
     List<String> reported = new ArrayList<>();
     for (var next = Optional.of(""); next.isPresent(); next.ifPresent(reported::add)) {
@@ -122,7 +112,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   /** Skips changes until that of {@code key}. */
-  private static void awaitChange(Place place, Mailbox<String> changes, String key) {
+  static void awaitChange(Place place, Mailbox<String> changes, String key) {
     Moment end = place.world().monotonic().plus(Duration.ofSeconds(5));
     Optional<String> next;
     do {

@@ -2,6 +2,7 @@ package dev.ordeal.contracts.postgres;
 
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Tags;
@@ -139,7 +140,7 @@ public interface ServerFixture {
           Tags.NONE,
           new Member.Replication(Optional.empty(), Optional.empty(), Optional.empty()),
           Map.of(),
-          0);
+          LeaseId.NONE);
     }
   }
 }

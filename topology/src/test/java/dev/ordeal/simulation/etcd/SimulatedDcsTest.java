@@ -2,10 +2,12 @@ package dev.ordeal.simulation.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.etcd.EtcdDcs;
 import dev.ordeal.agent.etcd.EtcdMemberApi;
+import dev.ordeal.agent.etcd.EtcdStore;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.TimelineClaim;
-import dev.ordeal.contracts.dcs.DcsContract;
+import dev.ordeal.agent.store.KeyValueDcs;
+import dev.ordeal.contracts.dcs.EtcdContract;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.Probes.LeaderKey;
 import dev.ordeal.environment.fault.Cut;
@@ -27,7 +29,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Runs the store contract on a simulated etcd, with further tests of its members. */
-final class SimulatedDcsTest implements DcsContract {
+final class SimulatedDcsTest implements EtcdContract {
   private static final List<NodeName> MEMBERS =
       List.of(new NodeName("etcd1"), new NodeName("etcd2"), new NodeName("etcd3"));
 
@@ -36,9 +38,9 @@ final class SimulatedDcsTest implements DcsContract {
       SimulatedWorld world,
       Network network,
       SimulatedEtcd etcd,
-      EtcdDcs dcs,
-      EtcdDcs another,
-      EtcdDcs otherCluster)
+      KeyValueDcs dcs,
+      KeyValueDcs another,
+      KeyValueDcs otherCluster)
       implements Place {
     @Override
     public List<NodeName> members() {
@@ -102,13 +104,16 @@ final class SimulatedDcsTest implements DcsContract {
         });
   }
 
-  private static EtcdDcs connect(SimulatedWorld world, Network network, String node, String scope) {
+  private static KeyValueDcs connect(
+      SimulatedWorld world, Network network, String node, String scope) {
     OsProcess agent = new OsProcess(network.host(node), "agent");
     List<MemberClient> clients =
         MEMBERS.stream()
             .map(member -> new MemberClient(world, network, agent, member, () -> 0))
             .toList();
-    EtcdDcs dcs = new EtcdDcs(world, clients, world.group("agent"), "/service", scope);
+    KeyValueDcs dcs =
+        new KeyValueDcs(
+            world, new EtcdStore(world, clients, world.group("agent"), "/service", scope));
     dcs.useTiming(LIMIT, LIMIT);
     return dcs;
   }
@@ -210,9 +215,9 @@ final class SimulatedDcsTest implements DcsContract {
   @Test
   void a_release_that_comes_late_does_not_free_a_key_that_was_written_since() {
     on(place -> {
-      long lease = place.dcs().grantLease(Duration.ofSeconds(30));
+      LeaseId lease = place.dcs().grantLease(Duration.ofSeconds(30)).id();
       place.dcs().takeLeaderKey("node1", lease, TimelineClaim.NONE);
-      EtcdDcs client =
+      KeyValueDcs client =
           connect(
               place,
               transact -> {
@@ -237,7 +242,7 @@ final class SimulatedDcsTest implements DcsContract {
   @Test
   void the_new_holder_of_the_leader_key_recognizes_it_after_a_lost_answer() {
     on(place -> {
-      long lease = place.dcs().grantLease(Duration.ofSeconds(30));
+      LeaseId lease = place.dcs().grantLease(Duration.ofSeconds(30)).id();
       loseAnswersOfTheFirstMember(place);
       assertThat(place.dcs().takeLeaderKey("node1", lease, TimelineClaim.NONE)).isTrue();
       assertThat(place.another().read().leader()).isPresent();
@@ -265,7 +270,7 @@ final class SimulatedDcsTest implements DcsContract {
   }
 
   /** A client of one member with intercepted transactions. */
-  private static EtcdDcs connect(
+  private static KeyValueDcs connect(
       SimulatedStore place, Function<InterceptedPort.Invocation, Object> transact) {
     OsProcess agent = new OsProcess(place.network().host("node1"), "agent");
     EtcdMemberApi member =
@@ -273,15 +278,17 @@ final class SimulatedDcsTest implements DcsContract {
             EtcdMemberApi.class,
             new MemberClient(place.world(), place.network(), agent, MEMBERS.getFirst(), () -> 0),
             Map.of("transact", (_, right) -> transact.apply(right)));
-    return new EtcdDcs(
-        place.world(), List.of(member), place.world().group("late"), "/service", "cluster");
+    return new KeyValueDcs(
+        place.world(),
+        new EtcdStore(
+            place.world(), List.of(member), place.world().group("late"), "/service", "cluster"));
   }
 
   @Test
   void a_lease_is_never_shorter_than_one_and_a_half_elections_in_whole_seconds() {
     on(place -> {
-      long lease = place.dcs().grantLease(Duration.ofMillis(1));
-      assertThat(place.etcd().running().getFirst().keys().seconds(lease)).isEqualTo(1);
+      LeaseId lease = place.dcs().grantLease(Duration.ofMillis(1)).id();
+      assertThat(place.etcd().running().getFirst().keys().seconds(lease.number())).isEqualTo(1);
     });
   }
 
@@ -291,8 +298,8 @@ final class SimulatedDcsTest implements DcsContract {
     on(place -> {
       OsProcess judge = new OsProcess(place.network().host(Network.JUDGE), "judge");
       StoreInspection inspection = place.etcd().inspect(judge);
-      long one = place.dcs().grantLease(Duration.ofSeconds(30));
-      long other = place.dcs().grantLease(Duration.ofSeconds(30));
+      LeaseId one = place.dcs().grantLease(Duration.ofSeconds(30)).id();
+      LeaseId other = place.dcs().grantLease(Duration.ofSeconds(30)).id();
       place.dcs().takeLeaderKey("node1", one, TimelineClaim.NONE);
       Mailbox<LeaderKey> changes = inspection.watch("/service/cluster/leader");
       assertThat(changes.take(LIMIT)).map(LeaderKey::leader).contains(node("node1"));

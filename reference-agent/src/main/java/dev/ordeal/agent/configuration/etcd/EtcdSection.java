@@ -1,6 +1,8 @@
 package dev.ordeal.agent.configuration.etcd;
 
 import dev.ordeal.agent.configuration.Credentials;
+import dev.ordeal.agent.configuration.DcsKind;
+import dev.ordeal.agent.configuration.DcsSection;
 import dev.ordeal.agent.configuration.HostAndPort;
 import dev.ordeal.agent.configuration.Section;
 import dev.ordeal.agent.configuration.TlsFiles;
@@ -29,21 +31,30 @@ public record EtcdSection(
     boolean useProxies,
     boolean https,
     Optional<Credentials> authentication,
-    TlsFiles tls) {
+    TlsFiles tls)
+    implements DcsSection {
   static final int PORT = 2379;
 
   /** All keys, separated by blanks. */
-  public static final String KEYS =
+  private static final String KEYS =
       "host hosts port url proxy srv srv_suffix protocol use_proxies username password cacert cert"
           + " key";
 
   /** The keys that can give the address, in the order of precedence. */
-  public static final List<String> ADDRESS_KEYS = List.of("proxy", "url", "hosts", "host", "srv");
+  private static final List<String> ADDRESS_KEYS = List.of("proxy", "url", "hosts", "host", "srv");
+
+  public static final DcsKind KIND =
+      new DcsKind(List.of("etcd3", "etcd"), KEYS, ADDRESS_KEYS, EtcdSection::of);
 
   private static final Pattern WITH_USER = Pattern.compile("([a-z]+://)([^/:@]+):([^/@]*)@([^@]+)");
 
   public EtcdSection {
     endpoints = List.copyOf(endpoints);
+  }
+
+  @Override
+  public DcsKind kind() {
+    return KIND;
   }
 
   /** Empty, with a problem noted, if it has no address. */

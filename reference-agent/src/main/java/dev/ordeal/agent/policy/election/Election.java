@@ -8,8 +8,10 @@ import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
+import dev.ordeal.agent.policy.model.UnreadableKey;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether this node joins the leader race while the leader key is free. Pure.
@@ -29,6 +31,7 @@ public final class Election {
         .or(() -> synchronous(seen))
         .or(() -> request(seen))
         .or(() -> afterCrash(seen))
+        .or(() -> unreadableKey(seen))
         .or(() -> position(seen))
         .or(() -> others(seen))
         .or(() -> TakeoverDelay.objection(seen))
@@ -79,6 +82,26 @@ public final class Election {
         || sync.names(name)
         || (seen.store().isCandidate(name)
             && seen.store().failover().filter(request -> !request.isSwitchover()).isPresent());
+  }
+
+  /** A limit that cannot be checked is not met. The requested candidate goes ahead regardless. */
+  private static Optional<String> unreadableKey(Observation seen) {
+    return Stream.of(UnreadableKey.values())
+        .filter(key -> seen.store().isUnreadable(key) && isNeeded(seen, key) && !isCandidate(seen))
+        .findFirst()
+        .map(key ->
+            "not allowed to promote: /"
+                + key.key()
+                + " in the DCS is invalid; delete that key, or request a failover to a candidate");
+  }
+
+  private static boolean isNeeded(Observation seen, UnreadableKey key) {
+    return switch (key) {
+      case STATUS -> !(seen.settings().isSynchronous() && seen.store().sync().exists());
+      case FAILSAFE -> seen.settings().failsafeMode();
+      case HISTORY -> seen.settings().failover().checkTimeline() && !seen.isStandbyCluster();
+      case TIMELINE -> false;
+    };
   }
 
   private static boolean isCandidate(Observation seen) {

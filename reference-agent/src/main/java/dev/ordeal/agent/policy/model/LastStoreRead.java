@@ -6,25 +6,35 @@ import java.util.Optional;
 /**
  * State of the store at the last read, to detect later changes of the leader.
  *
- * @param leaderLease lease of the leader key; 0 if the key was free
+ * @param leaderLease lease of the leader key; {@link LeaseId#NONE} if the key was free
+ * @param ledByPatroni whether the leader was known to be no reference agent
  * @param claimRevision of the key {@code timeline}, which changes before every promotion
  * @param released revision at which a reference agent last released the leader key
+ * @param renewalRevision of the key {@code renewed}; 0 if it was absent
  * @param leaderKey of this read or, if the key was free, of an earlier one
  */
 public record LastStoreRead(
     Moment at,
-    long leaderLease,
+    LeaseId leaderLease,
+    boolean ledByPatroni,
     long claimRevision,
     long released,
+    long renewalRevision,
     Optional<NewestLeaderKey> leaderKey) {
 
   public static LastStoreRead of(Observation seen) {
     StoreView store = seen.store();
     return new LastStoreRead(
         seen.now(),
-        store.leader().map(LeaderKey::lease).orElse(0L),
+        store.leader().map(LeaderKey::lease).orElse(LeaseId.NONE),
+        store
+            .leader()
+            .flatMap(key -> store.member(key.name()))
+            .filter(leader -> !leader.isReferenceAgent())
+            .isPresent(),
         store.timelines().claim().revision(),
         store.released(),
+        RecordedRenewal.revision(store),
         NewestLeaderKey.after(seen));
   }
 }

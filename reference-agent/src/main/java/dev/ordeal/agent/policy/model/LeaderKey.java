@@ -7,4 +7,4 @@ package dev.ordeal.agent.policy.model;
  * @param lease id of the lease that holds the key
  * @param modRevision of the key
  */
-public record LeaderKey(String name, long lease, long modRevision) {}
+public record LeaderKey(String name, LeaseId lease, long modRevision) {}

@@ -14,7 +14,7 @@ import java.util.Optional;
  *     sending of the last successful one; before the first grant, the deadline of that grant
  * @param fenceBy when the guardian kills the server
  */
-public record LeaseView(Optional<Long> id, Moment demoteBy, Moment fenceBy) {
+public record LeaseView(Optional<LeaseId> id, Moment demoteBy, Moment fenceBy) {
   /** This lease with the earlier deadlines of the two. */
   public LeaseView noLaterThan(LeaseView other) {
     return new LeaseView(id, min(demoteBy, other.demoteBy), min(fenceBy, other.fenceBy));

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param state as Patroni names it, {@code running} for instance
  * @param role {@code written} keeps the text of an unknown one
  * @param written the whole value as stored, for fields that no rule reads
- * @param lease id of the lease that holds the member key; 0 for none
+ * @param lease id of the lease that holds the member key; may be {@link LeaseId#NONE}
  */
 public record Member(
     String name,
@@ -25,7 +25,7 @@ public record Member(
     Tags tags,
     Replication replication,
     Map<String, Object> written,
-    long lease) {
+    LeaseId lease) {
 
   /**
    * Its replication progress.
@@ -44,17 +44,25 @@ public record Member(
     written = Collections.unmodifiableMap(new LinkedHashMap<>(written));
   }
 
-  /** This member with its key under the lease {@code number}. */
-  public Member under(long number) {
-    return lease == number
+  /** This member with its key under the lease {@code other}. */
+  public Member under(LeaseId other) {
+    return lease.equals(other)
         ? this
-        : new Member(name, connectUrl, apiUrl, state, role, tags, replication, written, number);
+        : new Member(name, connectUrl, apiUrl, state, role, tags, replication, written, other);
   }
 
   /** A member of which only the name is known: a leader without a member key. */
   public static Member unknown(String name) {
     return new Member(
-        name, "", "", "", MemberRole.UNKNOWN, Tags.NONE, Replication.UNKNOWN, Map.of(), 0);
+        name,
+        "",
+        "",
+        "",
+        MemberRole.UNKNOWN,
+        Tags.NONE,
+        Replication.UNKNOWN,
+        Map.of(),
+        LeaseId.NONE);
   }
 
   public boolean isRunning() {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -45,7 +46,11 @@ public record Observation(
    *     leader or without an answer
    */
   public record StoreReport(
-      boolean reachable, StoreView view, LeaseView lease, Optional<RemainingLease> leaderLease) {}
+      boolean reachable,
+      StoreView view,
+      LeaseView lease,
+      Optional<RemainingLease> leaderLease,
+      Set<StoreCapability> capabilities) {}
 
   /**
    * The state of this node's server.
@@ -118,6 +123,10 @@ public record Observation(
 
   public boolean storeReachable() {
     return fromStore.reachable();
+  }
+
+  public boolean storeHas(StoreCapability capability) {
+    return fromStore.capabilities().contains(capability);
   }
 
   /** This node's own lease. */

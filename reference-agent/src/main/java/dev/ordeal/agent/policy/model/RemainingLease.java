@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param until earliest possible end
  * @param atMost latest possible end without a renewal
  */
-public record RemainingLease(long lease, Moment asked, Moment until, Moment atMost) {
+public record RemainingLease(LeaseId lease, Moment asked, Moment until, Moment atMost) {
   /** The store answers in whole seconds, rounded down. */
   private static final Duration PRECISION = Duration.ofSeconds(1);
 
@@ -29,7 +29,7 @@ public record RemainingLease(long lease, Moment asked, Moment until, Moment atMo
    * @param answered when the answer had come
    */
   public static RemainingLease ofAnswer(
-      long lease, Duration seconds, Moment asked, Moment answered) {
+      LeaseId lease, Duration seconds, Moment asked, Moment answered) {
     return new RemainingLease(
         lease, asked, asked.plus(seconds), answered.plus(seconds).plus(PRECISION));
   }
@@ -39,7 +39,7 @@ public record RemainingLease(long lease, Moment asked, Moment until, Moment atMo
    * shows a late renewal.
    */
   public static Optional<RemainingLease> after(Observation seen) {
-    Optional<Long> lease =
+    Optional<LeaseId> lease =
         seen.store().leader().filter(key -> !key.name().equals(seen.me())).map(LeaderKey::lease);
     Optional<RemainingLease> before =
         seen.memory()

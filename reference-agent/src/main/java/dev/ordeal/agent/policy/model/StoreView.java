@@ -6,11 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The cluster's keys in the store, all read at one revision.
+ * The cluster's keys in the store, all read at one instant.
  *
  * @param leader the leader key; empty while it is free
  * @param members by name
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * @param failover the pending failover or switchover request
  * @param released revision at which a reference agent last released the leader key; 0 for never
  * @param failsafe API addresses by name, the leader's included; empty while the mode is off
+ * @param renewal the last one that a leader has recorded
  */
 public record StoreView(
     Optional<LeaderKey> leader,
@@ -29,7 +31,9 @@ public record StoreView(
     long released,
     ClusterStatus status,
     SyncState sync,
-    Map<String, String> failsafe) {
+    Map<String, String> failsafe,
+    Optional<RecordedRenewal> renewal,
+    Set<UnreadableKey> unreadable) {
 
   /**
    * The key {@code config}.
@@ -65,8 +69,36 @@ public record StoreView(
           Map.of());
 
   public StoreView {
+    unreadable = Set.copyOf(unreadable);
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     failsafe = Collections.unmodifiableMap(new LinkedHashMap<>(failsafe));
+  }
+
+  /** A view without a recorded renewal or an unreadable key. */
+  public StoreView(
+      Optional<LeaderKey> leader,
+      SortedMap<String, Member> members,
+      Configuration configuration,
+      Optional<String> initialize,
+      Optional<ManualFailover> failover,
+      Timelines timelines,
+      long released,
+      ClusterStatus status,
+      SyncState sync,
+      Map<String, String> failsafe) {
+    this(
+        leader,
+        members,
+        configuration,
+        initialize,
+        failover,
+        timelines,
+        released,
+        status,
+        sync,
+        failsafe,
+        Optional.empty(),
+        Set.of());
   }
 
   /** A view with nothing but a remembered configuration. */
@@ -98,13 +130,19 @@ public record StoreView(
             released,
             status.withSlots(newer),
             sync,
-            failsafe);
+            failsafe,
+            renewal,
+            unreadable);
   }
 
   /** The cluster's system identifier, if {@code initialize} holds one. */
   public Optional<String> systemIdentifier() {
     return initialize.filter(
         value -> !value.isEmpty() && value.chars().allMatch(Character::isDigit));
+  }
+
+  public boolean isUnreadable(UnreadableKey key) {
+    return unreadable.contains(key);
   }
 
   public boolean isLeader(String name) {

@@ -18,8 +18,9 @@ import java.util.Optional;
  * <p>If the lease ended without a release, the leader's member key, which has the same lease, is
  * gone too or already under another lease.
  *
- * <p>If the lease expired on time, a missed renewal was seen before. Limit: this is wrong if that
- * renewal arrived late, between two queries, and the store ended the lease before the second.
+ * <p>Without {@link StoreCapability#LEASE_LEFT}, the delay follows from {@link RecordedRenewal}.
+ * With it: if the lease expired on time, a missed renewal was seen before. Limit: this is wrong if
+ * that renewal arrived late, between two queries, and the store ended the lease before the second.
  *
  * @param until the former leader may still write until then
  */
@@ -37,7 +38,7 @@ public record TakeoverDelay(Moment until) {
       return Optional.empty();
     }
     return before
-        .filter(_ -> !wasClaimed(seen))
+        .filter(_ -> !wasClaimed(seen) && !RecordedRenewal.hasChanged(seen))
         .map(known -> isWaitedFor(seen.memory()) && stillRenewsLease(seen) ? waiting(seen) : known)
         .or(() -> Optional.of(new TakeoverDelay(until(seen))));
   }
@@ -100,6 +101,9 @@ public record TakeoverDelay(Moment until) {
     if (neverLed(seen) || isMine(seen)) {
       return seen.now();
     }
+    if (!seen.storeHas(StoreCapability.LEASE_LEFT)) {
+      return RecordedRenewal.formerLeaderWritesUntil(seen).orElse(waiting(seen).until());
+    }
     boolean missedNothing =
         seen.memory().lastRead().filter(read -> isRecent(seen, read.at())).isPresent()
             && !wasClaimed(seen);
@@ -130,6 +134,7 @@ public record TakeoverDelay(Moment until) {
     Server server = seen.server();
     boolean isCopy = server.isReplica() || server.data().standbySignal();
     return seen.store().status().optime().isEmpty()
+        && !seen.store().isUnreadable(UnreadableKey.STATUS)
         && seen.memory().lastLeader().name().isEmpty()
         && (!isCopy || seen.isStandbyCluster());
   }
@@ -148,7 +153,9 @@ public record TakeoverDelay(Moment until) {
             .flatMap(lines -> lines.getLast().newLeader());
     Optional<String> recorded =
         store.sync().leader().or(() -> promoted).or(() -> seen.memory().lastLeader().name());
-    return store.timelines().claim().timeline() <= seen.server().wal().timeline().orElse(0)
+    return !store.isUnreadable(UnreadableKey.TIMELINE)
+        && !store.isUnreadable(UnreadableKey.HISTORY)
+        && store.timelines().claim().timeline() <= seen.server().wal().timeline().orElse(0)
         && recorded.map(seen.me()::equals).orElseGet(() -> hasBootstrappedCluster(seen));
   }
 
@@ -181,7 +188,7 @@ public record TakeoverDelay(Moment until) {
                     .name()
                     .flatMap(seen.store()::member)
                     .filter(member ->
-                        member.lease() == read.leaderLease() && !member.isReferenceAgent())
+                        member.lease().equals(read.leaderLease()) && !member.isReferenceAgent())
                     .isPresent())
         .isPresent();
   }

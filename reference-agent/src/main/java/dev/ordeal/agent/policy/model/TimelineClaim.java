@@ -33,12 +33,15 @@ public record TimelineClaim(int timeline, long revision) {
             .mapToInt(member -> member.replication().timeline().orElse(0))
             .reduce(seen.server().wal().timeline().orElse(0), Math::max);
     newest = Math.max(newest, Math.max(store.timeline(), store.timelines().claim().timeline()));
-    return new TimelineClaim(newest + 1, store.timelines().claim().revision());
+    // The unreadable claim may be that of a promotion which nothing else shows yet.
+    int skipped = store.isUnreadable(UnreadableKey.TIMELINE) ? 1 : 0;
+    return new TimelineClaim(newest + skipped + 1, store.timelines().claim().revision());
   }
 
   /**
    * The claim made in the request that gave this node the leader key. Empty if it was seen in an
-   * earlier cycle: the server may have been promoted to that timeline since.
+   * earlier cycle: the server may have been promoted to that timeline since. Also empty without
+   * {@link StoreCapability#SHARED_REVISIONS}; a further timeline is then claimed.
    */
   public static Optional<TimelineClaim> withKey(Observation seen) {
     TimelineClaim claim = seen.store().timelines().claim();
@@ -50,6 +53,7 @@ public record TimelineClaim(int timeline, long revision) {
     return seen.store()
         .leader()
         .filter(key -> isNew && key.name().equals(seen.me()))
+        .filter(_ -> seen.storeHas(StoreCapability.SHARED_REVISIONS))
         .filter(key -> key.modRevision() == claim.revision())
         .map(_ -> claim);
   }

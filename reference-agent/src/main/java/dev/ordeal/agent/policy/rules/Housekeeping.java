@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.UnreadableKey;
 import java.util.List;
 import java.util.Map;
 
@@ -16,9 +17,10 @@ final class Housekeeping {
     }
     both(seen, actions);
     int mine = seen.server().wal().timeline().orElse(0);
-    if (mine > 0
-        && mine != seen.store().timeline()
-        && !(mine == 1 && seen.store().timelines().history().isEmpty())) {
+    boolean outdated =
+        mine != seen.store().timeline()
+            && !(mine == 1 && seen.store().timelines().history().isEmpty());
+    if (mine > 0 && (outdated || seen.store().isUnreadable(UnreadableKey.HISTORY))) {
       actions.add(new Action.WriteHistory());
     }
   }
@@ -48,7 +50,8 @@ final class Housekeeping {
     actions.add(new Action.WriteStatus());
     Map<String, String> failsafe =
         seen.settings().failsafeMode() ? FailsafeList.of(seen.store()) : Map.of();
-    if (!failsafe.equals(seen.store().failsafe())) {
+    if (!failsafe.equals(seen.store().failsafe())
+        || seen.store().isUnreadable(UnreadableKey.FAILSAFE)) {
       actions.add(new Action.WriteFailsafe(failsafe));
     }
   }

@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.UnreadableKey;
 import java.util.Optional;
 
 final class PrimaryWithoutKey extends Rule {
@@ -23,12 +24,13 @@ final class PrimaryWithoutKey extends Rule {
       return Optional.empty();
     }
     int mine = seen.server().wal().timeline().orElse(0);
-    if (mine < seen.store().timeline()) {
+    int clusters =
+        seen.store().isUnreadable(UnreadableKey.HISTORY)
+            ? Math.max(seen.store().timeline(), seen.store().timelines().claim().timeline())
+            : seen.store().timeline();
+    if (mine < clusters) {
       return decide(
-          "demoting self because my timeline "
-              + mine
-              + " is behind the cluster's "
-              + seen.store().timeline(),
+          "demoting self because my timeline " + mine + " is behind the cluster's " + clusters,
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
     if (seen.answers().stream().anyMatch(PeerAnswer::primary)) {

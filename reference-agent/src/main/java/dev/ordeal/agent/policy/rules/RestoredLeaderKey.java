@@ -9,6 +9,7 @@ import dev.ordeal.agent.policy.model.NewestLeaderKey.Restored;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.UnreadableKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,7 @@ public final class RestoredLeaderKey extends Rule {
             .filter(seen.now()::isBefore)
             .isPresent()
         && seen.server().isPrimary()
+        && !store.isUnreadable(UnreadableKey.TIMELINE)
         && seen.job().isEmpty()
         && seen.now().isBefore(seen.lease().demoteBy())
         && seen.server().wal().timeline().filter(mine -> mine > known).isPresent()

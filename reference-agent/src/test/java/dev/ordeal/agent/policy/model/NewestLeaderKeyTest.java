@@ -16,7 +16,8 @@ class NewestLeaderKeyTest {
   private static Observation afterRestore(Seen story) {
     Observation seen = story.now();
     Moment now = seen.now();
-    var newer = new NewestLeaderKey(new LeaderKey("node2", 8, 1_000_000), Optional.empty());
+    var newer =
+        new NewestLeaderKey(new LeaderKey("node2", LeaseId.of(8), 1_000_000), Optional.empty());
     AgentMemory old = seen.memory();
     return with(
         seen,
@@ -24,7 +25,7 @@ class NewestLeaderKeyTest {
             old.server(),
             old.failures(),
             old.lastLeader(),
-            Optional.of(new LastStoreRead(now, 8, 0, 0, Optional.of(newer))),
+            Optional.of(new LastStoreRead(now, LeaseId.of(8), false, 0, 0, 0, Optional.of(newer))),
             old.vacancy(),
             old.takeUnanswered(),
             old.synchronous()));

@@ -37,6 +37,14 @@ class TimelineClaimTest {
   }
 
   @Test
+  void equal_revisions_prove_nothing_in_a_store_that_counts_them_per_key() {
+    Seen handed = Seen.leader().replicaServer().claimed(6, Seen.LEADER_KEY);
+    assertThat(TimelineClaim.withKey(handed.now())).isPresent();
+    assertThat(TimelineClaim.withKey(handed.storeWithout(StoreCapability.SHARED_REVISIONS).now()))
+        .isEmpty();
+  }
+
+  @Test
   void a_claim_of_another_request_is_not_this_nodes() {
     Seen leader = Seen.leader().replicaServer().claimed(6, Seen.LEADER_KEY - 1);
     assertThat(TimelineClaim.withKey(leader.now())).isEmpty();

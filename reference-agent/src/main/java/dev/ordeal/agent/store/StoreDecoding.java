@@ -1,20 +1,24 @@
-package dev.ordeal.agent.etcd;
+package dev.ordeal.agent.store;
 
 import dev.ordeal.agent.cycle.Timestamps;
-import dev.ordeal.agent.etcd.EtcdMemberApi.Entry;
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
+import dev.ordeal.agent.policy.model.RecordedRenewal;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.store.KeyValueStore.Entry;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +32,8 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
- * Decodes the values in etcd. As in Patroni, invalid values count as absent, except that of {@code
- * sync}. Pure.
+ * Decodes the values in the store. As in Patroni, invalid values count as absent, except that of
+ * {@code sync} and those of {@link UnreadableKeys}. Pure.
  */
 final class StoreDecoding {
   private static final Pattern TIMELINE = Pattern.compile("[0-9]{1,9}");
@@ -41,7 +45,8 @@ final class StoreDecoding {
    *
    * @param entries by key, without the cluster's prefix
    */
-  static StoreView view(Map<String, Entry> entries, DecodedValueCache values) {
+  static StoreView view(
+      Map<String, Entry> entries, Optional<RecordedRenewal> renewal, DecodedValueCache values) {
     SortedMap<String, Member> members = new TreeMap<>();
     entries.forEach((key, entry) -> {
       if (key.startsWith(ClusterKeys.MEMBERS)) {
@@ -53,7 +58,7 @@ final class StoreDecoding {
     });
     return new StoreView(
         Optional.ofNullable(entries.get("leader"))
-            .map(entry -> new LeaderKey(entry.value(), entry.lease(), entry.modRevision())),
+            .map(entry -> new LeaderKey(entry.value(), entry.lease(), entry.revision())),
         members,
         new StoreView.Configuration(
             value(entries, "config").flatMap(text -> values.of("config", text, Json::object)),
@@ -69,15 +74,29 @@ final class StoreDecoding {
         revision(entries, "released"),
         status(entries, values),
         Optional.ofNullable(entries.get("sync")).map(StoreDecoding::sync).orElse(SyncState.ABSENT),
-        value(entries, "failsafe")
-            .flatMap(Json::object)
-            .map(StoreDecoding::texts)
-            .orElse(Map.of()));
+        value(entries, "failsafe").flatMap(Json::object).map(StoreDecoding::texts).orElse(Map.of()),
+        renewal,
+        UnreadableKeys.in(entries, values));
+  }
+
+  /**
+   * @param seen when this revision of the key was first seen
+   */
+  static RecordedRenewal renewal(Entry entry, Moment seen) {
+    Map<String, Object> value = Json.object(entry.value()).orElse(Map.of());
+    Optional<Duration> timeToLive =
+        number(value, "ttl_ms")
+            .filter(millis -> millis > 0 && millis <= Integer.MAX_VALUE)
+            .map(Duration::ofMillis);
+    return new RecordedRenewal(
+        timeToLive.flatMap(_ -> text(value, "lease")).map(LeaseId::new).orElse(LeaseId.NONE),
+        entry.revision(),
+        seen.plus(timeToLive.orElse(Duration.ZERO)));
   }
 
   /** 0 for a key that is absent. */
   private static long revision(Map<String, Entry> entries, String key) {
-    return Optional.ofNullable(entries.get(key)).map(Entry::modRevision).orElse(0L);
+    return Optional.ofNullable(entries.get(key)).map(Entry::revision).orElse(0L);
   }
 
   private static Optional<String> value(Map<String, Entry> entries, String key) {
@@ -104,7 +123,7 @@ final class StoreDecoding {
             number(value, "timeline").map(Long::intValue),
             text(value, "replication_state")),
         value,
-        0);
+        LeaseId.NONE);
   }
 
   /** Absent, {@code null}, {@code {}} and invalid JSON all mean that no failover is requested. */
@@ -122,7 +141,7 @@ final class StoreDecoding {
                 leader,
                 candidate,
                 text(value.get(), "scheduled_at").flatMap(Timestamps::parse),
-                entry.modRevision()));
+                entry.revision()));
   }
 
   /** The old format, {@code leader:candidate}. */
@@ -137,7 +156,7 @@ final class StoreDecoding {
             Optional.of(value.substring(0, colon)).filter(name -> !name.isEmpty()),
             Optional.of(value.substring(colon + 1)).filter(name -> !name.isEmpty()),
             Optional.empty(),
-            entry.modRevision()));
+            entry.revision()));
   }
 
   private static Optional<List<HistoryLine>> history(String text) {
@@ -148,6 +167,13 @@ final class StoreDecoding {
     } catch (JacksonException | ArithmeticException e) {
       return Optional.empty();
     }
+  }
+
+  /** Whether {@code text} is a history without an invalid line. */
+  static boolean isWholeHistory(String text) {
+    return history(text)
+        .filter(lines -> Json.value(text) instanceof List<?> all && all.size() == lines.size())
+        .isPresent();
   }
 
   private static List<HistoryLine> history(List<?> written) {
@@ -170,9 +196,11 @@ final class StoreDecoding {
   }
 
   private static TimelineClaim claim(Entry entry) {
-    boolean plain = TIMELINE.matcher(entry.value()).matches();
-    int timeline = plain ? Integer.parseInt(entry.value()) : 0;
-    return new TimelineClaim(timeline, entry.modRevision());
+    return new TimelineClaim(timeline(entry.value()).orElse(0), entry.revision());
+  }
+
+  static Optional<Integer> timeline(String text) {
+    return Optional.of(text).filter(TIMELINE.asMatchPredicate()).map(Integer::valueOf);
   }
 
   private static Optional<String> element(List<?> line, int index) {
@@ -183,13 +211,28 @@ final class StoreDecoding {
 
   private static ClusterStatus status(Map<String, Entry> entries, DecodedValueCache values) {
     return value(entries, "status")
-        .flatMap(
-            text -> values.of("status", text, json -> Json.object(json).map(StoreDecoding::status)))
-        .orElseGet(() ->
-            value(entries, "optime/leader")
-                .filter(text -> text.matches("[0-9]{1,18}"))
-                .map(text -> ClusterStatus.at(new Lsn(Long.parseLong(text))))
-                .orElse(ClusterStatus.UNKNOWN));
+        .flatMap(text -> values.of("status", text, StoreDecoding::status))
+        .or(() -> value(entries, "optime/leader").flatMap(StoreDecoding::onlyPosition))
+        .orElse(ClusterStatus.UNKNOWN);
+  }
+
+  /** Empty if the value is invalid. */
+  static Optional<ClusterStatus> status(String text) {
+    return Json.object(text)
+        .filter(status -> status.get("optime") == null || number(status, "optime").isPresent())
+        .map(StoreDecoding::status)
+        .or(() -> onlyPosition(text));
+  }
+
+  /** The old format. */
+  private static Optional<ClusterStatus> onlyPosition(String text) {
+    return Optional.of(text)
+        .filter(digits -> digits.matches("[0-9]{1,18}"))
+        .map(digits -> ClusterStatus.at(new Lsn(Long.parseLong(digits))));
+  }
+
+  static boolean isEmptied(String value) {
+    return value.isBlank() || value.strip().equals("null");
   }
 
   private static ClusterStatus status(Map<String, Object> status) {
@@ -205,13 +248,12 @@ final class StoreDecoding {
 
   private static SyncState sync(Entry entry) {
     Optional<Map<String, Object>> value = Json.object(entry.value());
-    boolean emptied = entry.value().isBlank() || entry.value().strip().equals("null");
     boolean readable =
         value
             .filter(each -> each.get("quorum") == null || number(each, "quorum").isPresent())
             .isPresent();
-    if (!readable && !emptied) {
-      return SyncState.unreadable(entry.modRevision());
+    if (!readable && !isEmptied(entry.value())) {
+      return SyncState.unreadable(entry.revision());
     }
     List<String> standbys =
         value.flatMap(each -> text(each, "sync_standby")).stream()
@@ -223,7 +265,7 @@ final class StoreDecoding {
         value.flatMap(each -> text(each, "leader")),
         new TreeSet<>(standbys),
         value.flatMap(each -> number(each, "quorum")).map(Long::intValue).orElse(0),
-        entry.modRevision());
+        entry.revision());
   }
 
   private static Optional<String> text(Map<String, Object> object, String name) {

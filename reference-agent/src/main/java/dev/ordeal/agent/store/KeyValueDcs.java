@@ -1,73 +1,52 @@
-package dev.ordeal.agent.etcd;
+package dev.ordeal.agent.store;
 
 import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.cycle.Lease;
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.etcd.EtcdMemberApi.Condition;
-import dev.ordeal.agent.etcd.EtcdMemberApi.Transacted;
-import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TimelineClaim;
-import dev.ordeal.world.TaskGroup;
+import dev.ordeal.agent.store.KeyValueStore.Condition;
+import dev.ordeal.agent.store.KeyValueStore.Entry;
+import dev.ordeal.agent.store.KeyValueStore.Outcome;
+import dev.ordeal.agent.store.KeyValueStore.Write;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/**
- * Stores the cluster state in etcd. Reads and idempotent requests go to several members in
- * parallel, all others to one member at a time.
- */
-public final class EtcdDcs implements Dcs, AutoCloseable {
+/** Patroni's keys and values, in any {@link KeyValueStore}. */
+public final class KeyValueDcs implements Dcs, AutoCloseable {
   private final World world;
-  private final TaskGroup tasks;
-  private final ClusterKeys keys;
-  private volatile List<EtcdMemberApi> members;
-  private volatile EtcdRequests requests;
-  private volatile Optional<DistinctChanges> changes = Optional.empty();
+  private final KeyValueStore store;
+  private final RenewalRecorder recorder;
+  private final RenewalSightings sightings;
   private final DecodedValueCache decoded = new DecodedValueCache();
   private volatile Duration limit = Duration.ofSeconds(10);
   private volatile Duration renewalLimit = Duration.ofSeconds(3);
 
-  /**
-   * @param members tried in this order; empty while none is known
-   * @param tasks group for the tasks that wait for answers
-   */
-  public EtcdDcs(
-      World world,
-      List<? extends EtcdMemberApi> members,
-      TaskGroup tasks,
-      String namespace,
-      String scope) {
+  public KeyValueDcs(World world, KeyValueStore store) {
     this.world = world;
-    this.tasks = tasks;
-    this.keys = ClusterKeys.of(namespace, scope);
-    this.members = List.copyOf(members);
-    this.requests = new EtcdRequests(world, members, tasks);
+    this.store = store;
+    this.recorder = new RenewalRecorder(store);
+    this.sightings = new RenewalSightings(world);
   }
 
-  /**
-   * Replaces the members. Those in both lists keep their connections; pending requests to the
-   * others complete.
-   */
-  public synchronized void use(List<? extends EtcdMemberApi> fresh) {
-    List<EtcdMemberApi> before = members;
-    members = List.copyOf(fresh);
-    requests = new EtcdRequests(world, fresh, tasks);
-    follow(without(members, before));
-    without(before, members).forEach(EtcdMemberApi::close);
-  }
-
-  private static List<EtcdMemberApi> without(List<EtcdMemberApi> all, List<EtcdMemberApi> others) {
-    return all.stream().filter(each -> !others.contains(each)).toList();
+  @Override
+  public Set<StoreCapability> capabilities() {
+    return store.capabilities();
   }
 
   @Override
@@ -78,89 +57,113 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   @Override
   public StoreView read() {
-    EtcdMemberApi.Range answer =
-        requests.inParallel(
-            "read the cluster state", (member, time) -> member.range(keys.prefix(), time), limit);
-    return StoreDecoding.view(answer.entries(), decoded);
-  }
-
-  @Override
-  public long grantLease(Duration timeToLive) {
-    long seconds = Math.max(1, timeToLive.plusMillis(999).toSeconds());
-    return requests.inTurn(
-        "obtain a lease", (member, time) -> member.grant(seconds, time), renewalLimit);
-  }
-
-  @Override
-  public boolean renewLease(long lease) {
-    return requests.inParallel(
-        "renew the lease", (member, time) -> renew(member, lease, time), renewalLimit);
-  }
-
-  private static boolean renew(EtcdMemberApi member, long lease, Duration time)
-      throws MemberFailure {
-    try {
-      return member.keepAlive(lease, time) > 0;
-    } catch (MemberFailure e) {
-      if (e.kind() == MemberFailure.Kind.LEASE_GONE) {
-        return false;
+    var deadline = new RequestDeadline(world, "read the cluster state", limit);
+    for (Duration left = deadline.limit(); ; left = deadline.left()) {
+      long before = recorder.beforeRead();
+      Map<String, Entry> entries = store.read(left);
+      StoreView view =
+          StoreDecoding.view(
+              entries,
+              sightings.read(Optional.ofNullable(entries.get(ClusterKeys.RENEWED))),
+              decoded);
+      if (recorder.accepts(before, view.leader(), deadline)) {
+        return view;
       }
-      throw e;
     }
   }
 
   @Override
-  public Optional<Duration> leaseLeft(long lease) {
-    long left =
-        requests.inParallel(
-            "query the leader's lease",
-            (member, time) -> member.timeToLive(lease, time),
-            renewalLimit);
-    return left < 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(left));
+  public Lease grantLease(Duration timeToLive) {
+    Lease lease = store.grant(timeToLive, renewalLimit);
+    recorder.granted(lease.id(), lease.reliedOn(timeToLive));
+    return lease;
   }
 
   @Override
-  public boolean takeLeaderKey(String name, long lease, TimelineClaim seen) {
-    return commitSigned(
+  public boolean renewLease(LeaseId lease) {
+    return store.renew(lease, renewalLimit);
+  }
+
+  @Override
+  public boolean recordRenewal(LeaseId lease) {
+    return recorder.record(lease, renewalLimit);
+  }
+
+  @Override
+  public Optional<Duration> leaseLeft(LeaseId lease) {
+    return store.leaseLeft(lease, renewalLimit);
+  }
+
+  @Override
+  public boolean takeLeaderKey(String name, LeaseId lease, TimelineClaim seen) {
+    return acquire(
         "acquire the leader key",
+        lease,
         List.of(absent("leader"), unchanged("timeline", seen.revision())),
         List.of(put("leader", name, lease)));
   }
 
   @Override
-  public boolean takeLeaderKeyToBePromoted(String name, long lease, TimelineClaim claim) {
-    return commitSigned(
+  public boolean takeLeaderKeyToBePromoted(String name, LeaseId lease, TimelineClaim claim) {
+    return acquire(
         "acquire the leader key",
+        lease,
         List.of(absent("leader"), unchanged("timeline", claim.revision())),
         List.of(put("leader", name, lease), claimed(claim)));
   }
 
   @Override
-  public boolean replaceLeaderKey(LeaderKey outdated, String name, long lease, TimelineClaim seen) {
-    return commitSigned(
+  public boolean replaceLeaderKey(
+      LeaderKey outdated, String name, LeaseId lease, TimelineClaim seen) {
+    return acquire(
         "take the leader key back",
+        lease,
         List.of(
             unchanged("leader", outdated.modRevision()), unchanged("timeline", seen.revision())),
         List.of(put("leader", name, lease)));
   }
 
+  private boolean acquire(String what, LeaseId lease, List<Condition> when, List<Write.Put> then) {
+    return recorder.changeLeaderKey(
+        lease,
+        () ->
+            new SignedTransaction(what, when, then, recorder.writes(lease))
+                .commit(world, store, limit));
+  }
+
   @Override
-  public boolean moveLeaderKey(String name, long lease) {
-    return commit(
-        "move the leader key", List.of(holds("leader", name)), List.of(put("leader", name, lease)));
+  public boolean moveLeaderKey(String name, LeaseId lease) {
+    return recorder.changeLeaderKey(
+        lease,
+        () ->
+            commit(
+                "move the leader key",
+                List.of(holds("leader", name)),
+                recorded(lease, put("leader", name, lease))));
+  }
+
+  private List<Write> recorded(LeaseId lease, Write... writes) {
+    return Stream.concat(Stream.of(writes), recorder.writes(lease).stream()).toList();
   }
 
   @Override
   public boolean handLeaderKey(
       LeaderKey held, Member to, ClusterStatus status, TimelineClaim claim) {
+    if (!capabilities().contains(StoreCapability.HANDOVER)) {
+      throw new UnsupportedOperationException("this store cannot hand a key to another lease");
+    }
+    return recorder.changeLeaderKey(LeaseId.NONE, () -> handOver(held, to, status, claim));
+  }
+
+  private boolean handOver(LeaderKey held, Member to, ClusterStatus status, TimelineClaim claim) {
     // Two transactions: a key that changes its owner without being free looks like two leaders to
     // its watchers.
-    Transacted freed =
+    Outcome freed =
         transaction(
             "release the leader key",
             List.of(unchanged("leader", held.modRevision())),
             List.of(
-                new Write.Delete(keys.key("leader")),
+                new Write.Delete("leader"),
                 put("released", held.name()),
                 put("status", StoreEncoding.status(status))));
     // Only if the status is unchanged: another leader in between would have written a new one.
@@ -171,7 +174,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
                 absent("leader"),
                 unchanged("status", freed.revision()),
                 unchanged("timeline", claim.revision())),
-            List.of(put("leader", to.name(), to.lease()), claimed(claim)));
+            recorded(to.lease(), put("leader", to.name(), to.lease()), claimed(claim)));
   }
 
   @Override
@@ -180,16 +183,20 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
     return read()
         .leader()
         .filter(held -> held.name().equals(name))
-        .filter(held ->
-            commit(
-                "release the leader key",
-                List.of(unchanged("leader", held.modRevision())),
-                List.of(new Write.Delete(keys.key("leader")), put("released", name))))
+        .filter(held -> recorder.changeLeaderKey(LeaseId.NONE, () -> release(held)))
         .isPresent();
   }
 
+  private boolean release(LeaderKey held) {
+    return commit(
+        "release the leader key",
+        List.of(unchanged("leader", held.modRevision())),
+        List.of(new Write.Delete("leader"), put("released", held.name())));
+  }
+
   @Override
-  public void writeMember(String name, Map<String, Object> value, long lease) {
+  public void writeMember(String name, Map<String, Object> value, LeaseId lease) {
+    store.advertise(name, value);
     write(ClusterKeys.MEMBERS + name, Json.text(value), lease);
   }
 
@@ -203,12 +210,12 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   @Override
   public void writeInitialize(String value) {
-    StoreView store = read();
+    StoreView view = read();
     Condition asRead =
-        store.initialize().map(old -> holds("initialize", old)).orElse(absent("initialize"));
+        view.initialize().map(old -> holds("initialize", old)).orElse(absent("initialize"));
     boolean written =
-        store.systemIdentifier().isPresent()
-            ? store.systemIdentifier().get().equals(value)
+        view.systemIdentifier().isPresent()
+            ? view.systemIdentifier().get().equals(value)
             : commitSigned("write /initialize", List.of(asRead), List.of(put("initialize", value)));
     if (!written) {
       throw new PortFailure.Refused(
@@ -221,8 +228,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
     commit(
         "delete /initialize",
         List.of(holds("initializer", name)),
-        List.of(
-            new Write.Delete(keys.key("initialize")), new Write.Delete(keys.key("initializer"))));
+        List.of(new Write.Delete("initialize"), new Write.Delete("initializer")));
   }
 
   @Override
@@ -235,12 +241,12 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   @Override
   public void writeConfiguration(Map<String, Object> configuration) {
-    write("config", Json.text(configuration), 0);
+    write("config", Json.text(configuration), LeaseId.NONE);
   }
 
   @Override
   public void writeFailover(Map<String, Object> request) {
-    write("failover", Json.text(request), 0);
+    write("failover", Json.text(request), LeaseId.NONE);
   }
 
   @Override
@@ -262,9 +268,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
   @Override
   public boolean writeFailsafe(Map<String, String> addresses, String leader) {
     Write write =
-        addresses.isEmpty()
-            ? new Write.Delete(keys.key("failsafe"))
-            : put("failsafe", Json.text(addresses));
+        addresses.isEmpty() ? new Write.Delete("failsafe") : put("failsafe", Json.text(addresses));
     return commit("write /failsafe", List.of(holds("leader", leader)), List.of(write));
   }
 
@@ -286,7 +290,7 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   @Override
   public OptionalLong writeSync(SyncState state, String leader) {
-    Transacted answer =
+    Outcome answer =
         transaction(
             "write /sync",
             List.of(unchanged("sync", state.revision()), holds("leader", leader)),
@@ -299,28 +303,16 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
     return commit(
         "delete /sync",
         List.of(unchanged("sync", revision), holds("leader", leader)),
-        List.of(new Write.Delete(keys.key("sync"))));
+        List.of(new Write.Delete("sync")));
   }
 
   @Override
-  public synchronized void watch(Consumer<String> onChange) {
-    changes = Optional.of(new DistinctChanges(onChange));
-    follow(members);
+  public void watch(Consumer<String> onChange) {
+    store.watch(new DistinctChanges(onChange, sightings));
   }
 
-  private void follow(List<EtcdMemberApi> followed) {
-    changes.ifPresent(each -> followed.forEach(member -> member.follow(keys.prefix(), each)));
-  }
-
-  private void write(String key, String value, long lease) {
-    Write.Put write = put(key, value, lease);
-    requests.inTurn(
-        "write /" + key,
-        (member, time) -> {
-          member.put(write, time);
-          return true;
-        },
-        limit);
+  private void write(String key, String value, LeaseId lease) {
+    store.put("write /" + key, put(key, value, lease), limit);
   }
 
   private boolean commit(String what, List<Condition> when, List<Write> then) {
@@ -329,41 +321,39 @@ public final class EtcdDcs implements Dcs, AutoCloseable {
 
   /** As {@link #commit}, and also true if the answer to a successful first attempt was lost. */
   private boolean commitSigned(String what, List<Condition> when, List<Write.Put> then) {
-    return requests
-        .inTurn(what, new SignedTransaction(keys.prefix(), when, then), limit)
-        .succeeded();
+    return new SignedTransaction(what, when, then, List.of()).commit(world, store, limit);
   }
 
-  private Transacted transaction(String what, List<Condition> when, List<Write> then) {
-    return requests.inTurn(what, (member, time) -> member.transact(when, then, time), limit);
+  private Outcome transaction(String what, List<Condition> when, List<Write> then) {
+    return store.transact(what, when, then, limit);
   }
 
-  private Condition absent(String key) {
-    return new Condition.Absent(keys.key(key));
+  private static Condition absent(String key) {
+    return new Condition.Absent(key);
   }
 
-  private Condition unchanged(String key, long revision) {
-    return new Condition.Unchanged(keys.key(key), revision);
+  private static Condition unchanged(String key, long revision) {
+    return new Condition.Unchanged(key, revision);
   }
 
-  private Condition holds(String key, String value) {
-    return new Condition.Holds(keys.key(key), value);
+  private static Condition holds(String key, String value) {
+    return new Condition.Holds(key, value);
   }
 
-  private Write.Put claimed(TimelineClaim claim) {
+  private static Write.Put claimed(TimelineClaim claim) {
     return put("timeline", Integer.toString(claim.timeline()));
   }
 
-  private Write.Put put(String key, String value) {
-    return put(key, value, 0);
+  private static Write.Put put(String key, String value) {
+    return put(key, value, LeaseId.NONE);
   }
 
-  private Write.Put put(String key, String value, long lease) {
-    return new Write.Put(keys.key(key), value, lease);
+  private static Write.Put put(String key, String value, LeaseId lease) {
+    return new Write.Put(key, value, lease);
   }
 
   @Override
   public void close() {
-    members.forEach(EtcdMemberApi::close);
+    store.close();
   }
 }

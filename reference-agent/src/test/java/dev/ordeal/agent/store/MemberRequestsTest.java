@@ -1,4 +1,4 @@
-package dev.ordeal.agent.etcd;
+package dev.ordeal.agent.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,11 +14,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-final class EtcdRequestsTest {
+final class MemberRequestsTest {
   private static final Duration LIMIT = Duration.ofMillis(900);
 
   /** A member with a planned result for each call; the last one repeats. */
-  private static final class Planned implements EtcdMemberApi {
+  private static final class Planned {
     private final World world;
     private final String name;
     private final List<Plan> plans;
@@ -40,44 +40,6 @@ final class EtcdRequestsTest {
       }
       return name;
     }
-
-    @Override
-    public Range range(String prefix, Duration limit) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Transacted transact(List<Condition> when, List<Write> then, Duration limit) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void put(Write.Put write, Duration limit) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public long grant(long seconds, Duration limit) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public long keepAlive(long lease, Duration limit) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public long timeToLive(long lease, Duration limit) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void follow(String prefix, Follower follower) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void close() {}
   }
 
   private record Plan(Duration takes, MemberFailure.@Nullable Kind kind) {}
@@ -96,7 +58,8 @@ final class EtcdRequestsTest {
 
   private static final Plan HANGS = answers(1_000_000);
 
-  private static void with(List<List<Plan>> plans, BiConsumer<Place, EtcdRequests> steps) {
+  private static void with(
+      List<List<Plan>> plans, BiConsumer<Place, MemberRequests<Planned>> steps) {
     SimulatedWorld.run(
         1,
         SimulationLimits.USUAL,
@@ -107,7 +70,13 @@ final class EtcdRequestsTest {
                 new Planned(world, "etcd" + (members.size() + 1), each.toArray(Plan[]::new)));
           }
           steps.accept(
-              new Place(world, members), new EtcdRequests(world, members, world.group("asking")));
+              new Place(world, members),
+              new MemberRequests<>(
+                  world,
+                  "etcd",
+                  "check the etcd3 section and DNS",
+                  members,
+                  world.group("asking")));
         });
   }
 
@@ -119,12 +88,12 @@ final class EtcdRequestsTest {
     }
   }
 
-  private static String parallel(EtcdRequests requests) {
-    return requests.inParallel("ask", (member, limit) -> ((Planned) member).name(limit), LIMIT);
+  private static String parallel(MemberRequests<Planned> requests) {
+    return requests.inParallel("ask", (member, limit) -> member.name(limit), LIMIT);
   }
 
-  private static String sequential(EtcdRequests requests) {
-    return requests.inTurn("ask", (member, limit) -> ((Planned) member).name(limit), LIMIT);
+  private static String sequential(MemberRequests<Planned> requests) {
+    return requests.inTurn("ask", (member, limit) -> member.name(limit), LIMIT);
   }
 
   @Test

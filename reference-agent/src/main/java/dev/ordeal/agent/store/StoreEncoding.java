@@ -1,14 +1,16 @@
-package dev.ordeal.agent.etcd;
+package dev.ordeal.agent.store;
 
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.SyncState;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Encodes the values in etcd as compact JSON. Pure. */
+/** Encodes the values in the store as compact JSON. Pure. */
 final class StoreEncoding {
   private StoreEncoding() {}
 
@@ -32,6 +34,13 @@ final class StoreEncoding {
     value.put("quorum", state.quorum());
     value.put(
         "sync_standby", state.standbys().isEmpty() ? null : String.join(",", state.standbys()));
+    return Json.text(value);
+  }
+
+  static String renewal(LeaseId lease, Duration timeToLive) {
+    Map<String, Object> value = new LinkedHashMap<>();
+    value.put("lease", lease.text());
+    value.put("ttl_ms", timeToLive.toMillis());
     return Json.text(value);
   }
 

@@ -1,4 +1,4 @@
-package dev.ordeal.agent.etcd;
+package dev.ordeal.agent.store;
 
 import static dev.ordeal.agent.policy.model.Comparables.max;
 import static dev.ordeal.agent.policy.model.Comparables.min;
@@ -17,49 +17,57 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Sends requests to the etcd members, starting with the one that answered last.
+ * Sends requests to the members of a store, starting with the one that answered last.
  *
  * <p>{@link #inTurn} tries one member after another and abandons each before the next, for requests
  * that must not take effect after their answer. {@link #inParallel} keeps waiting for a slow member
  * while it tries the next and uses the first answer: over slow links, a member abandoned slightly
  * too early costs a whole attempt (Dean and Barroso, The Tail at Scale, CACM 2013).
+ *
+ * @param <M> the client of one member
  */
-final class EtcdRequests {
+public final class MemberRequests<M> {
   /** With 100 ms of jitter, a new connection and its first answer may take this long. */
   private static final Duration MIN_ATTEMPT = Duration.ofMillis(400);
 
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
 
   private final World world;
-  private final List<EtcdMemberApi> members;
+  private final String store;
+  private final String hint;
+  private final List<M> members;
   private final TaskGroup tasks;
   private volatile int preferred;
 
   /**
+   * @param store its name in messages
+   * @param hint what to check if no member is known
    * @param members empty while none is known; requests then fail
    * @param tasks group for the tasks of parallel requests
    */
-  EtcdRequests(World world, List<? extends EtcdMemberApi> members, TaskGroup tasks) {
+  public MemberRequests(
+      World world, String store, String hint, List<? extends M> members, TaskGroup tasks) {
     this.world = world;
+    this.store = store;
+    this.hint = hint;
     this.members = List.copyOf(members);
     this.tasks = tasks;
   }
 
   /** A request to one member. */
-  interface Request<T> {
-    T of(EtcdMemberApi member, Duration limit) throws MemberFailure;
+  public interface Request<M, T> {
+    T of(M member, Duration limit) throws MemberFailure;
   }
 
   /**
    * Tries one member after another until {@code within} has passed. An attempt without an answer
-   * may have succeeded. A repetition is safe for all requests of {@link EtcdDcs}, except that a
-   * condition may fail because of the first attempt's own effect. {@link SignedTransaction} detects
-   * that; for other requests the next read shows the result.
+   * may have succeeded. A repetition is safe for all requests of {@link KeyValueStore}, except that
+   * a condition may fail because of the first attempt's own effect.
    *
    * @throws PortFailure.Unavailable when no member answered in time
-   * @throws PortFailure.Refused when etcd rejected the request
+   * @throws PortFailure.Refused when the store rejected the request
    */
-  <T> T inTurn(String what, Request<T> request, Duration within) {
+  public <T> T inTurn(String what, Request<M, T> request, Duration within) {
     awaitMembers(what);
     Moment end = world.monotonic().plus(within);
     Duration attemptLimit = max(within.dividedBy(members.size()), MIN_ATTEMPT);
@@ -91,9 +99,9 @@ final class EtcdRequests {
    * for requests that may take effect several times, even after the answer.
    *
    * @throws PortFailure.Unavailable when no member answered in time
-   * @throws PortFailure.Refused when etcd rejected the request
+   * @throws PortFailure.Refused when the store rejected the request
    */
-  <T> T inParallel(String what, Request<T> request, Duration within) {
+  public <T> T inParallel(String what, Request<M, T> request, Duration within) {
     if (members.size() <= 1) {
       return inTurn(what, request, within);
     }
@@ -139,7 +147,8 @@ final class EtcdRequests {
 
   private record Failed<T>(int index, MemberFailure failure) implements Reply<T> {}
 
-  private <T> void ask(int index, Request<T> request, Duration limit, Mailbox<Reply<T>> replies) {
+  private <T> void ask(
+      int index, Request<M, T> request, Duration limit, Mailbox<Reply<T>> replies) {
     tasks.spawn(
         "ask",
         () -> {
@@ -164,7 +173,7 @@ final class EtcdRequests {
     if (members.isEmpty()) {
       world.sleep(RETRY_INTERVAL);
       throw new PortFailure.Unavailable(
-          "could not " + what + ": no etcd member is known; check the etcd3 section and DNS");
+          "could not " + what + ": no " + store + " member is known; " + hint);
     }
   }
 
@@ -186,17 +195,20 @@ final class EtcdRequests {
       }
       if (failure.kind() == MemberFailure.Kind.LEASE_GONE || 2 * refusing.size() > members.size()) {
         throw new PortFailure.Refused(
-            "could not " + what + ": etcd rejected the request: " + failure.getMessage(), failure);
+            "could not " + what + ": " + store + " rejected the request: " + failure.getMessage(),
+            failure);
       }
       return failure;
     }
   }
 
-  private static PortFailure.Unavailable unavailable(String what, Optional<MemberFailure> last) {
+  private PortFailure.Unavailable unavailable(String what, Optional<MemberFailure> last) {
     return last.map(cause ->
             new PortFailure.Unavailable(
-                "could not " + what + ": etcd is unavailable: " + cause.getMessage(), cause))
+                "could not " + what + ": " + store + " is unavailable: " + cause.getMessage(),
+                cause))
         .orElseGet(() ->
-            new PortFailure.Unavailable("could not " + what + ": etcd did not answer in time"));
+            new PortFailure.Unavailable(
+                "could not " + what + ": " + store + " did not answer in time"));
   }
 }

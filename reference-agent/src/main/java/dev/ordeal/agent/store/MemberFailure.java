@@ -1,6 +1,6 @@
-package dev.ordeal.agent.etcd;
+package dev.ordeal.agent.store;
 
-/** A call to an etcd member failed; {@link #kind} says what is known about its effect. */
+/** A call to a member of the store failed; {@link #kind} says what is known about its effect. */
 public final class MemberFailure extends Exception {
   private static final long serialVersionUID = 1;
   private final Kind kind;
@@ -13,7 +13,8 @@ public final class MemberFailure extends Exception {
      */
     UNREACHABLE,
     /**
-     * The member rejected the request, for all of etcd or because only other members can serve it.
+     * The member rejected the request, for the whole store or because only other members can serve
+     * it.
      */
     REFUSED,
     /** The lease does not exist. */

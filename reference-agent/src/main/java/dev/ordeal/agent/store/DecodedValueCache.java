@@ -1,4 +1,4 @@
-package dev.ordeal.agent.etcd;
+package dev.ordeal.agent.store;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,0 +1,45 @@
+package dev.ordeal.agent.main;
+
+import dev.ordeal.agent.configuration.DcsSection;
+import dev.ordeal.agent.configuration.LocalConfiguration;
+import dev.ordeal.agent.configuration.etcd.EtcdSection;
+import dev.ordeal.agent.cycle.AgentMessages;
+import dev.ordeal.agent.etcd.EtcdAccess;
+import dev.ordeal.agent.store.KeyValueStore;
+import dev.ordeal.agent.store.StoreAccess;
+import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.World;
+import java.io.IOException;
+import java.util.function.Function;
+
+/** Creates the client of the configured store; the libraries of the others are never loaded. */
+final class StoreClients {
+  private StoreClients() {}
+
+  static StoreAccess<DcsSection> connect(
+      World world, LocalConfiguration node, TaskGroup tasks, AgentMessages log) {
+    return switch (node.dcs()) {
+      case EtcdSection section ->
+          new Chosen<>(
+              new EtcdAccess(world, Wiring.etcd(section), tasks, node.namespace(), node.scope()),
+              fresh -> Wiring.etcd((EtcdSection) fresh));
+      default -> throw new IllegalStateException("no client for " + node.dcs().kind().names());
+    };
+  }
+
+  /**
+   * @param settings converts a reloaded section, which is always of the same kind
+   */
+  private record Chosen<S>(StoreAccess<S> access, Function<DcsSection, S> settings)
+      implements StoreAccess<DcsSection> {
+    @Override
+    public KeyValueStore store() {
+      return access.store();
+    }
+
+    @Override
+    public void use(DcsSection fresh) throws IOException {
+      access.use(settings.apply(fresh));
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package dev.ordeal.agent.store;
+
+import java.io.IOException;
+
+/**
+ * The connections to a real store.
+ *
+ * @param <S> its connection settings
+ */
+public interface StoreAccess<S> {
+
+  /** Always the same instance. */
+  KeyValueStore store();
+
+  /**
+   * Applies the settings of a reloaded configuration; leases stay valid.
+   *
+   * @throws IOException if they are unusable; the old settings then stay in use
+   */
+  void use(S fresh) throws IOException;
+}

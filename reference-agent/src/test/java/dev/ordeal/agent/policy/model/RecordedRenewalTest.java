@@ -1,0 +1,97 @@
+package dev.ordeal.agent.policy.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.agent.policy.MemoryUpdate;
+import dev.ordeal.agent.policy.Seen;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** In a store that cannot tell the time left of a lease, node2 leads until its key is gone. */
+final class RecordedRenewalTest {
+  private static final Moment NOW = Seen.NOW;
+  private static final Moment AFTER_TTL = NOW.plus(DynamicSettings.DEFAULTS.timing().timeToLive());
+  private static final LeaseId LEADER = LeaseId.of(8);
+  private static final RecordedRenewal EXPIRED = new RecordedRenewal(LEADER, 6, NOW);
+
+  private static Seen replica() {
+    return Seen.replica().storeWithout(StoreCapability.LEASE_LEFT);
+  }
+
+  private static Seen after(Seen before) {
+    AgentMemory memory = MemoryUpdate.after(before.later(Duration.ofSeconds(-12)).now());
+    return replica().remembers(memory).noLeader().without("node2").silent("node2");
+  }
+
+  private static Seen afterReferenceAgent() {
+    return after(replica().referenceAgent("node2").renewal(EXPIRED));
+  }
+
+  private static Moment until(Seen seen) {
+    return TakeoverDelay.after(seen.now()).orElseThrow().until();
+  }
+
+  private static RecordedRenewal later(LeaseId lease, long revision) {
+    return new RecordedRenewal(lease, revision, NOW.plus(Duration.ofSeconds(7)));
+  }
+
+  @Test
+  void after_an_ordinary_expiry_the_key_is_taken_at_once() {
+    assertThat(afterReferenceAgent().renewal(EXPIRED).decision().actions())
+        .contains(new Action.TakeLeaderKey());
+  }
+
+  @Test
+  void after_an_early_end_a_replica_waits_for_the_rest_of_the_time_to_live() {
+    Seen seen = afterReferenceAgent().renewal(later(LEADER, 7));
+    assertThat(seen.decision().reason()).endsWith("may accept writes for another 7.0 s");
+  }
+
+  @Test
+  void a_record_that_is_deleted_unreadable_or_of_an_earlier_leader_proves_nothing() {
+    assertThat(until(afterReferenceAgent())).isEqualTo(AFTER_TTL);
+    assertThat(until(afterReferenceAgent().renewal(new RecordedRenewal(LeaseId.NONE, 7, NOW))))
+        .isEqualTo(AFTER_TTL);
+    var earlier = new RecordedRenewal(LeaseId.of(3), 2, NOW);
+    assertThat(until(after(replica().without("node2").renewal(earlier)).renewal(earlier)))
+        .isEqualTo(AFTER_TTL);
+  }
+
+  @Test
+  void a_leader_that_came_and_went_between_two_reads_is_waited_for() {
+    RecordedRenewal unseen = later(LeaseId.of(9), 7);
+    Seen vacant = after(afterReferenceAgent().renewal(EXPIRED));
+    assertThat(until(vacant.renewal(unseen))).isEqualTo(unseen.writesUntil());
+    assertThat(until(after(replica()).renewal(unseen))).isEqualTo(unseen.writesUntil());
+  }
+
+  @Test
+  void a_release_ends_the_wait_unless_the_key_was_acquired_again() {
+    long released = Seen.replica().released().now().store().released();
+    RecordedRenewal before = later(LEADER, released - 1);
+    RecordedRenewal since = later(LEADER, released + 1);
+    assertThat(until(afterReferenceAgent().released().renewal(before))).isEqualTo(NOW);
+    assertThat(until(afterReferenceAgent().released().renewal(since)))
+        .isEqualTo(since.writesUntil());
+  }
+
+  @Test
+  void without_shared_revisions_a_release_counts_only_if_no_renewal_came_with_it() {
+    Seen seen = afterReferenceAgent().storeWithout(StoreCapability.SHARED_REVISIONS).released();
+    assertThat(until(seen.renewal(later(LEADER, EXPIRED.revision())))).isEqualTo(NOW);
+    assertThat(until(seen.renewal(later(LEADER, 7)))).isGreaterThan(NOW);
+  }
+
+  @Test
+  void the_end_of_a_session_of_patroni_is_trusted_unless_all_keys_are_gone() {
+    assertThat(until(after(replica()))).isEqualTo(NOW);
+    assertThat(until(after(replica()).without("node1"))).isEqualTo(AFTER_TTL);
+  }
+
+  @Test
+  void an_agent_that_has_just_started_waits_for_a_time_to_live() {
+    assertThat(until(replica().remembers(AgentMemory.NONE).noLeader().renewal(EXPIRED)))
+        .isEqualTo(AFTER_TTL);
+  }
+}
