@@ -1,6 +1,7 @@
 # Ordeal's images, one stage each. The reference agent's image needs the Maven build and has its own
-# file (reference/Dockerfile). docker/setup builds these after it has prepared the base image, the Go
-# binaries (.cache/bin), Patroni's wheel (.cache/wheels) and the passwords (.secrets).
+# file (reference/Dockerfile), as have ZooKeeper and Consul, which are built on first use. docker/setup
+# builds these after it has prepared the base image, the Go binaries (.cache/bin), Patroni's wheel
+# (.cache/wheels) and the passwords (.secrets).
 #
 # Nothing here uses HTTPS, because a container lacks the additional CA certificates that its host may
 # trust. Packages are downloaded over HTTP and verified by their signatures; everything else is copied
@@ -45,7 +46,7 @@ RUN apt-get -q update \
     && DEBIAN_FRONTEND=noninteractive apt-get -qy install gcc libc6-dev \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/*
 
-# ---- fsync-gate: the program that slows an etcd member's disk -------------------------------------
+# ---- fsync-gate: the program that slows a store member's disk -------------------------------------
 FROM compiler AS fsync-gate
 COPY fsync-gate/fsyncgate.c /
 RUN gcc -O2 -Wall -Wextra -Werror -o /fsync-gate /fsyncgate.c
@@ -59,7 +60,7 @@ RUN apt-get -q update \
     && install -d -o etcd -g etcd /var/lib/ordeal \
     && dpkg-query -W -f 'etcd=${Version}\n' etcd-server >>/etc/ordeal/versions
 COPY --from=fsync-gate /fsync-gate /usr/local/bin/fsync-gate
-COPY etcd/entrypoint /usr/local/bin/entrypoint
+COPY fsync-gate/run-store etcd/entrypoint /usr/local/bin/
 USER etcd
 EXPOSE 2379 2380
 ENTRYPOINT ["tini", "--", "/usr/local/bin/entrypoint"]
@@ -95,7 +96,8 @@ RUN gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o /libslowfsync.so /slowfsync.c
 FROM base AS postgres
 ARG POSTGRESQL
 # Create the user first, with a fixed UID, so that volumes can be assigned to it from outside. No main
-# cluster is created: nodes start from the template below.
+# cluster is created: nodes start from the template below. Patroni's ZooKeeper client, kazoo, is only
+# unpacked: its package depends on two large event libraries that Patroni does not use.
 RUN groupadd --gid 999 postgres \
     && useradd --uid 999 --gid 999 --home-dir /var/lib/postgresql --shell /bin/bash postgres \
     && mkdir -p /etc/postgresql-common \
@@ -105,6 +107,11 @@ RUN groupadd --gid 999 postgres \
         "postgresql-${POSTGRESQL}" libfaketime \
         python3 python3-psycopg2 python3-etcd python3-dnspython python3-urllib3 python3-yaml \
         python3-click python3-prettytable python3-dateutil python3-psutil python3-ydiff \
+        python3-consul python3-six \
+    && apt-get -q -o APT::Sandbox::User=root download python3-kazoo \
+    && dpkg-deb --extract python3-kazoo_*.deb / \
+    && rm python3-kazoo_*.deb \
+    && python3 -m compileall -q /usr/lib/python3/dist-packages/kazoo \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/* \
     && ln -s "/usr/lib/postgresql/${POSTGRESQL}/bin" /usr/lib/postgresql/bin \
     && install -d /usr/lib/ordeal \
