@@ -5,6 +5,8 @@ replication:
   standbys: 1
   maximum-lag-on-failover: 1MB
 store:
+  kind: etcd # zookeeper, consul
+  image: example/etcd:3.6
   members: [etcd-a, etcd-b, etcd-c]
   heartbeat: 50ms
   election-timeout: 500ms

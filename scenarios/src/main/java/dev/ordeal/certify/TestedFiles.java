@@ -1,6 +1,8 @@
 package dev.ordeal.certify;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
@@ -11,12 +13,16 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.StorePlan;
+import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +49,7 @@ final class TestedFiles {
           // Certificates are published.
           .addMixIn(EnvironmentPlan.class, PublishedPlan.class)
           .addMixIn(ProxyPlan.class, PublishedProxy.class)
+          .addMixIn(StorePlan.class, PublishedStore.class)
           .build();
 
   /**
@@ -61,6 +68,25 @@ final class TestedFiles {
   private interface PublishedProxy {
     @JsonIgnore
     Optional<ImportedProxy> imported();
+  }
+
+  /** The released fields; {@link #json} adds the timers of other kinds than the default one. */
+  @JsonPropertyOrder({"members", "heartbeatInterval", "electionTimeout", "preVote", "kind"})
+  private interface PublishedStore {
+    @JsonIgnore
+    StoreTimers timers();
+
+    @JsonProperty
+    Duration heartbeatInterval();
+
+    @JsonProperty
+    Duration electionTimeout();
+
+    @JsonProperty
+    boolean preVote();
+
+    @JsonProperty
+    StoreKind kind();
   }
 
   private TestedFiles() {}
@@ -106,6 +132,9 @@ final class TestedFiles {
   static String json(EnvironmentPlan plan) {
     ObjectNode json = JSON.valueToTree(plan);
     plan.route().proxies().stream().findFirst().ifPresent(proxy -> json.putPOJO("proxy", proxy));
+    if (plan.store().kind() != StoreKind.DEFAULT) {
+      json.withObjectProperty("store").putPOJO("timers", plan.store().timers());
+    }
     return JSON.writeValueAsString(json) + "\n";
   }
 

@@ -4,12 +4,13 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut.Flow;
 import dev.ordeal.language.StepAction.Links;
 import dev.ordeal.language.StepAction.Service;
+import dev.ordeal.names.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** Finds the links of an environment between two sets of members. */
-record LinkFinder(List<Link> all) {
+record LinkFinder(List<Link> all, List<NodeName> store) {
   /**
    * The flows between the ends: both directions, or only the bytes from {@code from} to {@code to},
    * whichever side opened the connection.
@@ -36,8 +37,7 @@ record LinkFinder(List<Link> all) {
     return flows(requested, from, to).stream().filter(Flow::requests).map(Flow::link).toList();
   }
 
-  private static boolean serves(Link link, Set<Service> services) {
-    return services.isEmpty()
-        || services.stream().anyMatch(service -> service.listensOn(link.port()));
+  private boolean serves(Link link, Set<Service> services) {
+    return services.isEmpty() || services.stream().anyMatch(service -> service.isOn(link, store));
   }
 }

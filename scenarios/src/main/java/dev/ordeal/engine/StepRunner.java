@@ -41,7 +41,10 @@ final class StepRunner implements AutoCloseable {
     marks = new FaultMarks(new EventBroadcast(run.recorder(), listeners));
     injector = new FaultInjector(run, marks, skipsMissingTargets);
     resolver = new TargetResolver(run, injector);
-    faultMaker = new FaultMaker(resolver, new LinkFinder(run.environment().links()));
+    faultMaker =
+        new FaultMaker(
+            resolver,
+            new LinkFinder(run.environment().links(), run.environment().plan().store().members()));
     operations = new OperationRunner(run, resolver, marks);
     expectations = new Expectations(run, resolver);
   }

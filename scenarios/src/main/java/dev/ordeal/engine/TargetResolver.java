@@ -202,7 +202,7 @@ final class TargetResolver {
 
   private List<String> matching(Target target, List<String> otherEnd) {
     return switch (target) {
-      case Target.Named named -> List.of(named.name());
+      case Target.Named named -> List.of(plan.meantBy(named.name()));
       case Target.ByFault reference -> injector.targetsOfLatest(reference.type()).orElse(List.of());
       case Target.ByRole role -> byRole(role.role(), otherEnd);
       case Target.Group group -> {

@@ -78,15 +78,16 @@ final class LinkRules {
     } else if (!links.services().isEmpty()
         && between.stream()
             .noneMatch(link ->
-                links.services().stream().anyMatch(service -> service.listensOn(link.port())))) {
+                links.services().stream()
+                    .anyMatch(service -> service.isOn(link, plan.store().members())))) {
       problems.add(
           written.value("services"),
           "no link between `%s` and `%s` carries this service"
               .formatted(TargetSyntax.written(links.from()), TargetSyntax.written(links.to())),
           "use one of "
               + java.util.Arrays.stream(StepAction.Service.values())
-                  .filter(
-                      service -> between.stream().anyMatch(link -> service.listensOn(link.port())))
+                  .filter(service ->
+                      between.stream().anyMatch(link -> service.isOn(link, plan.store().members())))
                   .map(Scalars::word)
                   .collect(Collectors.joining(", ")));
     }

@@ -13,7 +13,7 @@ record PossibleMembers(EnvironmentPlan plan, EarlierFaults before) {
   SequencedSet<String> of(Target target) {
     SequencedSet<String> found = new LinkedHashSet<>();
     switch (target) {
-      case Target.Named named -> found.add(named.name());
+      case Target.Named named -> found.add(plan.meantBy(named.name()));
       case Target.ByRole role -> found.addAll(byRole(role.role()));
       case Target.Group group -> group.members().forEach(member -> found.addAll(of(member)));
       case Target.ByFault reference -> {

@@ -125,6 +125,24 @@ public sealed interface StepAction {
     DCS_PEERS,
     PROXY;
 
+    /**
+     * Whether {@code link} carries this service. What a node's client agent exchanges on the ports
+     * of the store's peers is the node's access to the store.
+     */
+    public boolean isOn(Link link, List<NodeName> store) {
+      boolean isBetweenMembers =
+          store.stream()
+              .map(NodeName::value)
+              .toList()
+              .containsAll(List.of(link.source(), link.destination()));
+      return switch (this) {
+        case DCS ->
+            listensOn(link.port()) || (!isBetweenMembers && DCS_PEERS.listensOn(link.port()));
+        case DCS_PEERS -> isBetweenMembers && listensOn(link.port());
+        case POSTGRESQL, REST, PROXY -> listensOn(link.port());
+      };
+    }
+
     /** Whether this service listens on {@code port}. */
     public boolean listensOn(int port) {
       return switch (this) {

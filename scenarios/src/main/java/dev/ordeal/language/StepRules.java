@@ -140,7 +140,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
   private void known(String name, WrittenStep written) {
     plan.ifPresent(found -> {
       List<String> members = members(found);
-      if (!members.contains(name)) {
+      if (!members.contains(found.meantBy(name))) {
         problems.add(
             written.word(name),
             "there is no member `" + name + "`",
@@ -221,7 +221,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
       case Target.Named named ->
           plan.map(found ->
                   found.nodes().contains(new NodeName(named.name()))
-                      || !members(found).contains(named.name()))
+                      || !members(found).contains(found.meantBy(named.name())))
               .orElse(true);
       case Target.ByFault _, Target.Group _ -> true;
     };

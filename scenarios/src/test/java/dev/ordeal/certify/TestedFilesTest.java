@@ -6,6 +6,8 @@ import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +29,15 @@ class TestedFilesTest {
     assertThat(json.propertyNames())
         .contains("name", "nodes", "replication", "store", "proxy", "agent", "parameters");
     assertThat(json.at("/proxy/fall").asInt()).isEqualTo(7);
+  }
+
+  @Test
+  void the_default_store_keeps_its_fields_and_another_adds_its_timers() {
+    assertThat(JsonMapper.shared().readTree(TestedFiles.json(plan)).path("store").propertyNames())
+        .containsExactly("members", "heartbeatInterval", "electionTimeout", "preVote", "kind");
+    String consul = TestedFiles.json(plan.withStore(StorePlan.usual(StoreKind.CONSUL, 3)));
+    assertThat(JsonMapper.shared().readTree(consul).at("/store/timers/sessionTtlMin").asString())
+        .isEqualTo("PT1S");
   }
 
   @Test

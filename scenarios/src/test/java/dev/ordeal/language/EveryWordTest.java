@@ -26,6 +26,11 @@ class EveryWordTest {
 
   private static final Path DIRECT = RESOURCES.resolve("every-word-direct.yaml");
 
+  /** Each kind of store has timers of its own. */
+  private static final Path ZOOKEEPER = RESOURCES.resolve("every-word-zookeeper.yaml");
+
+  private static final Path CONSUL = RESOURCES.resolve("every-word-consul.yaml");
+
   @Test
   void every_word_of_scenarios_is_valid() {
     var problems = new Problems();
@@ -35,7 +40,7 @@ class EveryWordTest {
 
   @Test
   void every_word_of_environments_is_valid() {
-    for (Path file : List.of(ENVIRONMENT, COPY, DIRECT)) {
+    for (Path file : List.of(ENVIRONMENT, COPY, DIRECT, ZOOKEEPER, CONSUL)) {
       var problems = new Problems();
       assertThat(EnvironmentReader.read(file, problems)).isPresent();
       assertThat(problems.inOrder()).isEmpty();
@@ -53,8 +58,9 @@ class EveryWordTest {
   void no_word_of_environments_is_missing() throws IOException {
     WordTables tables = tables(ENVIRONMENT, EnvironmentReader.schema());
     List<String> missing = new ArrayList<>(tables.missing());
-    missing.retainAll(tables(COPY, EnvironmentReader.schema()).missing());
-    missing.retainAll(tables(DIRECT, EnvironmentReader.schema()).missing());
+    for (Path other : List.of(COPY, DIRECT, ZOOKEEPER, CONSUL)) {
+      missing.retainAll(tables(other, EnvironmentReader.schema()).missing());
+    }
     assertThat(missing).isEmpty();
     assertThat(tables.size()).isGreaterThan(10);
   }

@@ -37,6 +37,7 @@ class ManualTest {
   private static final Path SCENARIOS = HOME.resolve("scenarios/README.md");
   private static final Path ENVIRONMENTS = HOME.resolve("topology/README.md");
   private static final Path COPIES = HOME.resolve("topology/OWN-ENVIRONMENT.md");
+  private static final Path STORES = HOME.resolve("topology/STORES.md");
 
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
   private static final Pattern CODE = Pattern.compile("(?ms)^```yaml\n.*?^```$|`[^`\n]+`");
@@ -50,7 +51,7 @@ class ManualTest {
   @TestFactory
   Stream<DynamicTest> every_example_can_be_read() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (Path page : List.of(SCENARIOS, ENVIRONMENTS, COPIES)) {
+    for (Path page : List.of(SCENARIOS, ENVIRONMENTS, COPIES, STORES)) {
       String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
@@ -123,6 +124,7 @@ class ManualTest {
   void no_word_of_environments_is_missing() throws IOException {
     Set<String> missing = missing(EnvironmentReader.schema(), ENVIRONMENTS);
     missing.retainAll(missing(EnvironmentReader.schema(), COPIES));
+    missing.retainAll(missing(EnvironmentReader.schema(), STORES));
     assertThat(missing).isEmpty();
   }
 

@@ -23,6 +23,7 @@ import dev.ordeal.environment.Access;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.ObservedStart;
 import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -77,10 +79,19 @@ public final class ContainerEnvironment
     // Fails before anything is created if a user's file is not available.
     plan.route().proxies().forEach(proxy -> ImportedHaproxyConfiguration.of(plan, proxy));
     MemberReach.require(plan.images().toxiproxy());
-    ReferenceImage.buildIfNeeded(
-        plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet()),
-        plan.images());
+    buildImages();
     super.start();
+  }
+
+  private void buildImages() {
+    Images images = plan.images();
+    Set<AgentPlan.Kind> agents =
+        plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet());
+    ReferenceImage.buildIfNeeded(agents, images);
+    StoreImages.buildIfNeeded(plan.store().kind(), images);
+    EnvironmentContainers.storeLaunch(plan)
+        .derivedImages(agents.stream().sorted().map(images::node).toList())
+        .forEach(StoreImages::buildIfNeeded);
   }
 
   @Override

@@ -12,7 +12,7 @@ import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.runtime.ContainerSet;
-import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -44,14 +44,15 @@ public final class EnvironmentContainers implements ContainerSet {
       volumes.put(node, DataVolume.create(engine, name, plan.diskMegabytes(), labels));
     }
     toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
+    StoreLaunch store = storeLaunch(plan);
     for (NodeName member : plan.store().members()) {
-      members.put(member, storePlan(plan, member).on(engine, network, id));
+      members.put(member, store.member(storePlan(plan, member)).on(engine, network, id));
     }
     for (ProxyPlan proxy : plan.route().proxies()) {
       members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
     }
     for (NodeName node : plan.nodes()) {
-      members.put(node, nodePlan(plan, node).on(engine, network, id));
+      members.put(node, store.node(nodePlan(plan, node)).on(engine, network, id));
     }
   }
 
@@ -77,17 +78,16 @@ public final class EnvironmentContainers implements ContainerSet {
     return "/volumes/" + node;
   }
 
+  static StoreLaunch storeLaunch(EnvironmentPlan plan) {
+    return StoreLaunch.of(plan.store(), plan.nodes(), plan.images(), plan.security());
+  }
+
   private MemberContainerPlan storePlan(EnvironmentPlan plan, NodeName member) {
-    return new MemberContainerPlan(
+    return MemberContainerPlan.bare(
         member,
         plan.images().store(plan.store().kind()),
         addresses.of(member),
-        addresses.hostsOf(member),
-        Map.of(),
-        ContainerStore.of(plan.store().kind()).arguments(plan.store(), member, plan.security()),
-        Map.of(),
-        Map.of(),
-        false);
+        addresses.hostsOf(member));
   }
 
   private MemberContainerPlan proxyPlan(EnvironmentPlan plan, ProxyPlan proxy) {

@@ -3,6 +3,7 @@ package dev.ordeal.containers;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StoreKind;
+import java.util.List;
 
 /**
  * Runs the {@code docker/setup} that came with the artifacts: it builds the images, and starts a
@@ -22,7 +23,7 @@ public final class ImageSetup {
    */
   public static synchronized void ifNeeded() {
     if (!done && Home.isLaidOut() && Images.configured().needSetup(StoreKind.DEFAULT)) {
-      SCRIPT.run("the images of the containers");
+      SCRIPT.run("the images of the containers", List.of());
     }
     done = true;
   }

@@ -35,10 +35,10 @@ record InstallationScript(String path) {
    * @param what the product of the script, for messages
    * @throws EnvironmentFailed when it fails, with the last lines of its output
    */
-  void run(String what) {
+  void run(String what, List<String> arguments) {
     try {
       Path output = Files.createTempFile("ordeal-", ".log");
-      Process process = start(output, List.of(), Map.of());
+      Process process = start(output, arguments, Map.of());
       process.getOutputStream().close();
       try (var waiting = Waiting.begin(what + " to be built")) {
         waiting.detail("this may take some minutes; see the progress in " + output);

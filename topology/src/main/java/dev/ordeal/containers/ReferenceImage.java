@@ -2,6 +2,7 @@ package dev.ordeal.containers;
 
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.Images;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -31,7 +32,7 @@ public final class ReferenceImage {
    */
   static synchronized void buildIfNeeded(Set<AgentPlan.Kind> agents, Images images) {
     if (agents.contains(AgentPlan.Kind.REFERENCE) && !built && isBuiltByRuns(images)) {
-      SCRIPT.run("the image " + images.reference());
+      SCRIPT.run("the image " + images.reference(), List.of());
       built = true;
     }
   }

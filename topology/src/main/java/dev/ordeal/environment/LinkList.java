@@ -26,12 +26,29 @@ public final class LinkList {
     for (NodeName member : store) {
       links.addAll(Link.between(member.value(), store, kind.peerPorts()));
     }
+    if (plan.compose().isEmpty()) {
+      kind.clientAgent().ifPresent(ports -> links.addAll(ofClientAgents(nodes, store, ports)));
+    }
     links.addAll(plan.route().links(nodes));
     links.addAll(plan.route().writes(nodes));
     links.addAll(plan.route().reads(nodes));
     links.addAll(Link.between(Link.CLIENTS, nodes, List.of(ServicePorts.POSTGRESQL)));
     plan.compose().ifPresent(copy -> links.addAll(furtherLinksOfCopy(plan, copy)));
     return ServicePorts.served(plan, links);
+  }
+
+  /** Client agents send requests to the members, and gossip with them and with each other. */
+  private static List<Link> ofClientAgents(
+      List<NodeName> nodes, List<NodeName> store, StoreKind.ClientAgent ports) {
+    List<Integer> gossip = List.of(ports.gossipPort());
+    List<Link> links = new ArrayList<>();
+    for (NodeName node : nodes) {
+      links.addAll(Link.between(node.value(), store, List.of(ports.requestPort())));
+      links.addAll(Link.between(node.value(), store, gossip));
+      links.addAll(Link.between(node.value(), nodes, gossip));
+    }
+    store.forEach(member -> links.addAll(Link.between(member.value(), nodes, gossip)));
+    return links;
   }
 
   /**

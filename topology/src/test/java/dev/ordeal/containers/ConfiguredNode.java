@@ -6,11 +6,10 @@ import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
-import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.Images;
-import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
@@ -65,16 +64,9 @@ final class ConfiguredNode implements AutoCloseable {
     List.of("etcd1", "etcd2", "etcd3").forEach(name -> hosts.put(name, storeAddress));
     var plan = new StorePlan(List.of(STORE), Duration.ofMillis(50), Duration.ofMillis(500), true);
     store =
-        new MemberContainerPlan(
-                STORE,
-                images.store(StoreKind.DEFAULT),
-                storeAddress,
-                Map.of(),
-                Map.of(),
-                ContainerStore.of(plan.kind()).arguments(plan, STORE, ConnectionSecurity.NONE),
-                Map.of(),
-                Map.of(),
-                false)
+        StoreLaunch.of(plan, List.of(), images, ConnectionSecurity.NONE)
+            .member(
+                MemberContainerPlan.bare(STORE, images.store(plan.kind()), storeAddress, Map.of()))
             .on(engine, network, id);
     Map<String, String> mounts = new LinkedHashMap<>();
     DATA.forEach(path -> mounts.put(path, volume.name()));

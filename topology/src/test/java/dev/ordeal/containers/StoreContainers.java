@@ -6,10 +6,9 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
-import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.Images;
-import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
 import java.net.URI;
@@ -24,12 +23,16 @@ public final class StoreContainers implements AutoCloseable {
   private static final int FIRST_MEMBER = 20;
 
   private final StorePlan plan;
+  private final StoreLaunch launch;
   private final OwnNetwork network;
   private final Map<NodeName, MemberContainer> members = new LinkedHashMap<>();
 
   /** Creates and starts them; they may not have elected a leader yet. */
   public StoreContainers(StorePlan plan) {
     this.plan = plan;
+    launch = StoreLaunch.of(plan, List.of(), Images.configured(), ConnectionSecurity.NONE);
+    StoreImages.buildIfNeeded(plan.kind(), Images.configured());
+    launch.derivedImages(List.of()).forEach(StoreImages::buildIfNeeded);
     ContainerEngine engine = ContainerEngine.connect();
     byte[] suffix = new byte[3];
     ThreadLocalRandom.current().nextBytes(suffix);
@@ -49,19 +52,13 @@ public final class StoreContainers implements AutoCloseable {
   private MemberContainerPlan planOf(NodeName member) {
     Map<String, String> hosts = new LinkedHashMap<>();
     plan.members().forEach(each -> hosts.put(each.value(), address(each)));
-    return new MemberContainerPlan(
-        member,
-        Images.configured().store(StoreKind.DEFAULT),
-        address(member),
-        hosts,
-        Map.of(),
-        ContainerStore.of(plan.kind()).arguments(plan, member, ConnectionSecurity.NONE),
-        Map.of(),
-        Map.of(),
-        false);
+    return launch.member(
+        MemberContainerPlan.bare(
+            member, Images.configured().store(plan.kind()), address(member), hosts));
   }
 
-  private String address(NodeName member) {
+  /** The IP address of a member. */
+  public String address(NodeName member) {
     Subnet subnet = network.subnet();
     return subnet.container(FIRST_MEMBER + plan.members().indexOf(member));
   }

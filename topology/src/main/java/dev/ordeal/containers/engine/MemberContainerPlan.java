@@ -11,6 +11,7 @@ import dev.ordeal.names.NodeName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
@@ -22,6 +23,7 @@ import org.testcontainers.utility.DockerImageName;
  * @param files contents by path, copied in before it starts
  * @param volumes volume names by mount point
  * @param networkAdmin whether it may change routes and the packet filter of its own namespace
+ * @param user empty for the user of the image
  */
 public record MemberContainerPlan(
     NodeName name,
@@ -32,7 +34,8 @@ public record MemberContainerPlan(
     List<String> command,
     Map<String, String> files,
     Map<String, String> volumes,
-    boolean networkAdmin) {
+    boolean networkAdmin,
+    Optional<String> user) {
   /**
    * By default a process that writes to a container's log blocks until the engine has read it, and
    * for ever when the engine has stopped reading (moby issues 31540 and 48890): server, agent and
@@ -48,6 +51,77 @@ public record MemberContainerPlan(
     command = List.copyOf(command);
     files = new LinkedHashMap<>(files);
     volumes = new LinkedHashMap<>(volumes);
+  }
+
+  /** A container that runs as the user of its image. */
+  public MemberContainerPlan(
+      NodeName name,
+      String image,
+      String address,
+      Map<String, String> hosts,
+      Map<String, String> environment,
+      List<String> command,
+      Map<String, String> files,
+      Map<String, String> volumes,
+      boolean networkAdmin) {
+    this(
+        name,
+        image,
+        address,
+        hosts,
+        environment,
+        command,
+        files,
+        volumes,
+        networkAdmin,
+        Optional.empty());
+  }
+
+  /** A container that runs its image as it is. */
+  public static MemberContainerPlan bare(
+      NodeName name, String image, String address, Map<String, String> hosts) {
+    return new MemberContainerPlan(
+        name, image, address, hosts, Map.of(), List.of(), Map.of(), Map.of(), false);
+  }
+
+  public MemberContainerPlan withImage(String other) {
+    return new MemberContainerPlan(
+        name, other, address, hosts, environment, command, files, volumes, networkAdmin, user);
+  }
+
+  public MemberContainerPlan withCommand(List<String> other) {
+    return new MemberContainerPlan(
+        name, image, address, hosts, environment, other, files, volumes, networkAdmin, user);
+  }
+
+  public MemberContainerPlan withUser(String other) {
+    return new MemberContainerPlan(
+        name,
+        image,
+        address,
+        hosts,
+        environment,
+        command,
+        files,
+        volumes,
+        networkAdmin,
+        Optional.of(other));
+  }
+
+  /** The same container with further environment variables. */
+  public MemberContainerPlan withVariables(Map<String, String> further) {
+    Map<String, String> all = new LinkedHashMap<>(environment);
+    all.putAll(further);
+    return new MemberContainerPlan(
+        name, image, address, hosts, all, command, files, volumes, networkAdmin, user);
+  }
+
+  /** The same container with a further file. */
+  public MemberContainerPlan withFile(String path, String text) {
+    Map<String, String> all = new LinkedHashMap<>(files);
+    all.put(path, text);
+    return new MemberContainerPlan(
+        name, image, address, hosts, environment, command, all, volumes, networkAdmin, user);
   }
 
   /** The container, not created yet. */
@@ -78,6 +152,7 @@ public record MemberContainerPlan(
     } else {
       host.withCapDrop(Capability.ALL);
     }
+    user.ifPresent(create::withUser);
     create
         .withName(network.name() + "-" + name)
         .withHostName(name.value())

@@ -17,6 +17,7 @@ public interface ContainerStore {
   static ContainerStore of(StoreKind kind) {
     return switch (kind) {
       case ETCD -> new EtcdContainers();
+      case ZOOKEEPER, CONSUL -> throw new UnsupportedOperationException(kind.title());
     };
   }
 

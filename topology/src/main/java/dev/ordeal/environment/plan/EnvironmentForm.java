@@ -5,7 +5,6 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Located;
-import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
@@ -18,14 +17,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
-import java.util.stream.IntStream;
 
 /** The keys of environment files. */
 final class EnvironmentForm {
   static final Field<List<Located<NodeName>>> NODES =
       Field.optional(
           "nodes",
-          names("node", 1),
+          MemberNames.listOrCount("node", 1),
           "How many PostgreSQL nodes there are (node1, node2, ...), or their names.");
 
   static final Field<Replication.Mode> MODE =
@@ -45,31 +43,11 @@ final class EnvironmentForm {
   static final Field<Values> REPLICATION =
       Field.optional("replication", REPLICATION_FORM.partly(), "How commits wait for standbys.");
 
-  static final Field<List<Located<NodeName>>> MEMBERS =
-      Field.optional(
-          "members",
-          names(StoreKind.DEFAULT.product(), 0),
-          "How many members the store has (etcd1, etcd2, ...), or their names; an odd number.");
-  static final Field<Duration> HEARTBEAT =
-      Field.optional(
-          "heartbeat",
-          Scalars.milliseconds("the store", Duration.ofMillis(1), Duration.ofSeconds(10)),
-          "The interval between heartbeats of the store's leader.");
-  static final Field<Duration> ELECTION_TIMEOUT =
-      Field.optional(
-          "election-timeout",
-          Scalars.milliseconds("the store", Duration.ofMillis(5), Duration.ofSeconds(50)),
-          "How long the store's followers wait for a heartbeat; at least five heartbeat"
-              + " intervals.");
-  static final Field<Boolean> PRE_VOTE =
-      Field.optional(
-          "pre-vote",
-          Scalars.SWITCH,
-          "Whether a store member polls the others before it starts an election (Raft pre-vote).");
-  static final Form STORE_FORM = Form.of("`store`", MEMBERS, HEARTBEAT, ELECTION_TIMEOUT, PRE_VOTE);
   static final Field<Values> STORE =
       Field.optional(
-          "store", STORE_FORM.partly(), "The configuration store (DCS) that holds the leader key.");
+          "store",
+          StoreForm.FORM.partly(),
+          "The configuration store (DCS) that holds the leader key.");
 
   static final Field<Located<NodeName>> PROXY_NAME =
       Field.optional("name", MemberNames.SHAPE, "The name of the proxy.");
@@ -240,19 +218,6 @@ final class EnvironmentForm {
         ConfigurationFiles.KEY,
         Scalars.TEXT,
         "Your " + what + ", whose settings are imported; the keys next to this one override them.");
-  }
-
-  /** A number of members named {@code prefix1} and so on, or a list of names. */
-  private static Shape<List<Located<NodeName>>> names(String prefix, int least) {
-    return Shapes.either(
-        node -> node instanceof LocatedNode.Sequence,
-        Shapes.listOf("names", MemberNames.SHAPE),
-        Scalars.count(least, 99)
-            .located()
-            .map(count ->
-                IntStream.rangeClosed(1, count.value())
-                    .mapToObj(i -> new Located<>(count.position(), new NodeName(prefix + i)))
-                    .toList()));
   }
 
   private static SequencedMap<String, Object> anyScalar() {

@@ -120,6 +120,13 @@ public record EnvironmentPlan(
     return Stream.of(nodes, store.members(), route.members()).flatMap(List::stream).toList();
   }
 
+  /** The member that a scenario means by {@code name}; see {@link StorePlan#meantBy}. */
+  public String meantBy(String name) {
+    return members().stream().anyMatch(member -> member.value().equals(name))
+        ? name
+        : store.meantBy(name);
+  }
+
   /** The links on which clients can connect for writes, in order of preference. */
   public List<Link> writeLinks() {
     return ServicePorts.served(this, route.writes(nodes));
@@ -185,6 +192,23 @@ public record EnvironmentPlan(
   /** The same plan with another route for clients. */
   public EnvironmentPlan withRoute(ClientRoute other) {
     return with(other, agent, skewableClocks, compose, images);
+  }
+
+  /** The same plan with another store. */
+  public EnvironmentPlan withStore(StorePlan other) {
+    return new EnvironmentPlan(
+        name,
+        nodes,
+        replication,
+        other,
+        route,
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        compose,
+        images,
+        security);
   }
 
   /** The same plan with other images. */

@@ -154,7 +154,6 @@ public final class EnvironmentReader {
    * The defaults: the reference agent with its default timing, and short timers everywhere else.
    */
   private static EnvironmentPlan defaults(String name) {
-    StoreKind store = StoreKind.DEFAULT;
     var proxy =
         new ProxyPlan(
             new NodeName("proxy"),
@@ -169,12 +168,7 @@ public final class EnvironmentReader {
         name,
         numbered("node", 3),
         new Replication(Replication.Mode.ASYNCHRONOUS, 0, 1024 * KILOBYTE),
-        new StorePlan(
-            numbered(store.product(), 3),
-            Duration.ofMillis(50),
-            Duration.ofMillis(500),
-            true,
-            store),
+        StorePlan.usual(StoreKind.DEFAULT, 3),
         ClientRoute.through(List.of(proxy)),
         AgentPlan.usual(AgentPlan.Kind.REFERENCE),
         new TreeMap<>(),
@@ -206,6 +200,8 @@ public final class EnvironmentReader {
   }
 
   private static EnvironmentPlan changed(EnvironmentPlan base, Values values, Problems problems) {
+    StorePlan store =
+        values.get(STORE).map(part -> StoreForm.read(base.store(), part)).orElse(base.store());
     var plan =
         new EnvironmentPlan(
             base.name(),
@@ -214,7 +210,7 @@ public final class EnvironmentReader {
                 .get(REPLICATION)
                 .map(part -> replication(base.replication(), part))
                 .orElse(base.replication()),
-            values.get(STORE).map(part -> store(base.store(), part)).orElse(base.store()),
+            store,
             route(base.route(), values),
             values.get(AGENT).map(part -> agent(base.agent(), part)).orElse(base.agent()),
             values
@@ -225,7 +221,11 @@ public final class EnvironmentReader {
             values.get(DISK).map(size -> (int) (size / MEGABYTE)).orElse(base.diskMegabytes()),
             base.skewableClocks(),
             base.compose(),
-            base.images(),
+            values
+                .get(STORE)
+                .flatMap(part -> part.get(StoreForm.IMAGE))
+                .map(image -> base.images().with(store.kind().product(), image))
+                .orElse(base.images()),
             base.security());
     EnvironmentRules.check(plan, values, problems);
     return values
@@ -243,15 +243,6 @@ public final class EnvironmentReader {
         mode,
         values.get(STANDBYS, without),
         values.get(MAXIMUM_LAG_ON_FAILOVER, base.maximumLagOnFailoverBytes()));
-  }
-
-  private static StorePlan store(StorePlan base, Values values) {
-    return new StorePlan(
-        values.get(MEMBERS).map(EnvironmentReader::names).orElse(base.members()),
-        values.get(HEARTBEAT, base.heartbeatInterval()),
-        values.get(ELECTION_TIMEOUT, base.electionTimeout()),
-        values.get(PRE_VOTE, base.preVote()),
-        base.kind());
   }
 
   /** The settings of {@code proxy} apply to every proxy of the route. */

@@ -3,6 +3,7 @@ package dev.ordeal.environment.plan;
 import static dev.ordeal.environment.plan.ComposeForm.COMPOSE;
 import static dev.ordeal.environment.plan.EnvironmentForm.*;
 import static dev.ordeal.environment.plan.EnvironmentReader.place;
+import static dev.ordeal.environment.plan.StoreForm.MEMBERS;
 
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
@@ -32,9 +33,6 @@ final class EnvironmentRules {
   private static final Duration LEAST_TTL_OF_REFERENCE = Duration.ofSeconds(2);
 
   private static final Duration LEAST_TIME_OF_REFERENCE = Duration.ofMillis(500);
-
-  /** The store does not start with an election timeout of fewer heartbeats. */
-  private static final int LEAST_HEARTBEATS = 5;
 
   /** The environment's network has one address for each linked pair of members. */
   private static final int MOST_LINKED_PAIRS = 254;
@@ -79,7 +77,7 @@ final class EnvironmentRules {
       return;
     }
     checkAddresses(plan, file, problems);
-    checkStore(plan.store(), file, problems);
+    new StoreRules(plan, file, problems).check();
     if (isReadable(file, AGENT, KIND)) {
       checkKind(plan.agent(), file, problems);
       checkTiming(plan.agent(), file, problems);
@@ -93,8 +91,9 @@ final class EnvironmentRules {
     if (file.has(POSTGRESQL)) {
       refuseChange(file, POSTGRESQL, problems);
     }
-    for (Field<?> key : List.of(HEARTBEAT, ELECTION_TIMEOUT, PRE_VOTE)) {
-      refuseChange(file, STORE, key, problems);
+    refuseChange(file, STORE, StoreForm.IMAGE, problems);
+    for (StoreKind kind : StoreKind.values()) {
+      StoreForm.timers(kind).forEach(key -> refuseChange(file, STORE, key, problems));
     }
     for (Field<?> key :
         List.of(CHECK, CHECK_INTERVAL, FALL, RISE, SHUTDOWN_SESSIONS, MAXIMUM_LAG)) {
@@ -137,7 +136,7 @@ final class EnvironmentRules {
   }
 
   /** Whether the key is absent or was read; otherwise its rules would check the default value. */
-  private static boolean isReadable(Values file, Field<Values> group, Field<?> key) {
+  static boolean isReadable(Values file, Field<Values> group, Field<?> key) {
     return file.get(group).filter(values -> values.has(key) && values.get(key).isEmpty()).isEmpty();
   }
 
@@ -203,32 +202,6 @@ final class EnvironmentRules {
     }
   }
 
-  private static void checkStore(StorePlan store, Values file, Problems problems) {
-    int members = store.members().size();
-    if (members == 0) {
-      problems.add(
-          place(file, STORE, MEMBERS), "the store needs at least one member", "use an odd number");
-    } else if (members % 2 == 0) {
-      problems.add(
-          place(file, STORE, MEMBERS),
-          members + " store members survive no more failures than " + (members - 1),
-          "use an odd number");
-    }
-    if (store.electionTimeout().compareTo(store.heartbeatInterval().multipliedBy(LEAST_HEARTBEATS))
-        < 0) {
-      problems.add(
-          place(
-              file,
-              STORE,
-              file.get(STORE).filter(s -> s.has(ELECTION_TIMEOUT)).isPresent()
-                  ? ELECTION_TIMEOUT
-                  : HEARTBEAT),
-          "the election timeout of the store is shorter than five heartbeats",
-          "use at least "
-              + Quantity.text(store.heartbeatInterval().multipliedBy(LEAST_HEARTBEATS)));
-    }
-  }
-
   private static void checkAddresses(EnvironmentPlan plan, Values file, Problems problems) {
     int nodes = plan.nodes().size();
     int members = plan.store().members().size();
@@ -260,7 +233,8 @@ final class EnvironmentRules {
   private static int linkedPairs(EnvironmentPlan plan, int nodes) {
     int members = plan.store().members().size();
     int ofClients = plan.route().members().size() * (nodes + 1) + nodes;
-    return nodes * (nodes - 1) + nodes * members + members * (members - 1) + ofClients;
+    int directions = plan.store().kind().clientAgent().isPresent() ? 2 : 1;
+    return nodes * (nodes - 1) + directions * nodes * members + members * (members - 1) + ofClients;
   }
 
   private static void checkExceptions(EnvironmentPlan plan, Values file, Problems problems) {

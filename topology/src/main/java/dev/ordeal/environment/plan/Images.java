@@ -79,6 +79,11 @@ public record Images(SortedMap<String, String> custom) {
     return !custom.keySet().containsAll(List.of(TOXIPROXY, store.product(), HAPROXY, POSTGRES));
   }
 
+  /** Whether the image of this store is the user's own, which Ordeal never builds. */
+  public boolean hasCustom(StoreKind store) {
+    return custom.containsKey(store.product());
+  }
+
   /** Whether the image of the reference agent is the user's own, which Ordeal never builds. */
   public boolean hasCustomReference() {
     return custom.containsKey(REFERENCE);

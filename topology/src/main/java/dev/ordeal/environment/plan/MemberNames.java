@@ -4,13 +4,16 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Located;
+import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
+import dev.ordeal.yaml.Shapes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.IntStream;
 
 /** The names of members. They are host names, while Compose allows more in those of services. */
 public final class MemberNames {
@@ -30,6 +33,19 @@ public final class MemberNames {
           .located();
 
   private MemberNames() {}
+
+  /** A number of members named {@code prefix1} and so on, or a list of names. */
+  static Shape<List<Located<NodeName>>> listOrCount(String prefix, int least) {
+    return Shapes.either(
+        node -> node instanceof LocatedNode.Sequence,
+        Shapes.listOf("names", SHAPE),
+        Scalars.count(least, 99)
+            .located()
+            .map(count ->
+                IntStream.rangeClosed(1, count.value())
+                    .mapToObj(i -> new Located<>(count.position(), new NodeName(prefix + i)))
+                    .toList()));
+  }
 
   /** A distinct name for each of {@code services}; a service keeps its own where that is valid. */
   public static SequencedMap<String, NodeName> ofServices(List<String> services) {

@@ -20,6 +20,7 @@ public interface SimulatedStore {
   static SimulatedStore of(StorePlan plan, SimulatedWorld world, Network network, Delays delays) {
     return switch (plan.kind()) {
       case ETCD -> new SimulatedEtcd(world, network, plan, delays);
+      case ZOOKEEPER, CONSUL -> throw new UnsupportedOperationException(plan.kind().title());
     };
   }
 

@@ -1,0 +1,8 @@
+# The words of environment files that only ZooKeeper takes.
+store:
+  kind: zookeeper
+  tick-time: 500ms
+  init-limit: 10
+  sync-limit: 5
+  min-session-timeout: 1s
+  max-session-timeout: 60s

@@ -1,0 +1,25 @@
+package dev.ordeal.containers.store;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * An image that {@code docker/store-image} builds from other images.
+ *
+ * @param recipe the first argument of that script
+ */
+public record DerivedImage(String recipe, List<String> parents) {
+  private static final int TAG_LENGTH = 8;
+
+  public DerivedImage {
+    parents = List.copyOf(parents);
+  }
+
+  /** The same for the same parents. */
+  public String name() {
+    byte[] names = String.join(" ", parents).getBytes(StandardCharsets.UTF_8);
+    return "ordeal/%s:%s"
+        .formatted(recipe, UUID.nameUUIDFromBytes(names).toString().substring(0, TAG_LENGTH));
+  }
+}
