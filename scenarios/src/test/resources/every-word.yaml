@@ -10,7 +10,7 @@ environment:
     mode: quorum # asynchronous, synchronous, strict
     standbys: 1
     maximum-lag-on-failover: 1MB
-  store: { members: 5, heartbeat: 50ms, election-timeout: 500ms, pre-vote: true }
+  store: { kind: etcd, members: 5, image: example/etcd, heartbeat: 50ms, election-timeout: 500ms, pre-vote: true } # zookeeper: tick-time, init-limit, sync-limit, min-session-timeout, max-session-timeout; consul: raft-multiplier, session-ttl-min, probe-interval, rpc-hold-timeout
   proxy:
     name: proxy
     balance: least-connections # round-robin, source

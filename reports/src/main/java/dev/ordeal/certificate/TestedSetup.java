@@ -132,16 +132,22 @@ public final class TestedSetup {
         .filter(plan -> plan.has("nodes"))
         .findFirst()
         .map(plan ->
-            "%s: %s nodes, %s, %s store members%s"
+            "%s: %s nodes, %s, %s %s members%s"
                 .formatted(
                     plan.path("name").asString(""),
                     plan.path("nodes").size(),
                     replication(plan.path("replication")),
                     plan.at("/store/members").size(),
+                    store(plan.path("store")),
                     isCopy()
                         ? " (a copy of a Compose project, as its environment file describes it)"
                         : ""))
         .orElse(NOT_RECORDED);
+  }
+
+  /** Only a store of another kind than the default one has its timers recorded apart. */
+  private static String store(JsonNode store) {
+    return store.has("timers") ? store.path("kind").asString("").toLowerCase(Locale.ROOT) : "store";
   }
 
   /** Whether synchronous replication was quorum-based. */

@@ -27,6 +27,7 @@ import java.util.TreeMap;
  *     of the user's compose file: only from there is that file found again
  * @param proxyChecks empty without HAProxy, if its configuration could not be read, and in runs of
  *     older releases
+ * @param store the kind of store as {@code --store} takes it; empty for the default kind
  */
 public record RunDescription(
     int schema,
@@ -48,7 +49,8 @@ public record RunDescription(
     SortedMap<String, String> versions,
     SortedMap<String, String> machine,
     Optional<String> environmentFile,
-    Optional<ProxyChecks> proxyChecks) {
+    Optional<ProxyChecks> proxyChecks,
+    Optional<String> store) {
   public RunDescription {
     nodes = List.copyOf(nodes);
     storeMembers = List.copyOf(storeMembers);
@@ -59,7 +61,7 @@ public record RunDescription(
   }
 
   /**
-   * @deprecated use the canonical constructor, which also takes the proxy's checks
+   * @deprecated use the canonical constructor, which also takes the proxy's checks and the store
    */
   @Deprecated
   public RunDescription(
@@ -102,6 +104,7 @@ public record RunDescription(
         versions,
         machine,
         environmentFile,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -145,6 +148,7 @@ public record RunDescription(
         versions,
         machine,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -183,6 +187,7 @@ public record RunDescription(
         versions,
         machine,
         environmentFile,
-        proxyChecks);
+        proxyChecks,
+        store);
   }
 }

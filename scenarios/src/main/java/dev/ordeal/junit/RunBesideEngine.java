@@ -33,6 +33,7 @@ record RunBesideEngine(
     Path file,
     Optional<String> environment,
     Optional<String> agent,
+    Optional<String> store,
     long seed) {
   /**
    * Runs the scenario.
@@ -70,7 +71,8 @@ record RunBesideEngine(
 
   private List<String> arguments(Path runs) {
     Path absolute = file.toAbsolutePath().normalize();
-    List<String> arguments = ShellCommand.arguments("run", absolute, environment, agent, false);
+    List<String> arguments =
+        ShellCommand.arguments("run", absolute, environment, agent, store, false);
     arguments.addAll(List.of("--seed", Long.toString(seed), "--runs", runs.toString()));
     return arguments;
   }

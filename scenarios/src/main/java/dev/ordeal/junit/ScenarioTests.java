@@ -22,6 +22,7 @@ import dev.ordeal.trials.ProjectSurvey;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.StartNotes;
+import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.Trial;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.World;
@@ -74,6 +75,7 @@ public final class ScenarioTests implements AutoCloseable {
   private final Consumer<Trial.Result> afterwards;
   private final Optional<String> environment;
   private final Optional<String> agent;
+  private final Optional<String> store;
   private final boolean inSimulation;
   private final BesideEngine besideEngine;
   private final StartNotes notes;
@@ -102,6 +104,7 @@ public final class ScenarioTests implements AutoCloseable {
     pool = new EnvironmentPool(world);
     environment = Optional.empty();
     agent = Optional.empty();
+    store = Optional.empty();
     inSimulation = false;
     this.besideEngine = besideEngine;
     notes = new StartNotes(note -> System.err.println("ordeal: " + note));
@@ -111,6 +114,7 @@ public final class ScenarioTests implements AutoCloseable {
       ScenarioTests others,
       Optional<String> environment,
       Optional<String> agent,
+      Optional<String> store,
       boolean inSimulation) {
     runs = others.runs;
     seed = others.seed;
@@ -121,6 +125,7 @@ public final class ScenarioTests implements AutoCloseable {
     notes = others.notes;
     this.environment = environment;
     this.agent = agent;
+    this.store = store;
     this.inSimulation = inSimulation;
   }
 
@@ -133,7 +138,11 @@ public final class ScenarioTests implements AutoCloseable {
    */
   public ScenarioTests on(Path file) {
     return new ScenarioTests(
-        this, Optional.of(file.toAbsolutePath().normalize().toString()), agent, inSimulation);
+        this,
+        Optional.of(file.toAbsolutePath().normalize().toString()),
+        agent,
+        store,
+        inSimulation);
   }
 
   /**
@@ -143,7 +152,16 @@ public final class ScenarioTests implements AutoCloseable {
    *     the command line
    */
   public ScenarioTests under(String text) {
-    return new ScenarioTests(this, environment, Optional.of(text), inSimulation);
+    return new ScenarioTests(this, environment, Optional.of(text), store, inSimulation);
+  }
+
+  /**
+   * The same tests on another store than the one in the scenarios' environments.
+   *
+   * @param text as for the option {@code --store} of the command line
+   */
+  public ScenarioTests onStore(String text) {
+    return new ScenarioTests(this, environment, agent, Optional.of(text), inSimulation);
   }
 
   /**
@@ -151,7 +169,7 @@ public final class ScenarioTests implements AutoCloseable {
    * simulated; a scenario with any other agent fails.
    */
   public ScenarioTests inSimulation() {
-    return new ScenarioTests(this, environment, agent, true);
+    return new ScenarioTests(this, environment, agent, store, true);
   }
 
   /** A test for every scenario file in {@code folder} and below, grouped by environment. */
@@ -178,6 +196,7 @@ public final class ScenarioTests implements AutoCloseable {
             dynamicTest(
                 folder.relativize(file)
                     + environment.map(own -> " on " + nameOf(own)).orElse("")
+                    + store.map(text -> " on " + text).orElse("")
                     + agent.map(text -> " under " + text).orElse("")
                     + (inSimulation ? " in simulation" : ""),
                 // Reports show the name of a dynamic test only if it has its own source URI.
@@ -215,7 +234,8 @@ public final class ScenarioTests implements AutoCloseable {
         isDraft
             ? ScenarioReader.read(file, problems)
             : Drafts.observing(this::observe, () -> read(file, problems))
-                .flatMap(read -> AgentChoice.under(agent, read, problems));
+                .flatMap(read -> AgentChoice.under(agent, read, problems))
+                .flatMap(read -> StoreChoice.on(store, read, problems));
     if (scenario.isEmpty()
         && environment.isPresent()
         && ScenarioReader.read(file, new Problems()).isPresent()) {
@@ -234,6 +254,7 @@ public final class ScenarioTests implements AutoCloseable {
         runFolder(
             String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "")
                 + environment.map(own -> "-on-" + nameOf(own)).orElse("")
+                + store.map(text -> "-on-" + text.replace(':', '-')).orElse("")
                 + agent.map(text -> "-under-" + text.replaceAll("[:/]", "-")).orElse("")
                 + "-"
                 + seed);
@@ -244,6 +265,7 @@ public final class ScenarioTests implements AutoCloseable {
                     file,
                     environment,
                     agent,
+                    store,
                     seed)
                 .run(besideEngine, folder)
             : run(scenario.get(), file, folder);
@@ -301,7 +323,7 @@ public final class ScenarioTests implements AutoCloseable {
     if (Home.isLaidOut()) {
       return "Repeat: run this test, which uses seed " + seed;
     }
-    return "Repeat: " + ShellCommand.ofRun(file, environment, agent, inSimulation, seed);
+    return "Repeat: " + ShellCommand.ofRun(file, environment, agent, store, inSimulation, seed);
   }
 
   /**

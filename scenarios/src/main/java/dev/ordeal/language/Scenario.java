@@ -3,6 +3,7 @@ package dev.ordeal.language;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.yaml.Position;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A valid scenario.
@@ -26,7 +28,7 @@ import java.util.TreeMap;
  *     scenarios; otherwise the run is inconclusive
  * @param sensorsOff the sensors that are off from the start
  * @param promises the checks of the scenario, in the order of the file
- * @param expected the expected outcomes by agent name, or {@code any}
+ * @param expected the expected outcomes by agent name, or {@code any}, optionally with a store
  */
 public record Scenario(
     Position position,
@@ -83,10 +85,20 @@ public record Scenario(
 
   /**
    * The outcomes expected of {@code agent}: those under its name, else those under {@code any},
-   * else that all promises hold.
+   * else that all promises hold. An entry that names the store comes before one that does not.
    */
   public Expected expectedOf(String agent) {
-    return expected.getOrDefault(agent, expected.getOrDefault("any", Expected.HOLDS));
+    StoreKind store = plan.store().kind();
+    return Stream.of(onStore(agent, store), agent, onStore("any", store), "any")
+        .filter(expected::containsKey)
+        .findFirst()
+        .map(expected::get)
+        .orElse(Expected.HOLDS);
+  }
+
+  /** The key in {@code expected} for an agent on one store. */
+  static String onStore(String agent, StoreKind store) {
+    return agent + "-on-" + store.product();
   }
 
   /**

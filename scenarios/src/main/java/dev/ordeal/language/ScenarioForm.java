@@ -125,7 +125,8 @@ final class ScenarioForm {
       Field.optional(
           "expected",
           Shapes.partlyMapOf("expected outcomes by agent", EXPECTED_FORM),
-          "Known outcomes by agent: `reference`, `patroni` or `any`.");
+          "Known outcomes by agent: `reference`, `patroni` or `any`; for one store, append"
+              + " -on-STORE.");
 
   static final Form FILE =
       Form.of(

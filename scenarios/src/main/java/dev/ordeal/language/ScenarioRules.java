@@ -4,6 +4,7 @@ import static dev.ordeal.language.ScenarioForm.*;
 
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
@@ -164,9 +165,16 @@ final class ScenarioRules {
   private static void expected(Values file, String agent, Values expectation, Problems problems) {
     List<String> agents = new ArrayList<>(List.of("any"));
     Arrays.stream(AgentPlan.Kind.values()).map(Scalars::word).forEach(agents::add);
-    if (!agents.contains(agent)) {
+    List<String> onStores =
+        agents.stream()
+            .flatMap(each ->
+                Arrays.stream(StoreKind.values()).map(store -> Scenario.onStore(each, store)))
+            .toList();
+    if (!agents.contains(agent) && !onStores.contains(agent)) {
       problems.add(
-          expectation.position(), "unknown agent `" + agent + "`", Suggestion.hint(agent, agents));
+          expectation.position(),
+          "unknown agent `" + agent + "`",
+          Suggestion.hint(agent, agent.contains("-on-") ? onStores : agents));
     }
     Map<String, Field<?>> keys = new HashMap<>();
     for (Field<List<Located<String>>> key : List.of(BREAKS, MAY_BREAK, INCONCLUSIVE)) {

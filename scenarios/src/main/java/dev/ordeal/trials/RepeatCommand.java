@@ -3,6 +3,7 @@ package dev.ordeal.trials;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Files;
@@ -42,13 +43,23 @@ public final class RepeatCommand {
    */
   public static String ofRun(RunDescription run, Path scenario) {
     return ShellCommand.ofRun(
-        scenario, environment(run, scenario), agent(run, scenario), isSimulated(run), run.seed());
+        scenario,
+        environment(run, scenario),
+        agent(run, scenario),
+        store(run, scenario),
+        isSimulated(run),
+        run.seed());
   }
 
   private static String ofTrial(RunDescription run, Path scenario) {
     var arguments =
         ShellCommand.arguments(
-            "trials", scenario, environment(run, scenario), agent(run, scenario), isSimulated(run));
+            "trials",
+            scenario,
+            environment(run, scenario),
+            agent(run, scenario),
+            store(run, scenario),
+            isSimulated(run));
     return ShellCommand.of(arguments, "--count", "1", "--seed", Long.toString(run.seed()));
   }
 
@@ -88,6 +99,18 @@ public final class RepeatCommand {
     return run.agent().equals("mixed") || isOnCopy(run, scenario)
         ? Optional.empty()
         : Optional.of(agentWithTimes(run));
+  }
+
+  /** Empty if it is that of the environment which the command names. */
+  private static Optional<String> store(RunDescription run, Path scenario) {
+    Path kept = kept(run, scenario);
+    Optional<EnvironmentPlan> own =
+        environment(run, scenario).isPresent()
+            ? EnvironmentReader.read(kept, new Problems())
+            : ScenarioReader.read(scenario, new Problems()).map(Scenario::plan);
+    return own.isEmpty()
+        ? run.store()
+        : StoreChoice.chosenFor(run, own.get()).map(StoreChoice::toString);
   }
 
   /** Whether it ran on a Compose environment, whose agents no option selects. */

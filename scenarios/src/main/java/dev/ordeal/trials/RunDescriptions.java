@@ -62,7 +62,8 @@ final class RunDescriptions {
         OrdealVersion.asEntry(),
         MACHINE,
         runsUsersFiles ? environmentFile(scenario, file) : Optional.empty(),
-        EffectiveSettings.of(plan).proxy());
+        EffectiveSettings.of(plan).proxy(),
+        StoreChoice.recorded(plan));
   }
 
   /**

@@ -26,7 +26,7 @@ public final class ShellCommand {
 
   /** The command that repeats the run of {@code file} on its own environment. */
   public static String ofRun(Path file, Optional<String> agent, boolean simulated, long seed) {
-    return ofRun(file, Optional.empty(), agent, simulated, seed);
+    return ofRun(file, Optional.empty(), agent, Optional.empty(), simulated, seed);
   }
 
   /**
@@ -38,9 +38,13 @@ public final class ShellCommand {
       Path file,
       Optional<String> environment,
       Optional<String> agent,
+      Optional<String> store,
       boolean simulated,
       long seed) {
-    return of(arguments("run", file, environment, agent, simulated), "--seed", Long.toString(seed));
+    return of(
+        arguments("run", file, environment, agent, store, simulated),
+        "--seed",
+        Long.toString(seed));
   }
 
   /** A call with {@code arguments} and then {@code more}. */
@@ -54,10 +58,12 @@ public final class ShellCommand {
       Path file,
       Optional<String> environment,
       Optional<String> agent,
+      Optional<String> store,
       boolean simulated) {
     List<String> arguments = new ArrayList<>(List.of(command, file.toString()));
     environment.ifPresent(chosen -> arguments.addAll(List.of("--environment", chosen)));
     agent.ifPresent(chosen -> arguments.addAll(List.of(AgentChoice.OPTION, chosen)));
+    store.ifPresent(chosen -> arguments.addAll(List.of(StoreChoice.OPTION, chosen)));
     if (simulated) {
       arguments.addAll(List.of("--world", Simulation.WORLD));
     }

@@ -16,19 +16,25 @@ import java.util.Optional;
  * @param delays the delays of the simulation; empty for containers
  * @param environment the environment that was chosen instead of the scenario's own, as on the
  *     command line
+ * @param store the store that was chosen instead of the environment's own, likewise
  */
 public record TrialSet(
-    Path file, Scenario scenario, Optional<SimulationDelays> delays, Optional<String> environment) {
+    Path file,
+    Scenario scenario,
+    Optional<SimulationDelays> delays,
+    Optional<String> environment,
+    Optional<String> store) {
   /** A scenario without a random offset in its file gets none here. */
   public static TrialSet of(Path file, Scenario scenario, Optional<SimulationDelays> delays) {
     Duration offset =
         scenario.offset().isZero() ? Duration.ZERO : scenario.plan().agent().timeToLive();
-    return new TrialSet(file, scenario.with(scenario.plan(), offset), delays, Optional.empty());
+    return new TrialSet(
+        file, scenario.with(scenario.plan(), offset), delays, Optional.empty(), Optional.empty());
   }
 
-  /** The same set, whose scenario was read on this environment. */
-  public TrialSet on(Optional<String> chosen) {
-    return new TrialSet(file, scenario, delays, chosen);
+  /** The same set, whose scenario was read on this environment and store. */
+  public TrialSet on(Optional<String> chosenEnvironment, Optional<String> chosenStore) {
+    return new TrialSet(file, scenario, delays, chosenEnvironment, chosenStore);
   }
 
   /** The file name without extension. */
@@ -41,8 +47,13 @@ public record TrialSet(
     return AgentChoice.of(scenario.plan());
   }
 
-  /** The environment if it was chosen, the agent with its times, and the world if simulated. */
+  /** {@link #labelWithoutStore}, and the store if it was chosen. */
   public String label() {
+    return labelWithoutStore() + store.map(name -> ", " + name).orElse("");
+  }
+
+  /** The environment if it was chosen, the agent with its times, and the world if simulated. */
+  public String labelWithoutStore() {
     return environment.map(name -> name.replaceFirst("\\.ya?ml$", "") + ", ").orElse("")
         + AgentDescription.of(scenario.plan())
         + (delays.isPresent() ? ", simulated" : "");
@@ -56,7 +67,8 @@ public record TrialSet(
   /** The command that repeats {@code count} trials, starting with {@code seed}. */
   public String again(int count, long seed) {
     var agent = Optional.of(agent().toString()).filter(_ -> scenario.plan().compose().isEmpty());
-    var arguments = ShellCommand.arguments("trials", file, environment, agent, delays.isPresent());
+    var arguments =
+        ShellCommand.arguments("trials", file, environment, agent, store, delays.isPresent());
     delays
         .flatMap(SimulationDelays::file)
         .ifPresent(own -> arguments.addAll(List.of(SimulationDelays.OPTION, own.toString())));

@@ -3,6 +3,7 @@ package dev.ordeal.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checks.VerdictTable;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.junit.AllureReports;
 import dev.ordeal.junit.ScenarioTests;
 import dev.ordeal.trials.Trial;
@@ -10,7 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +29,8 @@ import org.junit.jupiter.api.TestInstance;
  * promise times, so no other test runs beside them.
  *
  * <p>{@code ordeal.library} selects them: {@code gate}, the default; {@code all}, as in the full
- * tier; or a regular expression to find in their paths.
+ * tier; or a regular expression to find in their paths. {@code ordeal.stores} lists the stores on
+ * which they run, separated by commas (default: all).
  */
 @Tag("container")
 @Tag("alone")
@@ -49,6 +53,12 @@ class LibraryIT {
   /** A canary, which must break a promise. It does not wait for Patroni's lease of 20 s. */
   private static final Set<String> GATE_UNDER_PATRONI = Set.of("two-writers.yaml");
 
+  private static final List<String> STORES =
+      List.of(System.getProperty("ordeal.stores", "etcd,zookeeper,consul").split(",", -1));
+
+  /** One short failover on each of the other stores. */
+  private static final Set<String> GATE_ON_OTHER_STORES = Set.of("primary-loses-power.yaml");
+
   private final ScenarioTests scenarios =
       new ScenarioTests(
           RunsOfBuilds.in(HOME.resolve("target/runs")).next(Instant.now()),
@@ -61,20 +71,32 @@ class LibraryIT {
     try (var files = Files.walk(LIBRARY)) {
       assertThat(files.map(file -> String.valueOf(file.getFileName())))
           .containsAll(GATE)
+          .containsAll(GATE_ON_OTHER_STORES)
           .containsAll(GATE_UNDER_PATRONI);
     }
   }
 
   @TestFactory
   Stream<DynamicTest> library() {
-    return scenarios.inFolder(LIBRARY, file -> isSelected(file, GATE));
+    return onEachStore(scenarios, _ -> true, GATE, GATE_ON_OTHER_STORES);
   }
 
   @TestFactory
   Stream<DynamicTest> library_under_patroni() {
-    return scenarios
-        .under("patroni")
-        .inFolder(LIBRARY, file -> isForEachAgent(file) && isSelected(file, GATE_UNDER_PATRONI));
+    return onEachStore(
+        scenarios.under("patroni"), LibraryIT::isForEachAgent, GATE_UNDER_PATRONI, Set.of());
+  }
+
+  /** The library is written for the default store. */
+  private static Stream<DynamicTest> onEachStore(
+      ScenarioTests tests, Predicate<Path> suits, Set<String> gate, Set<String> gateOnOthers) {
+    return STORES.stream()
+        .flatMap(store ->
+            store.equals(StoreKind.DEFAULT.product())
+                ? tests.inFolder(LIBRARY, suits.and(file -> isSelected(file, gate)))
+                : tests
+                    .onStore(store)
+                    .inFolder(LIBRARY, suits.and(file -> isSelected(file, gateOnOthers))));
   }
 
   private static boolean isSelected(Path file, Set<String> gate) {

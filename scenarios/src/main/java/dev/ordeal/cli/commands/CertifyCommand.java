@@ -21,7 +21,6 @@ import dev.ordeal.cli.output.CertificationPrinter;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
-import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
@@ -210,12 +209,13 @@ public final class CertifyCommand extends Subcommand {
     List<TrialSet> sets = new ArrayList<>();
     for (Objective.ScenarioFile scenario : objective.scenarios()) {
       Scenario written = scenario.scenario();
-      AgentChoice.under(environmentOptions.agent(), written, problems)
+      environmentOptions
+          .appliedTo(written, problems)
           .filter(effective -> !simulated || Simulation.takes(effective, problems))
           .ifPresent(effective -> {
             TrialSet set =
                 TrialSet.of(scenario.path(), effective, delaysOfSets)
-                    .on(environmentOptions.environment());
+                    .on(environmentOptions.environment(), environmentOptions.store());
             sets.add(set);
             AgentDescription.replacedTimes(written, effective)
                 .ifPresent(text ->

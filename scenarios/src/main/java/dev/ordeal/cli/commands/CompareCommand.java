@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "compare",
     description = {
-      "Runs scenarios with several agents and compares the measured times.",
+      "Runs scenarios with several agents or stores and compares the measured times.",
       "The agents take turns and get the same seeds. The default agents are reference:minimum and"
           + " patroni:minimum."
     })

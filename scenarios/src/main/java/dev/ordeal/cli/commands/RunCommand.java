@@ -26,7 +26,6 @@ import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.terminal.TerminalText;
-import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.EnvironmentPool;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.JavaErrors;
@@ -100,14 +99,7 @@ public final class RunCommand extends Subcommand {
     List<Path> files = new ArrayList<>(List.of(file));
     files.addAll(more);
     long chosenSeed = Seeds.orRandom(seed);
-    TrialOptions options =
-        TrialOptions.oneOfEach(
-            files,
-            environmentOptions.environment(),
-            environmentOptions.agent(),
-            environmentOptions.world(),
-            chosenSeed,
-            runs);
+    TrialOptions options = TrialOptions.oneOfEach(files, environmentOptions, chosenSeed, runs);
     List<TrialSet> sets = options.sets(List.of(), errors);
     if (keep) {
       errors.add("--keep cannot be used with several scenarios; omit it, or run only one");
@@ -132,7 +124,7 @@ public final class RunCommand extends Subcommand {
     Optional<Scenario> read =
         problems.isEmpty() ? LibraryNames.read(file, chosen, problems) : Optional.empty();
     Optional<Scenario> scenario =
-        read.flatMap(found -> AgentChoice.under(environmentOptions.agent(), found, problems))
+        read.flatMap(found -> environmentOptions.appliedTo(found, problems))
             .filter(found -> !simulated || Simulation.takes(found, problems));
     if (simulated && keep) {
       errors.add("--keep is not supported in simulation; omit it, or use --world containers");
@@ -177,6 +169,7 @@ public final class RunCommand extends Subcommand {
             file,
             environmentOptions.environment(),
             environmentOptions.agent(),
+            environmentOptions.store(),
             environmentOptions.world().equals(Simulation.WORLD),
             chosenSeed);
     runText.end(result.judgement(), result.folder(), repeatCommand).forEach(textOut::println);

@@ -3,6 +3,7 @@ package dev.ordeal.cli.commands;
 import dev.ordeal.cli.options.ChosenEnvironment;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.Seeds;
+import dev.ordeal.cli.options.StoreOption;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.SpareEnvironment;
 import dev.ordeal.containers.compose.CopyRequirements;
@@ -18,6 +19,7 @@ import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.JavaErrors;
+import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,6 +46,8 @@ public final class UpCommand extends Subcommand {
       paramLabel = "ENVIRONMENT",
       description = "Environment file, or a name from topology/environments.")
   private String requested = "";
+
+  @Mixin private StoreOption store = new StoreOption();
 
   @Option(
       names = "--spare",
@@ -66,6 +71,7 @@ public final class UpCommand extends Subcommand {
     // Interactive use includes every fault, so {@code skew} too.
     Optional<EnvironmentPlan> plan =
         ChosenEnvironment.plan(requested, new Position(requested, 1, 1), problems)
+            .flatMap(own -> onChosenStore(own, problems))
             .map(EnvironmentPlan::withSkewableClocks);
     // A copy with a spare is refused below, without contacting the engine or pulling images.
     if (plan.isPresent() && problems.isEmpty() && !spare) {
@@ -81,6 +87,13 @@ public final class UpCommand extends Subcommand {
     TerminalText.notes(problems).forEach(out()::println);
     hold(plan.get(), Seeds.orRandom(seed));
     return ExitCode.HELD;
+  }
+
+  private Optional<EnvironmentPlan> onChosenStore(EnvironmentPlan own, Problems problems) {
+    return store.text().isEmpty()
+        ? Optional.of(own)
+        : StoreChoice.read(store.text().get(), problems)
+            .flatMap(choice -> choice.of(own, problems));
   }
 
   private void hold(EnvironmentPlan plan, long chosenSeed) {

@@ -1,13 +1,16 @@
 package dev.ordeal.cli.options;
 
+import dev.ordeal.language.Scenario;
 import dev.ordeal.trials.AgentChoice;
+import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Problems;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that choose one environment, its agent and the world that it runs in. */
+/** The options that choose one environment, its agent, its store and the world that it runs in. */
 public final class EnvironmentOptions {
   @Option(
       names = ChosenEnvironment.OPTION,
@@ -23,6 +26,8 @@ public final class EnvironmentOptions {
         TrialOptions.AGENT_TIMING
       })
   private @Nullable String agent;
+
+  @Mixin private StoreOption store = new StoreOption();
 
   @Option(
       names = "--world",
@@ -46,6 +51,17 @@ public final class EnvironmentOptions {
   /** As on the command line; empty for the environment's own. */
   public Optional<String> agent() {
     return Optional.ofNullable(agent);
+  }
+
+  /** As on the command line; empty for the environment's own. */
+  public Optional<String> store() {
+    return store.text();
+  }
+
+  /** {@code scenario} under the chosen agent and on the chosen store; empty after a problem. */
+  public Optional<Scenario> appliedTo(Scenario scenario, Problems problems) {
+    return AgentChoice.under(agent(), scenario, problems)
+        .flatMap(changed -> StoreChoice.on(store(), changed, problems));
   }
 
   public String world() {

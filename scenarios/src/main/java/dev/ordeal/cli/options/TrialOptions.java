@@ -11,6 +11,7 @@ import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
+import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class TrialOptions {
   @Option(
       names = "--count",
       paramLabel = "N",
-      description = "Number of trials per scenario and agent (default: ${DEFAULT-VALUE}).")
+      description = "Number of trials per scenario, agent and store (default: ${DEFAULT-VALUE}).")
   private int count = 10;
 
   @Option(
@@ -61,6 +62,14 @@ public final class TrialOptions {
       hideParamSyntax = true,
       description = {"HA agent: reference, patroni, or both separated by a comma.", AGENT_TIMING})
   private List<String> agents = List.of();
+
+  @Option(
+      names = StoreChoice.OPTION,
+      split = ",",
+      paramLabel = "STORE,...",
+      hideParamSyntax = true,
+      description = {StoreOption.ABOUT, "To compare several, separate them with commas."})
+  private List<String> stores = List.of();
 
   @Option(
       names = "--world",
@@ -96,24 +105,26 @@ public final class TrialOptions {
 
   private int skipped;
 
-  /**
-   * The options of {@code run} for several files: one trial of each.
-   *
-   * @param environment instead of the scenarios' own, as on the command line
-   */
+  /** A store and an agent; each is empty for the environment's own. */
+  private record Variant(Optional<StoreChoice> store, Optional<AgentChoice> agent) {
+    /** The agent comes first, so that the store is checked against the times that will run. */
+    Optional<Scenario> of(Scenario scenario, Problems problems) {
+      return (agent.isEmpty() ? Optional.of(scenario) : agent.get().of(scenario, problems))
+          .flatMap(changed ->
+              store.isEmpty() ? Optional.of(changed) : store.get().of(changed, problems));
+    }
+  }
+
+  /** The options of {@code run} for several files: one trial of each. */
   public static TrialOptions oneOfEach(
-      List<Path> files,
-      Optional<String> environment,
-      Optional<String> agent,
-      String world,
-      long seed,
-      RunsOption runs) {
+      List<Path> files, EnvironmentOptions chosen, long seed, RunsOption runs) {
     var options = new TrialOptions();
     options.files = files;
     options.count = 1;
-    options.environments = environment.stream().toList();
-    options.agents = agent.stream().toList();
-    options.worlds = List.of(world);
+    options.environments = chosen.environment().stream().toList();
+    options.agents = chosen.agent().stream().toList();
+    options.stores = chosen.store().stream().toList();
+    options.worlds = List.of(chosen.world());
     options.seed = seed;
     options.runs = runs;
     options.skipsUnsupported = true;
@@ -121,8 +132,8 @@ public final class TrialOptions {
   }
 
   /**
-   * The scenarios under each agent, grouped by agent so that successive sets can share an
-   * environment. Without an agent the scenarios' environments choose it.
+   * The scenarios on each store under each agent, grouped so that successive sets can share an
+   * environment. Without an agent or a store the scenarios' environments choose it.
    *
    * @param defaultAgents the agents if the user gives none
    * @param errors receives a line for every error
@@ -141,15 +152,16 @@ public final class TrialOptions {
     SimulationDelays delaysOfSet = readDelays(SimulationDelays.OPTION, delays, errors);
     Optional<SimulationDelays> none = Optional.empty();
     List<Optional<ChosenEnvironment>> chosenEnvironments = readEnvironments(problems);
+    List<Optional<StoreChoice>> chosenStores = readStores(problems);
     for (String world : worlds) {
       boolean simulated = isSimulated(world, errors);
       for (Optional<ChosenEnvironment> environment : chosenEnvironments) {
-        for (Optional<AgentChoice> choice : choicesOn(environment, choices)) {
+        for (Variant variant : variantsOn(environment, chosenStores, choices)) {
           for (Path file : files) {
             readSet(
                     LibraryNames.file(file),
                     environment,
-                    choice,
+                    variant,
                     simulated ? Optional.of(delaysOfSet) : none,
                     problems)
                 .ifPresent(sets::add);
@@ -197,13 +209,31 @@ public final class TrialOptions {
             .toList();
   }
 
-  /** The copy of a Compose file keeps its agents, so that it can be compared with other agents. */
-  private List<Optional<AgentChoice>> choicesOn(
-      Optional<ChosenEnvironment> environment, List<Optional<AgentChoice>> choices) {
-    return environment.filter(TrialOptions::isCopy).isPresent()
-            && (agents.isEmpty() || environments.size() > 1)
+  /** A single empty element, meaning the environments' own stores, if none was chosen. */
+  private List<Optional<StoreChoice>> readStores(Problems problems) {
+    return stores.isEmpty()
         ? List.of(Optional.empty())
-        : choices;
+        : stores.stream()
+            .distinct()
+            .map(text -> StoreChoice.read(text, problems))
+            .filter(Optional::isPresent)
+            .toList();
+  }
+
+  /**
+   * The copy of a Compose file keeps its store and agents, so that it can be compared with others.
+   */
+  private List<Variant> variantsOn(
+      Optional<ChosenEnvironment> environment,
+      List<Optional<StoreChoice>> chosenStores,
+      List<Optional<AgentChoice>> chosenAgents) {
+    if (environment.filter(TrialOptions::isCopy).isPresent()
+        && ((agents.isEmpty() && stores.isEmpty()) || environments.size() > 1)) {
+      return List.of(new Variant(Optional.empty(), Optional.empty()));
+    }
+    return chosenStores.stream()
+        .flatMap(store -> chosenAgents.stream().map(agent -> new Variant(store, agent)))
+        .toList();
   }
 
   private static boolean isCopy(ChosenEnvironment environment) {
@@ -213,7 +243,7 @@ public final class TrialOptions {
   private Optional<TrialSet> readSet(
       Path file,
       Optional<ChosenEnvironment> environment,
-      Optional<AgentChoice> choice,
+      Variant variant,
       Optional<SimulationDelays> delaysOfSet,
       Problems problems) {
     if (files.size() > 1 && environment.filter(TrialOptions::isCopy).isPresent()) {
@@ -226,7 +256,7 @@ public final class TrialOptions {
       }
     }
     Optional<Scenario> read = readScenario(file, environment, problems);
-    Optional<Scenario> effective = read.flatMap(scenario -> withAgent(choice, scenario, problems));
+    Optional<Scenario> effective = read.flatMap(scenario -> variant.of(scenario, problems));
     if (effective.isEmpty()) {
       return Optional.empty();
     }
@@ -240,7 +270,9 @@ public final class TrialOptions {
     }
     TrialSet set =
         TrialSet.of(file, effective.get(), delaysOfSet)
-            .on(environment.map(ChosenEnvironment::given));
+            .on(
+                environment.map(ChosenEnvironment::given),
+                variant.store().map(StoreChoice::toString));
     AgentDescription.replacedTimes(read.get(), effective.get())
         .ifPresent(text -> notes.add("%s under %s: %s".formatted(set.name(), set.agent(), text)));
     return Optional.of(set);
@@ -290,11 +322,6 @@ public final class TrialOptions {
       errors.add(option + ": " + delays + ": " + e.getMessage());
       return SimulationDelays.shipped();
     }
-  }
-
-  private static Optional<Scenario> withAgent(
-      Optional<AgentChoice> choice, Scenario scenario, Problems problems) {
-    return choice.isEmpty() ? Optional.of(scenario) : choice.get().of(scenario, problems);
   }
 
   /** How many scenarios are not run because the environment cannot do what they need. */

@@ -2,6 +2,8 @@ package dev.ordeal.cli.output;
 
 import static dev.ordeal.terminal.TextTable.number;
 import static dev.ordeal.terminal.TextTable.text;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import com.github.freva.asciitable.ColumnData;
 import dev.ordeal.terminal.TextTable;
@@ -10,14 +12,16 @@ import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Prints the times of several agents, or of one in containers and simulation, side by side, with
- * the ratio of each to the first.
+ * the ratio of each to the first. Chosen stores get a row each.
  */
 public final class ComparisonPrinter {
   private final PrintWriter out;
@@ -27,16 +31,17 @@ public final class ComparisonPrinter {
   }
 
   /**
-   * One measured time of one scenario.
+   * One measured time of one scenario on one store.
    *
    * @param byAgent in the order of the agents; empty if no trial of an agent measured it
    */
-  private record Row(String scenario, String figure, List<Optional<FigureSummary>> byAgent) {}
+  private record Row(
+      String scenario, String figure, String store, List<Optional<FigureSummary>> byAgent) {}
 
   public void print(List<FinishedTrial> all) {
     List<TrialSetSummary> summaries = TrialSetSummary.each(all);
     List<String> agents =
-        summaries.stream().map(summary -> summary.set().label()).distinct().toList();
+        summaries.stream().map(summary -> summary.set().labelWithoutStore()).distinct().toList();
     List<Row> rows = rows(summaries, agents);
     out.println();
     if (!rows.isEmpty()) {
@@ -58,14 +63,23 @@ public final class ComparisonPrinter {
               .map(FigureSummary::figure)
               .distinct()
               .toList();
+      Map<String, List<TrialSetSummary>> byStore =
+          ofScenario.stream()
+              .collect(
+                  groupingBy(each -> each.set().store().orElse(""), LinkedHashMap::new, toList()));
       String named = scenario;
       for (String figure : figures) {
-        rows.add(
-            new Row(
-                named,
-                figure,
-                agents.stream().map(agent -> find(ofScenario, agent, figure)).toList()));
-        named = "";
+        String namedFigure = figure;
+        for (var store : byStore.entrySet()) {
+          rows.add(
+              new Row(
+                  named,
+                  namedFigure,
+                  store.getKey(),
+                  agents.stream().map(agent -> find(store.getValue(), agent, figure)).toList()));
+          named = "";
+          namedFigure = "";
+        }
       }
     }
     return rows;
@@ -74,7 +88,7 @@ public final class ComparisonPrinter {
   private static Optional<FigureSummary> find(
       List<TrialSetSummary> summaries, String agent, String figure) {
     return summaries.stream()
-        .filter(summary -> summary.set().label().equals(agent))
+        .filter(summary -> summary.set().labelWithoutStore().equals(agent))
         .flatMap(ComparisonPrinter::times)
         .filter(each -> each.figure().equals(figure))
         .findFirst();
@@ -87,6 +101,9 @@ public final class ComparisonPrinter {
   private static String table(List<Row> rows, List<String> agents) {
     List<ColumnData<Row>> columns =
         new ArrayList<>(List.of(text("scenario", Row::scenario), text("time", Row::figure)));
+    if (rows.stream().anyMatch(row -> !row.store().isEmpty())) {
+      columns.add(text("store", Row::store));
+    }
     for (int i = 0; i < agents.size(); i++) {
       int agent = i;
       columns.add(

@@ -3,11 +3,13 @@ package dev.ordeal.cli.output;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.ShellCommand;
+import dev.ordeal.trials.StoreChoice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.List;
  * The text before and after a run's verdict.
  *
  * @param read the scenario as in its file
- * @param effective the same under the chosen agent
+ * @param effective the same under the chosen agent, on the chosen store
  */
 public record RunText(Scenario read, Scenario effective, String world) {
   public List<String> beginning(long seed, Path folder) {
@@ -25,6 +27,9 @@ public record RunText(Scenario read, Scenario effective, String world) {
         "\"%s\", world: %s, seed: %d, folder: %s"
             .formatted(TerminalText.line(effective.title()), world, seed, folder));
     lines.add("agent: " + AgentDescription.explained(effective.plan()));
+    if (effective.plan().store().kind() != StoreKind.DEFAULT) {
+      lines.add("store: " + StoreChoice.of(effective.plan()));
+    }
     lines.addAll(replacedTimes());
     return lines;
   }

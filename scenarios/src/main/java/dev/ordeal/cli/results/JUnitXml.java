@@ -71,6 +71,7 @@ final class JUnitXml {
     property(properties, "title", result.title());
     property(properties, "environment", result.environment());
     property(properties, "agent", result.agent());
+    result.store().ifPresent(store -> property(properties, "store", store));
     property(properties, "world", result.world());
     property(properties, "seed", Long.toString(result.seed()));
     property(properties, "folder", result.folder().toString());

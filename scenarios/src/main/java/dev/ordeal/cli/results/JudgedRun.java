@@ -9,6 +9,7 @@ import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.trials.KeptEnvironment;
+import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.StoredPage;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.Position;
@@ -78,7 +79,7 @@ public record JudgedRun(
       errors.add(judgedByOther.get().changedError());
       return Optional.empty();
     }
-    Scenario read = scenario.get();
+    Scenario read = onStoreOf(evidence.run(), scenario.get());
     Optional<ObjectiveOfRun> objective =
         replacement.isEmpty() ? ObjectiveOfRun.of(folder, read, evidence) : Optional.empty();
     return Optional.of(
@@ -91,6 +92,13 @@ public record JudgedRun(
             judgedByOther,
             objective.map(ObjectiveOfRun::note),
             objective.map(each -> each.safety(folder)).orElse(List.of())));
+  }
+
+  /** What a scenario expects may depend on the store. */
+  private static Scenario onStoreOf(RunDescription run, Scenario own) {
+    return StoreChoice.chosenFor(run, own.plan())
+        .flatMap(choice -> choice.of(own, new Problems()))
+        .orElse(own);
   }
 
   /**

@@ -159,11 +159,14 @@ public record JudgedTrials(int planned, int failed, List<FinishedTrial> all) {
             ? Optional.of(SimulationDelays.shipped())
             : Optional.empty();
     return TrialSet.of(
-        judged.folder().resolve(run.scenarioFile()),
-        // Agents of a mixed environment are those of the scenario.
-        AgentChoice.under(
-                Optional.of(RepeatCommand.agentWithTimes(run)), judged.scenario(), new Problems())
-            .orElse(judged.scenario()),
-        delays);
+            judged.folder().resolve(run.scenarioFile()),
+            // Agents of a mixed environment are those of the scenario.
+            AgentChoice.under(
+                    Optional.of(RepeatCommand.agentWithTimes(run)),
+                    judged.scenario(),
+                    new Problems())
+                .orElse(judged.scenario()),
+            delays)
+        .on(Optional.empty(), run.store());
   }
 }

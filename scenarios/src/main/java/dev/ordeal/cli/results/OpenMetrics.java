@@ -43,6 +43,7 @@ final class OpenMetrics {
     labels.put("scenario", result.scenario());
     labels.put("environment", result.environment());
     labels.put("agent", result.agent());
+    result.store().ifPresent(store -> labels.put("store", store));
     labels.put("world", result.world());
     String outcome =
         result.judgement().map(judgement -> judgement.outcome().text()).orElse(FAILED_TO_RUN);

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.results;
 
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
@@ -9,6 +10,7 @@ import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.Simulation;
+import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.Trial;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.Optional;
  *
  * @param scenario the name of the scenario file, without extension
  * @param agent the agent with its times: {@code patroni:20/1/3}
+ * @param store empty for the default kind
  * @param world {@code containers} or {@code simulated}
  * @param folder the run folder
  * @param duration from the first event to the last, in the time of the run's world
@@ -31,6 +34,7 @@ public record RunResult(
     String title,
     String environment,
     String agent,
+    Optional<String> store,
     String world,
     long seed,
     Path folder,
@@ -52,6 +56,7 @@ public record RunResult(
         run.scenario(),
         run.environment(),
         RepeatCommand.agentWithTimes(run),
+        named(StoreChoice.of(run)),
         run.world(),
         run.seed(),
         folder,
@@ -69,6 +74,7 @@ public record RunResult(
         trial.set().scenario().title(),
         plan.name(),
         AgentDescription.of(plan),
+        named(StoreChoice.of(plan)),
         trial.set().delays().isPresent() ? Simulation.WORLD : "containers",
         trial.seed(),
         trial.folder(),
@@ -78,9 +84,18 @@ public record RunResult(
         trial.set().again(1, trial.seed()));
   }
 
-  /** The agent, and the world unless it is containers: {@code reference:5/1/2, simulated}. */
+  /**
+   * The agent, the world unless it is containers, and the store unless it is the default: {@code
+   * reference:5/1/2, simulated}.
+   */
   public String agentLabel() {
-    return agent + (world.equals(Simulation.WORLD) ? ", " + world : "");
+    return agent
+        + (world.equals(Simulation.WORLD) ? ", " + world : "")
+        + store.map(name -> ", " + name).orElse("");
+  }
+
+  private static Optional<String> named(StoreChoice store) {
+    return store.kind() == StoreKind.DEFAULT ? Optional.empty() : Optional.of(store.toString());
   }
 
   private static String withoutExtension(String file) {

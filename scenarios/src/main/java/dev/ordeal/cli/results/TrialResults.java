@@ -43,7 +43,7 @@ public final class TrialResults {
   /**
    * One trial.
    *
-   * @param agent the agent with its times, and the world unless it is containers
+   * @param agent the agent with its times, as {@link RunResult#agentLabel} gives it
    * @param folder the name of its run folder; its path where several folders were judged together
    * @param outcome empty if it could not be run, for the reason in {@code failure}
    * @param verdict the outcome as printed for users
@@ -53,6 +53,7 @@ public final class TrialResults {
       String title,
       String environment,
       String agent,
+      Optional<String> store,
       String world,
       long seed,
       String folder,
@@ -70,6 +71,7 @@ public final class TrialResults {
           result.title(),
           result.environment(),
           result.agentLabel(),
+          result.store(),
           result.world(),
           result.seed(),
           folder,

@@ -49,6 +49,7 @@ public final class VerdictJson {
     all.put("environment", result.environment());
     all.put("agent", run.agent());
     all.put("agent_timing", run.agentTiming());
+    result.store().ifPresent(store -> all.put("store", store));
     all.put("world", result.world());
     all.put("seed", result.seed());
     all.put("started_at", run.startedAt());
