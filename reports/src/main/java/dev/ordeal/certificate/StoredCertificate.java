@@ -68,7 +68,7 @@ public final class StoredCertificate {
             file + ":1:1: this is a folder; specify the certificate.html in it");
       }
       if (!Files.isRegularFile(file)) {
-        throw new UnreadableEvidence(file + ":1:1: there is no such file");
+        throw new UnreadableEvidence(file + ":1:1: there is no such file; check the path");
       }
       if (Files.size(file) > MAX_BYTES) {
         throw new UnreadableEvidence(

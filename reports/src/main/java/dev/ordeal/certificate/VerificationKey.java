@@ -31,7 +31,7 @@ public final class VerificationKey {
    */
   public static VerificationKey read(Path file) {
     if (!Files.isRegularFile(file)) {
-      throw new UnreadableEvidence(file + ":1:1: there is no such file");
+      throw new UnreadableEvidence(file + ":1:1: there is no such file; check the path");
     }
     try {
       String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);

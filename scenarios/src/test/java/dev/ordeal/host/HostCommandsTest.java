@@ -232,7 +232,7 @@ class HostCommandsTest {
             "three-node:1:1: there is no environment `three-node`; did you mean `three-nodes`?\n");
     var file = Called.with("up", "no/such.yaml");
     assertThat(file.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
-    assertThat(file.error()).isEqualTo("no/such.yaml:1:1: there is no such file\n");
+    assertThat(file.error()).isEqualTo("no/such.yaml:1:1: there is no such file; check the path\n");
     assertThat(name.output() + file.output()).isEmpty();
   }
 }

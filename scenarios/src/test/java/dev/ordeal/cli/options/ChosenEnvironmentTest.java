@@ -245,7 +245,7 @@ class ChosenEnvironmentTest {
         .isEqualTo(
             "--environment: there is no environment `three-node`; did you mean `three-nodes`?\n");
     assertThat(call("run", "no/such.yaml").error())
-        .isEqualTo("no/such.yaml:1:1: there is no such file\n");
+        .isEqualTo("no/such.yaml:1:1: there is no such file; check the path\n");
     assertThat(call("run", copy, "--world", "simulated").error())
         .endsWith("a Compose environment cannot be simulated; run the scenario in containers\n")
         .hasLineCount(1);

@@ -220,7 +220,11 @@ public final class HaproxyFile {
           .apply(file)
           .ifPresentOrElse(
               text -> reader.add(file, text),
-              () -> problems.add(new Position(file, 1, 1), "could not read the file", ""));
+              () ->
+                  problems.add(
+                      new Position(file, 1, 1),
+                      "could not read the file",
+                      "check its path and permissions"));
     }
     return List.copyOf(reader.sections);
   }

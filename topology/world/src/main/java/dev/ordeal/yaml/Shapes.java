@@ -39,7 +39,7 @@ public final class Shapes {
             return Scalars.unexpected(node, what, "write a list, such as [a, b]", problems);
           }
           if (sequence.items().isEmpty()) {
-            return problems.none(node.position(), what + " must not be empty", "");
+            return problems.none(node.position(), what + " must not be empty", "add a value");
           }
           List<T> read = new ArrayList<>();
           sequence.items().forEach(each -> item.read(each, problems).ifPresent(read::add));

@@ -34,7 +34,7 @@ public final class TextFile {
       return problems.none(start, "could not read the file: it is a folder", "specify a file");
     }
     if (!Files.exists(file)) {
-      return problems.none(start, "there is no such file", "");
+      return problems.none(start, "there is no such file", "check the path");
     }
     try {
       return text(file.toString(), Files.readAllBytes(file), problems);

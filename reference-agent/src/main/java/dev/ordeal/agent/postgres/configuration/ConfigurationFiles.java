@@ -219,7 +219,11 @@ public final class ConfigurationFiles {
     try {
       return Integer.parseInt(Files.readString(directory.resolve("PG_VERSION")).strip());
     } catch (IOException | NumberFormatException e) {
-      throw new PortFailure.Refused("could not read PG_VERSION in the data directory: " + e, e);
+      throw new PortFailure.Refused(
+          "could not read PG_VERSION in the data directory: "
+              + e
+              + "; check `data_dir` and its owner",
+          e);
     }
   }
 

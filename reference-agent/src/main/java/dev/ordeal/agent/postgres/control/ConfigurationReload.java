@@ -81,7 +81,8 @@ public final class ConfigurationReload {
   private void requestReload() {
     if (!parts.postmaster().signal(parts.settings(), "HUP") && parts.postmaster().isAlive()) {
       throw new PortFailure.Unavailable(
-          "could not send SIGHUP to PostgreSQL to reload its configuration");
+          "could not send SIGHUP to PostgreSQL to reload its configuration; check that the agent"
+              + " runs as the owner of the server");
     }
   }
 

@@ -67,7 +67,8 @@ public final class ReplicaStreaming {
     try {
       while (!parts.sessions().work().text(RECEIVERS).equals("0")) {
         if (parts.world().monotonic().isAfter(end)) {
-          throw new PortFailure.Unavailable("timed out waiting for the WAL receiver to stop");
+          throw new PortFailure.Unavailable(
+              "timed out waiting for the WAL receiver to stop; see the PostgreSQL log");
         }
         parts.pauseBetweenChecks();
       }

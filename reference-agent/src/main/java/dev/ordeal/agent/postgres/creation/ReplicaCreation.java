@@ -142,7 +142,9 @@ public final class ReplicaCreation {
 
   private void baseBackup(Optional<SortedMap<String, String>> source) {
     if (source.isEmpty()) {
-      throw new PortFailure.Refused("cannot run pg_basebackup: the source has no known host");
+      throw new PortFailure.Refused(
+          "cannot run pg_basebackup: the source has no known host; check"
+              + " `postgresql.connect_address` on the source");
     }
     String from = ConnectionStrings.text(source.get());
     requireReachable(from);

@@ -80,7 +80,10 @@ public final class PostgresTool {
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
         kill(process);
         throw new PortFailure.Unavailable(
-            command.getFirst() + " timed out after " + limit.toSeconds() + " s");
+            command.getFirst()
+                + " timed out after "
+                + limit.toSeconds()
+                + " s; check the load of the disk and the network");
       }
       return new Result(
           process.exitValue(), Files.readString(output, StandardCharsets.UTF_8).strip());

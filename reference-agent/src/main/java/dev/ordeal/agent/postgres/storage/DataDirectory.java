@@ -255,7 +255,11 @@ public record DataDirectory(Path path) {
     try {
       Files.deleteIfExists(path.resolve("promote"));
     } catch (IOException e) {
-      throw new PortFailure.Unavailable("could not cancel the promotion request: " + e, e);
+      throw new PortFailure.Unavailable(
+          "could not cancel the promotion request: "
+              + e
+              + "; check the permissions of the data directory",
+          e);
     }
   }
 
