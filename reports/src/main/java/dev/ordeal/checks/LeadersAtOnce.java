@@ -23,8 +23,9 @@ import java.util.TreeSet;
  *
  * <p>Inconclusive if the commit sensor had no sample of a node for longer than 1 s while writes
  * were committed after the start of the warm-up (a refusal and a timeout are samples), if no write
- * was seen to commit, or if the leader key was not watched. Also if a node without a fault let all
- * requests time out for longer than 1 s while another node committed, see {@link Timeouts}.
+ * was seen to commit, or if the leader key was not watched or its creator is unknown. Also if a
+ * node without a fault let all requests time out for longer than 1 s while another node committed,
+ * see {@link Timeouts}.
  */
 public record LeadersAtOnce(int atMost) implements Check {
   public LeadersAtOnce {
@@ -152,6 +153,10 @@ public record LeadersAtOnce(int atMost) implements Check {
                 .formatted(before.get(), after.get(), DurationText.seconds(at));
         findings.violation(
             sentence, List.of(before.get(), after.get()), changes.get(i - 1).atNs(), at);
+      } else if (after.isPresent() && changes.get(i).creatorUnknown().orElse(false)) {
+        findings.gap(
+            "It is unknown whether the leader key was free when %s took it at %s, because it was overwritten before it was read"
+                .formatted(after.get(), DurationText.seconds(changes.get(i).atNs())));
       }
     }
   }

@@ -114,8 +114,20 @@ public sealed interface Event {
       Optional<Integer> timeline)
       implements Event {}
 
-  /** The leader key in the store became {@code leader}; empty if the key was deleted or expired. */
-  record LeaderKeyChanged(long atNs, Optional<String> leader, long revision) implements Event {}
+  /**
+   * The leader key in the store became {@code leader}; empty if the key was deleted or expired.
+   *
+   * @param creatorUnknown true if the key was overwritten before the watch saw it, so that another
+   *     node may have held it first; otherwise absent
+   */
+  record LeaderKeyChanged(
+      long atNs, Optional<String> leader, long revision, Optional<Boolean> creatorUnknown)
+      implements Event {
+    /** A change before which the watch has missed no holder. */
+    public LeaderKeyChanged(long atNs, Optional<String> leader, long revision) {
+      this(atNs, leader, revision, Optional.empty());
+    }
+  }
 
   /** The result of a test write into the store through {@code member}. */
   record StoreProbe(long atNs, long sentNs, String member, Reach reach) implements Event {}

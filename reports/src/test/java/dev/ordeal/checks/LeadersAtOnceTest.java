@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Sensor;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LeadersAtOnceTest {
@@ -52,6 +54,14 @@ class LeadersAtOnceTest {
   @Test
   void a_key_that_was_not_free_between_two_holders_fails() {
     Runs.fails(ONE, Runs.failover().leader(19_000, "node3"), "from node2 to node3 at 19.000 s");
+  }
+
+  @Test
+  void a_key_that_was_overwritten_before_it_was_read_is_inconclusive() {
+    var taken =
+        new Event.LeaderKeyChanged(19_001_000_000L, Optional.of("node2"), 99, Optional.of(true));
+    Runs.cannotSay(
+        ONE, Runs.failover().leader(19_000, "").add(taken), "when node2 took it at 19.001 s");
   }
 
   @Test

@@ -128,7 +128,15 @@ public interface Probes {
 
   record ProxyLine(String backend, NodeName node, boolean up, int sessions, long totalSessions) {}
 
-  record LeaderKey(Optional<NodeName> leader, long revision) {}
+  /**
+   * @param creatorUnknown whether the key was overwritten before the watch saw it, so that another
+   *     node may have held it first
+   */
+  record LeaderKey(Optional<NodeName> leader, long revision, boolean creatorUnknown) {
+    public LeaderKey(Optional<NodeName> leader, long revision) {
+      this(leader, revision, false);
+    }
+  }
 
   /**
    * @param answered whether the leader's server reported its standbys

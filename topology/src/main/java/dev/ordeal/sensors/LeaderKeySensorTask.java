@@ -42,7 +42,10 @@ final class LeaderKeySensorTask extends SensorTask {
   private void report(LeaderKey key) {
     recorder.record(
         new Event.LeaderKeyChanged(
-            recorder.nowNs(), key.leader().map(NodeName::value), key.revision()));
+            recorder.nowNs(),
+            key.leader().map(NodeName::value),
+            key.revision(),
+            Optional.of(true).filter(_ -> key.creatorUnknown())));
     onChange.run();
   }
 }

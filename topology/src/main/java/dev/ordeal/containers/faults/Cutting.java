@@ -34,7 +34,10 @@ final class Cutting {
           case STALL -> stall(context, fault.flows());
           case REFUSAL -> refuse(context, fault);
         };
-    List<Link> links = fault.links().stream().distinct().toList();
+    List<Link> links =
+        fault.manner() == Cut.Manner.STALL
+            ? LinkCheck.showingStall(context, fault.flows())
+            : fault.links().stream().distinct().toList();
     return InjectedFault.lasting(
         context.world(),
         fault,

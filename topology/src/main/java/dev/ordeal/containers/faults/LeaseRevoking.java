@@ -1,5 +1,6 @@
 package dev.ordeal.containers.faults;
 
+import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.InjectedFault;
@@ -18,7 +19,8 @@ final class LeaseRevoking {
     String lease =
         context
             .store()
-            .leaseOf(key, LIMIT)
+            .get(key, LIMIT)
+            .flatMap(StoreProbes.Entry::lease)
             .orElseThrow(() ->
                 new FaultUnavailable(
                     fault.node()
@@ -29,9 +31,11 @@ final class LeaseRevoking {
         fault,
         "lease revoke",
         () ->
-            context.store().isRevoked(lease, LIMIT)
-                ? Optional.of("the lease of " + fault.node() + " no longer exists")
-                : Optional.empty(),
+            context
+                .store()
+                .get(key, LIMIT)
+                .filter(now -> !now.lease().equals(Optional.of(lease)))
+                .map(_ -> "the lease of " + fault.node() + " no longer exists"),
         "for the agents to repair");
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.containers.faults;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.fault.Cut;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -10,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -30,19 +32,50 @@ final class LinkCheck {
     SILENT
   }
 
-  /** The answer to one request: the sizes of its pieces, and the time until the last one. */
+  /**
+   * The answer to one request: the sizes of its pieces, and the time until the last one; without
+   * any, until the connection was closed.
+   */
   record Reply(List<Integer> pieces, long nanos) {}
 
   private LinkCheck() {}
 
-  /** Returns {@code description} when every one of {@code affected} responds as expected. */
+  /** Whether the server behind {@code link} answers a check; otherwise it closes the connection. */
+  static boolean answers(FaultContext context, Link link) {
+    return ping(context, link).isPresent();
+  }
+
+  /** The one of {@code links} on which a check shows most. */
+  static Link best(FaultContext context, List<Link> links) {
+    return links.stream()
+        .filter(link -> answers(context, link))
+        .findFirst()
+        .or(() -> links.stream().filter(link -> listens(context, link)).findFirst())
+        .orElse(links.getFirst());
+  }
+
+  /**
+   * The links on which a stall can be told from the normal state. A stall holds back data, but not
+   * the closing of a connection; and a server of unknown purpose may speak first, or not listen.
+   */
+  static List<Link> showingStall(FaultContext context, List<Cut.Flow> flows) {
+    List<Cut.Flow> showing =
+        flows.stream()
+            .filter(flow -> !ServicePorts.isOther(flow.link().port()))
+            .filter(flow -> listens(context, flow.link()))
+            .filter(flow -> flow.requests() || answers(context, flow.link()))
+            .toList();
+    return (showing.isEmpty() ? flows : showing).stream().map(Cut.Flow::link).distinct().toList();
+  }
+
+  private static boolean listens(FaultContext context, Link link) {
+    return store(context).alwaysListens(link.port());
+  }
+
+  /** Returns {@code description} when every one of {@code links} responds as expected. */
   static Optional<String> all(
-      FaultContext context, List<Link> affected, Response expected, String description)
+      FaultContext context, List<Link> links, Response expected, String description)
       throws IOException {
-    // A server of unknown purpose may speak first, or not listen now, which looks like no stall.
-    List<Link> known =
-        affected.stream().filter(link -> !ServicePorts.isOther(link.port())).toList();
-    List<Link> links = expected == Response.STALLS && !known.isEmpty() ? known : affected;
     List<Future<Response>> responses = new ArrayList<>();
     try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Link link : links) {
@@ -97,7 +130,7 @@ final class LinkCheck {
         pieces.add(count);
         end = System.nanoTime();
       }
-      return new Reply(pieces, end - begin);
+      return new Reply(pieces, (pieces.isEmpty() ? System.nanoTime() : end) - begin);
     }
   }
 
@@ -114,14 +147,31 @@ final class LinkCheck {
     }
   }
 
-  /** A request that the server behind the link answers at once. */
   private static byte[] request(FaultContext context, Link link) {
+    return ping(context, link).orElseGet(LinkCheck::invalidRequest);
+  }
+
+  /** A request that the server behind the link answers at once. */
+  private static Optional<byte[]> ping(FaultContext context, Link link) {
     if (ServicePorts.carriesSql(link.port())) {
-      return startupMessage();
+      return Optional.of(startupMessage());
     }
-    return link.port() == ServicePorts.REST
-        ? get("/patroni")
-        : ContainerStore.of(context.plan().store().kind()).ping();
+    boolean isHttp =
+        link.port() == ServicePorts.REST
+            || link.port() == ServicePorts.PROXY_STATISTICS
+            || ServicePorts.isOther(link.port());
+    return isHttp ? Optional.of(get("/patroni")) : store(context).ping(context.plan(), link.port());
+  }
+
+  private static ContainerStore store(FaultContext context) {
+    return ContainerStore.of(context.plan().store().kind());
+  }
+
+  /** Every number in it is -1, which is no type, version or member ID in a store's protocols. */
+  private static byte[] invalidRequest() {
+    byte[] request = new byte[20];
+    Arrays.fill(request, (byte) -1);
+    return request;
   }
 
   private static byte[] get(String path) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Drops every packet on the node's links first, so that its peers do not see their connections
+ * Drops every packet on the member's links first, so that its peers do not see their connections
  * close, and then sends SIGKILL.
  */
 final class PoweringOff {

@@ -35,7 +35,7 @@ final class Resetting {
   private Resetting() {}
 
   static AppliedFault apply(FaultContext context, Reset fault) throws IOException {
-    Link first = fault.links().getFirst();
+    Link first = LinkCheck.best(context, fault.links());
     try (Socket testConnection = new Socket()) {
       testConnection.connect(context.links().listen(first).socketAddress(), 2000);
       context.world().sleep(PAUSE);

@@ -68,21 +68,31 @@ final class ToxicFaults {
     return InjectedFault.lasting(context.world(), fault, means, confirmed, toxics::remove);
   }
 
-  /** A request and its answer take twice the latency, less twice the jitter at most. */
+  /**
+   * A request and its answer each take the latency, less the jitter at most. The closing of a
+   * connection is not delayed.
+   */
   private static Optional<String> check(FaultContext context, Slow fault) throws IOException {
-    Duration minimum = fault.latency().minus(fault.jitter()).multipliedBy(2);
+    Duration minimum = fault.latency().minus(fault.jitter());
     int limit = (int) fault.latency().plus(fault.jitter()).multipliedBy(2).toMillis() + 2000;
-    Link link = fault.links().getFirst();
+    Link link = LinkCheck.best(context, fault.links());
     LinkCheck.Reply reply = LinkCheck.reply(context, link, limit);
     long millis = reply.nanos() / 1_000_000;
+    if (!LinkCheck.answers(context, link)) {
+      return effectIf(
+          millis >= Math.max(1, minimum.toMillis()), "a request took " + millis + " ms on " + link);
+    }
     return effectIf(
-        !reply.pieces().isEmpty() && millis >= Math.max(1, minimum.toMillis()),
+        !reply.pieces().isEmpty() && millis >= Math.max(1, minimum.multipliedBy(2).toMillis()),
         "an answer took " + millis + " ms on " + link);
   }
 
   private static Optional<String> check(FaultContext context, Slice fault) throws IOException {
-    Link link = fault.links().getFirst();
+    Link link = LinkCheck.best(context, fault.links());
     LinkCheck.Reply reply = LinkCheck.reply(context, link, 5000);
+    if (!LinkCheck.answers(context, link)) {
+      return Optional.of(unmeasurable(link));
+    }
     int bytes = reply.pieces().stream().mapToInt(Integer::intValue).sum();
     if (bytes > 0 && bytes <= fault.averageBytes()) {
       return Optional.of("an answer on " + link + " is too short to be sliced");
@@ -103,7 +113,7 @@ final class ToxicFaults {
             .filter(link -> ServicePorts.carriesSql(link.port()))
             .min(Comparator.comparing(link -> link.port() != ServicePorts.POSTGRESQL));
     if (server.isEmpty()) {
-      return answered(context, fault.links().getFirst());
+      return answered(context, LinkCheck.best(context, fault.links()));
     }
     long bytes = Math.min(fault.bytesPerSecond() / 2, 2_000_000);
     Link link = server.get();
@@ -124,8 +134,16 @@ final class ToxicFaults {
   }
 
   private static Optional<String> answered(FaultContext context, Link link) throws IOException {
+    LinkCheck.Reply reply = LinkCheck.reply(context, link, 5000);
+    if (!LinkCheck.answers(context, link)) {
+      return Optional.of(unmeasurable(link));
+    }
     return effectIf(
-        !LinkCheck.reply(context, link, 5000).pieces().isEmpty(),
+        !reply.pieces().isEmpty(),
         "a response arrived on " + link + ", but was too small to measure the rate");
+  }
+
+  private static String unmeasurable(Link link) {
+    return link + " is open, but the member answers only its peers, so nothing was measured";
   }
 }

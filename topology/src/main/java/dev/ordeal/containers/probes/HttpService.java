@@ -9,12 +9,15 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -45,8 +48,16 @@ public final class HttpService {
     this.sockets = tls.map(SSLContext::getSocketFactory);
   }
 
-  /** The status and body of a response, which may be an error. */
-  public record Response(int status, String body) {}
+  /**
+   * A response, which may be an error.
+   *
+   * @param headers by their names, in any case
+   */
+  public record Response(int status, String body, Function<String, Optional<String>> headers) {
+    public Optional<String> header(String name) {
+      return headers.apply(name);
+    }
+  }
 
   /**
    * Empty if {@code member} does not offer the service.
@@ -70,6 +81,11 @@ public final class HttpService {
     return tls;
   }
 
+  /** The same service, reached by HTTPS. */
+  public HttpService withTls(SSLContext context) {
+    return new HttpService(endpoint, security, Optional.of(context));
+  }
+
   /**
    * @param path with the leading slash, and the query
    */
@@ -84,7 +100,27 @@ public final class HttpService {
    * @param limit for connecting, and again for each read
    */
   Response get(String path, Duration limit) throws IOException {
-    return read(connection(path, limit));
+    return get(path, Map.of(), limit);
+  }
+
+  /** The same with request headers. */
+  public Response get(String path, Map<String, String> headers, Duration limit) throws IOException {
+    HttpURLConnection connection = connection(path, limit);
+    headers.forEach(connection::setRequestProperty);
+    return read(connection);
+  }
+
+  /** The same for a PUT request. */
+  public Response put(String path, Map<String, String> headers, String body, Duration limit)
+      throws IOException {
+    HttpURLConnection connection = connection(path, limit);
+    headers.forEach(connection::setRequestProperty);
+    connection.setRequestMethod("PUT");
+    connection.setDoOutput(true);
+    try (OutputStream out = connection.getOutputStream()) {
+      out.write(body.getBytes(StandardCharsets.UTF_8));
+    }
+    return read(connection);
   }
 
   /** As {@link #get}, but closes the connection: for a server that allows few of them. */
@@ -121,7 +157,8 @@ public final class HttpService {
             ? connection.getErrorStream()
             : connection.getInputStream()) {
       String text = body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
-      return new Response(status, text);
+      return new Response(
+          status, text, name -> Optional.ofNullable(connection.getHeaderField(name)));
     }
   }
 }

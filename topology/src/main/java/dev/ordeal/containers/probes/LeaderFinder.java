@@ -114,9 +114,16 @@ final class LeaderFinder {
    */
   Runnable watch(Mailbox<LeaderKey> changes) {
     if (source == LeaderSource.STORE) {
-      return store.watch(
-          keys.orElseThrow().leader(),
-          key -> changes.put(new LeaderKey(key.value().map(names::nodeOrName), key.revision())));
+      AgentKeys all = keys.orElseThrow();
+      var history =
+          new LeaderKeyChanges(
+              names::nodeOrName,
+              node ->
+                  Optional.of(node)
+                      .filter(nodes::contains)
+                      .flatMap(_ -> store.get(all.member(node), POLL_LIMIT))
+                      .flatMap(StoreProbes.Entry::lease));
+      return store.watch(all.leader(), state -> history.seen(state).forEach(changes::put));
     }
     TaskGroup group = world.group("reported leader");
     group.spawn(

@@ -9,12 +9,44 @@ import java.util.function.Consumer;
 
 /**
  * Reads and changes the configuration store at its members' own addresses, bypassing the links.
- * There is one implementation for each kind of store. Each call waits at most for its limit; unless
- * it names a member, it uses the first one that answers.
+ * Each call waits at most for its limit; unless it names a member, it uses the first one that
+ * answers. A session counts as a lease.
  */
 public interface StoreProbes extends AutoCloseable {
-  /** The value of a key, if it exists, and the store's revision at that time. */
-  record Entry(Optional<String> value, long revision) {}
+  /**
+   * The state of a key.
+   *
+   * @param value empty if the key does not exist
+   * @param revision a position in the store's log at which the key had this state
+   */
+  record Entry(Optional<String> value, long revision, Optional<Version> version) {
+    /** A key that is absent, or whose version is unknown. */
+    public Entry(Optional<String> value, long revision) {
+      this(value, revision, Optional.empty());
+    }
+
+    /** The ID of the lease that the key is bound to. */
+    public Optional<String> lease() {
+      return version.flatMap(Version::lease);
+    }
+
+    /** Whether the two differ at most in when they were read. */
+    public boolean hasSameContentAs(Entry other) {
+      return value.equals(other.value) && version.equals(other.version);
+    }
+  }
+
+  /**
+   * The revisions at which a key was created and last written, and its lease.
+   *
+   * @param isLock whether the key must be released before it can be bound to another lease
+   */
+  record Version(long created, long modified, Optional<String> lease, boolean isLock) {
+    /** Whether the key was deleted or released between {@code earlier} and this version. */
+    boolean wasFreeSince(Version earlier) {
+      return created != earlier.created || (isLock && !lease.equals(earlier.lease));
+    }
+  }
 
   /** Connects as the agents of a copy do from now on, with their login and their TLS. */
   void connectLike(RunningPatroni.Store agents);
@@ -34,18 +66,12 @@ public interface StoreProbes extends AutoCloseable {
   /** The leader of the store itself; empty if no member knows one. */
   Optional<NodeName> leader(Duration limit);
 
-  /** The ID of the lease that a key is bound to; empty if it has none or no member answers. */
-  Optional<String> leaseOf(String key, Duration limit);
-
   /** Requests that a lease is revoked, which deletes its keys. */
   void revoke(String lease, Duration limit);
 
-  /** Whether the store confirms that a lease no longer exists. */
-  boolean isRevoked(String lease, Duration limit);
-
   /**
-   * Passes the current state of {@code key} and every later change to {@code changes}, in order,
-   * even while some members are down.
+   * Passes the current state of {@code key} and its later states to {@code changes}, in order, even
+   * while some members are down. A state that lasts no longer than a request may be skipped.
    *
    * @return ends the watch
    */

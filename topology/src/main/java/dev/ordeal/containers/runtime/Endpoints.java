@@ -2,6 +2,7 @@ package dev.ordeal.containers.runtime;
 
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.probes.HttpService;
+import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.Access.Endpoint;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
@@ -32,7 +33,12 @@ record Endpoints(EnvironmentPlan plan, Addresses addresses) {
     }
     StoreKind store = plan.store().kind();
     for (NodeName member : plan.store().members()) {
-      http(member, store.product(), store.clientPort()).ifPresent(all::add);
+      if (ContainerStore.of(store).servesHttp()) {
+        http(member, store.product(), store.clientPort()).ifPresent(all::add);
+      } else {
+        String address = addresses.of(member, store.clientPort()).toString();
+        all.add(new Endpoint(member.value(), store.product(), address));
+      }
     }
     for (NodeName proxy : plan.proxyNames()) {
       http(proxy, "HAProxy statistics", ServicePorts.PROXY_STATISTICS).ifPresent(all::add);

@@ -1,0 +1,268 @@
+package dev.ordeal.containers.etcd;
+
+import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.inspection.ClientTls;
+import dev.ordeal.containers.inspection.Credentials;
+import dev.ordeal.containers.inspection.RunningPatroni;
+import dev.ordeal.containers.probes.ReachRules;
+import dev.ordeal.containers.probes.StoreProbes.Entry;
+import dev.ordeal.containers.probes.StoreProbes.Version;
+import dev.ordeal.containers.store.KeyWatch;
+import dev.ordeal.containers.store.MemberClient;
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.evidence.Reach;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
+import io.etcd.jetcd.KeyValue;
+import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.common.exception.CompactedException;
+import io.etcd.jetcd.kv.GetResponse;
+import io.etcd.jetcd.maintenance.StatusResponse;
+import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.WatchOption;
+import io.etcd.jetcd.watch.WatchEvent;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client of one etcd member. A connection that failed is replaced: gRPC waits up to minutes
+ * between its attempts, and would report a refusal by a member that is already back.
+ */
+final class EtcdClient implements MemberClient {
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+  private static final Duration WATCH_LIMIT = Duration.ofSeconds(2);
+
+  // A watcher that is closed with its client still submits a retry to jetcd's terminated executor,
+  // and gRPC logs the rejection. The logger is held here, because the log manager has only a weak
+  // reference to it.
+  private static final Logger CLOSED_CALLS = Logger.getLogger("io.grpc.internal.ClientCallImpl");
+
+  static {
+    CLOSED_CALLS.setLevel(Level.OFF);
+  }
+
+  private final Endpoint endpoint;
+  private volatile String url;
+  private volatile Optional<Credentials> login = Optional.empty();
+  private volatile Optional<SslContext> tls = Optional.empty();
+  private @Nullable Client client;
+
+  /** A call on a client that may still be opening its connection. */
+  private interface Call<T> {
+    CompletableFuture<T> on(Client client);
+  }
+
+  EtcdClient(Endpoint endpoint, ConnectionSecurity security) {
+    this.endpoint = endpoint;
+    this.url = security.url(endpoint.toString());
+  }
+
+  @Override
+  public synchronized void connectLike(RunningPatroni.Store agents) {
+    login = agents.login();
+    tls = agents.tls().map(EtcdClient::context);
+    if (tls.isPresent()) {
+      url = "https://" + endpoint;
+    }
+    close();
+  }
+
+  private static SslContext context(ClientTls tls) {
+    SslContextBuilder context = GrpcSslContexts.forClient().trustManager(ClientTls.trustManager());
+    Arrays.stream(tls.keyManagers()).findFirst().ifPresent(context::keyManager);
+    try {
+      return context.build();
+    } catch (SSLException e) {
+      throw new IllegalStateException("this Java runtime does not support TLS", e);
+    }
+  }
+
+  /** A new client for this member alone, with a limit on every call but watches. */
+  private Client connect() {
+    ClientBuilder builder = Client.builder();
+    tls.ifPresent(builder::sslContext);
+    login.ifPresent(each -> builder.user(bytes(each.user())).password(bytes(each.password())));
+    return builder
+        .endpoints(url)
+        .waitForReady(false)
+        .retryMaxAttempts(0)
+        // etcd closes connections on which a client pings without a call.
+        .keepaliveWithoutCalls(false)
+        .connectTimeout(Duration.ofSeconds(1))
+        .interceptor(new CallDeadline(Duration.ofSeconds(2)))
+        .build();
+  }
+
+  /** Whether its port for clients takes connections. */
+  private boolean takesConnections() {
+    try (Socket socket = new Socket()) {
+      socket.connect(endpoint.socketAddress(), (int) CHECK_INTERVAL.toMillis());
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void put(String key, String value, Duration limit) throws IOException {
+    await(etcd -> etcd.getKVClient().put(bytes(key), bytes(value)), limit);
+  }
+
+  @Override
+  public Entry get(String key, Duration limit) throws IOException {
+    GetResponse answer = await(etcd -> etcd.getKVClient().get(bytes(key)), limit);
+    return entry(answer.getKvs().stream().findFirst(), answer.getHeader().getRevision());
+  }
+
+  private static Entry entry(Optional<KeyValue> pair, long revision) {
+    return new Entry(
+        pair.map(each -> each.getValue().toString(StandardCharsets.UTF_8)),
+        revision,
+        pair.map(each ->
+            new Version(
+                each.getCreateRevision(),
+                each.getModRevision(),
+                Optional.of(each.getLease()).filter(id -> id != 0).map(Object::toString),
+                false)));
+  }
+
+  @Override
+  public long deleteBelow(String prefix, Duration limit) throws IOException {
+    DeleteOption below = DeleteOption.builder().isPrefix(true).build();
+    return await(etcd -> etcd.getKVClient().delete(bytes(prefix), below), limit).getDeleted();
+  }
+
+  @Override
+  public void revoke(String lease, Duration limit) throws IOException {
+    await(etcd -> etcd.getLeaseClient().revoke(Long.parseLong(lease)), limit);
+  }
+
+  @Override
+  public Optional<Role> role(Duration limit) throws IOException {
+    StatusResponse status = await(etcd -> etcd.getMaintenanceClient().statusMember(url), limit);
+    return status.getLeader() == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Role(status.getLeader() == status.getHeader().getMemberId(), status.getRaftTerm()));
+  }
+
+  /** Replays every change since the latest known one, unless they were compacted. */
+  @Override
+  public void follow(String key, KeyWatch watch) throws IOException, InterruptedException {
+    if (!takesConnections()) {
+      return;
+    }
+    watch.resume(() -> get(key, WATCH_LIMIT));
+    if (watchUntilEnd(key, watch).orElse(null) instanceof CompactedException) {
+      watch.offer(get(key, WATCH_LIMIT));
+    }
+  }
+
+  /** Returns the error that ended the watch, if one did. */
+  private Optional<Throwable> watchUntilEnd(String key, KeyWatch watch)
+      throws InterruptedException {
+    WatchOption options =
+        WatchOption.builder().withRevision(watch.revision() + 1).withRequireLeader(true).build();
+    BlockingQueue<Optional<Throwable>> ends = new LinkedBlockingQueue<>();
+    Watch.Listener listener =
+        Watch.listener(
+            response -> response.getEvents().forEach(event -> watch.offer(entry(event))),
+            error -> ends.add(Optional.of(error)),
+            () -> ends.add(Optional.empty()));
+    try (Client own = connect();
+        var _ = own.getWatchClient().watch(bytes(key), options, listener)) {
+      // jetcd would retry by itself, but with growing pauses.
+      do {
+        Optional<Throwable> end = ends.poll(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        if (end != null) {
+          return end;
+        }
+      } while (!watch.isClosed() && takesConnections());
+      return Optional.empty();
+    }
+  }
+
+  private static Entry entry(WatchEvent event) {
+    return entry(
+        Optional.of(event.getKeyValue())
+            .filter(_ -> event.getEventType() == WatchEvent.EventType.PUT),
+        event.getKeyValue().getModRevision());
+  }
+
+  @Override
+  public Reach reach(IOException error) {
+    return ReachRules.of(
+        error,
+        cause ->
+            switch (cause) {
+              case StatusRuntimeException e ->
+                  e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED;
+              case StatusException e -> e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED;
+              default -> false;
+            });
+  }
+
+  private synchronized Client client() {
+    Client kept = client;
+    if (kept == null) {
+      kept = connect();
+      client = kept;
+    }
+    return kept;
+  }
+
+  private synchronized void drop(Client failed) {
+    if (client == failed) {
+      client = null;
+    }
+    failed.close();
+  }
+
+  private <T> T await(Call<T> call, Duration limit) throws IOException {
+    Client used = client();
+    try {
+      return call.on(used).get(limit.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      drop(used);
+      throw new IOException(e);
+    } catch (TimeoutException e) {
+      throw new IOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+
+  private static ByteSequence bytes(String text) {
+    return ByteSequence.from(text, StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public synchronized void close() {
+    if (client != null) {
+      client.close();
+      client = null;
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.ordeal.containers.store;
+
+import dev.ordeal.containers.inspection.RunningPatroni;
+import dev.ordeal.containers.probes.ReachRules;
+import dev.ordeal.containers.probes.StoreProbes.Entry;
+import dev.ordeal.evidence.Reach;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The harness's client of one store member, at the member's own address. It is thread-safe. Keys
+ * begin with a slash. A call that is refused, or not answered within its limit, throws an {@link
+ * IOException}.
+ */
+public interface MemberClient extends AutoCloseable {
+  /**
+   * The role of a member that is part of a cluster with a leader.
+   *
+   * @param term increases with each election
+   */
+  record Role(boolean isLeader, long term) {}
+
+  /** Connects as the agents of a copy do from now on. */
+  void connectLike(RunningPatroni.Store agents);
+
+  /** Writes a key. */
+  void put(String key, String value, Duration limit) throws IOException;
+
+  /** Reads a key linearizably. */
+  Entry get(String key, Duration limit) throws IOException;
+
+  /** Deletes all keys with {@code prefix} atomically, and returns their number. */
+  long deleteBelow(String prefix, Duration limit) throws IOException;
+
+  /** Ends a lease or session, which deletes its keys. */
+  void revoke(String lease, Duration limit) throws IOException;
+
+  /** Empty if the member knows no leader. */
+  Optional<Role> role(Duration limit) throws IOException;
+
+  /**
+   * Passes this member's states of {@code key} to {@code watch}, after {@link KeyWatch#resume}.
+   * Returns soon after the watch is closed, or earlier to be called again.
+   */
+  void follow(String key, KeyWatch watch) throws IOException, InterruptedException;
+
+  /** How far a failed call got. */
+  default Reach reach(IOException error) {
+    return ReachRules.of(error);
+  }
+
+  @Override
+  void close();
+}

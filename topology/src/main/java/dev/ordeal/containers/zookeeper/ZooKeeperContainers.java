@@ -1,0 +1,58 @@
+package dev.ordeal.containers.zookeeper;
+
+import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.containers.store.MemberClient;
+import dev.ordeal.containers.store.Metrics;
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.names.NodeName;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Inspects ZooKeeper in containers. */
+public final class ZooKeeperContainers implements ContainerStore {
+  private static final int CLIENT_PORT = StoreKind.ZOOKEEPER.clientPort();
+  private static final int QUORUM_PORT = StoreKind.ZOOKEEPER.peerPorts().getFirst();
+
+  @Override
+  public MemberClient client(EnvironmentPlan plan, Addresses addresses, NodeName member) {
+    return new ZooKeeperClient(addresses.of(member, CLIENT_PORT));
+  }
+
+  @Override
+  public String user() {
+    return "zookeeper";
+  }
+
+  @Override
+  public boolean servesHttp() {
+    return false;
+  }
+
+  @Override
+  public Optional<byte[]> ping(EnvironmentPlan plan, int port) {
+    return StoreKind.ZOOKEEPER.peerPorts().contains(port)
+        ? Optional.empty()
+        : Optional.of("srvr".getBytes(StandardCharsets.US_ASCII));
+  }
+
+  @Override
+  public boolean alwaysListens(int port) {
+    return port != QUORUM_PORT;
+  }
+
+  @Override
+  public Fsyncs fsyncs(String address, ConnectionSecurity security) throws IOException {
+    try (var client = new ZooKeeperClient(new Endpoint(address, CLIENT_PORT))) {
+      return fsyncsIn(new Metrics(client.command("mntr", Metrics.LIMIT)));
+    }
+  }
+
+  static Fsyncs fsyncsIn(Metrics metrics) throws IOException {
+    return new Fsyncs(metrics.value("zk_sum_fsynctime") / 1000, metrics.value("zk_cnt_fsynctime"));
+  }
+}
