@@ -26,13 +26,23 @@ public final class EnvironmentDraft {
 
   private final List<ComposeService> services;
   private final List<ComposeService> nodes;
+  private final StatedStore store;
+  private final List<ComposeService> members;
   private final EnvironmentText text;
   private final List<Line> summary = new ArrayList<>();
 
   private EnvironmentDraft(ComposeProject project, List<ComposeService> services, Path folder) {
     this.services = services;
     nodes = ofKind(ServiceKind.NODES);
-    text = new EnvironmentText(project, folder, names(ofKind(List.of(ServiceKind.values()))));
+    store = StatedStore.of(services, nodes, patroni());
+    members =
+        services.stream()
+            .filter(each ->
+                nodes.contains(each)
+                    || store.servers().contains(each)
+                    || ofKind(ServiceKind.PROXIES).contains(each))
+            .toList();
+    text = new EnvironmentText(project, folder, names(members));
   }
 
   /**
@@ -81,14 +91,15 @@ public final class EnvironmentDraft {
   private Adoption adoption() {
     text.compose("draft", true);
     text.put("nodes", members("nodes", nodes));
-    List<String> store = members("store", ofKind(ServiceKind.STORES));
-    text.put("store", store.isEmpty() ? Map.of() : Map.of("members", store));
+    Map<String, Object> ofStore = ObservedEnvironment.storeKind(store.kind());
+    EnvironmentText.put(ofStore, "members", members("store", store.servers()));
+    text.put("store", ofStore);
     List<String> proxies = members("proxies", ofKind(ServiceKind.PROXIES));
     text.put("route", proxies.isEmpty() ? Map.of() : Map.of("through", proxies));
     replication();
     agent();
     List<ComposeService> others =
-        services.stream().filter(service -> ServiceKind.of(service).isEmpty()).toList();
+        services.stream().filter(service -> !members.contains(service)).toList();
     if (!others.isEmpty()) {
       summary.add(
           new Line("others", String.join(", ", names(others)) + ": the files state no role"));
@@ -108,11 +119,11 @@ public final class EnvironmentDraft {
         summary);
   }
 
-  /** The names of {@code members}, which are also added to the summary. */
-  private List<String> members(String subject, List<ComposeService> members) {
-    if (!members.isEmpty()) {
+  /** The names of {@code stated}, which are also added to the summary. */
+  private List<String> members(String subject, List<ComposeService> stated) {
+    if (!stated.isEmpty()) {
       Map<String, String> byProduct =
-          members.stream()
+          stated.stream()
               .collect(
                   Collectors.groupingBy(
                       member -> ServiceKind.of(member).orElseThrow().product,
@@ -126,7 +137,7 @@ public final class EnvironmentDraft {
                   .map(group -> group.getValue() + " (" + group.getKey() + ")")
                   .collect(Collectors.joining(", "))));
     }
-    return text.names(names(members));
+    return text.names(names(stated));
   }
 
   private void replication() {

@@ -6,6 +6,7 @@ import dev.ordeal.environment.observed.ObservedProject;
 import dev.ordeal.environment.observed.ObservedProject.Member;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.StorePortKeys;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Quantity;
 import java.nio.file.Path;
@@ -46,7 +47,11 @@ public final class ObservedEnvironment {
   }
 
   private List<Member> members() {
-    return Stream.of(observed.nodes(), observed.store(), observed.route().through())
+    return Stream.of(
+            observed.nodes(),
+            observed.store().members(),
+            observed.store().gateways(),
+            observed.route().through())
         .flatMap(List::stream)
         .toList();
   }
@@ -56,14 +61,14 @@ public final class ObservedEnvironment {
   }
 
   private String text(Optional<LocatedNode> draft) {
+    text.compose("store-gateways", text.names(services(observed.store().gateways())));
     ports();
     observed.agent().keyPrefix().ifPresent(keys -> text.compose("keys", keys));
     if (!observed.clients().database().equals("postgres")) {
       text.compose("database", observed.clients().database());
     }
     text.put("nodes", text.names(services(observed.nodes())));
-    List<String> store = text.names(services(observed.store()));
-    text.put("store", Map.of("members", store.isEmpty() ? 0 : store));
+    store();
     route();
     replication();
     agent();
@@ -73,15 +78,23 @@ public final class ObservedEnvironment {
             + " --force`.");
   }
 
+  private void store() {
+    List<String> members = text.names(services(observed.store().members()));
+    Map<String, Object> keys = storeKind(observed.store().kind());
+    keys.put("members", members.isEmpty() ? 0 : members);
+    text.put("store", keys);
+  }
+
+  /** The keys below {@code store} for {@code kind}; more may be added. */
+  static Map<String, Object> storeKind(StoreKind kind) {
+    return new LinkedHashMap<>(
+        kind == StoreKind.DEFAULT ? Map.of() : Map.of("kind", kind.product()));
+  }
+
   private void ports() {
-    StoreKind store = StoreKind.DEFAULT;
     port("postgresql", ServicePorts.POSTGRESQL, observed.nodes());
     port("rest-api", ServicePorts.REST, observed.nodes());
-    port(store.product(), store.clientPort(), serving(observed.store(), store.clientPort()));
-    store
-        .peerPorts()
-        .forEach(
-            peers -> port(store.product() + "-peers", peers, serving(observed.store(), peers)));
+    StorePortKeys.of(observed.store().kind()).forEach((purpose, key) -> storePort(key, purpose));
     proxyPort("writes", ServicePorts.PROXY_PRIMARY);
     proxyPort("reads", ServicePorts.PROXY_REPLICAS);
     proxyPort("statistics", ServicePorts.PROXY_STATISTICS);
@@ -94,6 +107,15 @@ public final class ObservedEnvironment {
 
   private static List<Member> serving(List<Member> members, int purpose) {
     return members.stream().filter(member -> member.ports().containsKey(purpose)).toList();
+  }
+
+  /** Other members have these ports only where their own entry says so. */
+  private void storePort(String key, int purpose) {
+    List<Member> servers = observed.store().members();
+    port(key, purpose, serving(servers, purpose));
+    serving(members(), purpose).stream()
+        .filter(member -> !servers.contains(member))
+        .forEach(member -> portsOf(member).put(key, port(member, purpose)));
   }
 
   private void proxyPort(String key, int purpose) {

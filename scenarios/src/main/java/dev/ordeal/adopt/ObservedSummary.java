@@ -5,7 +5,7 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.observed.ObservedProject;
 import dev.ordeal.environment.observed.ObservedProject.Member;
 import dev.ordeal.environment.plan.Replication;
-import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.StorePortKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,8 @@ record ObservedSummary(ObservedProject observed, UnaryOperator<String> name) {
   List<Line> lines() {
     List<Line> lines = new ArrayList<>();
     observed.nodes().forEach(node -> lines.add(member("node", node)));
-    observed.store().forEach(store -> lines.add(member("store", store)));
+    observed.store().members().forEach(store -> lines.add(member("store", store)));
+    observed.store().gateways().forEach(gateway -> lines.add(member("gateway", gateway)));
     observed.route().through().forEach(hop -> lines.add(member("proxy", hop)));
     lines.add(new Line("writes", writes()));
     lines.add(new Line("reads", reads()));
@@ -64,14 +65,14 @@ record ObservedSummary(ObservedProject observed, UnaryOperator<String> name) {
                 ports));
   }
 
-  private static String purpose(int port) {
+  private String purpose(int port) {
     return switch (port) {
       case ServicePorts.POSTGRESQL -> "PostgreSQL";
       case ServicePorts.REST -> "REST API";
       case ServicePorts.PROXY_PRIMARY -> "writes";
       case ServicePorts.PROXY_REPLICAS -> "reads";
       case ServicePorts.PROXY_STATISTICS -> "statistics";
-      default -> port == StoreKind.DEFAULT.clientPort() ? "clients" : "peers";
+      default -> StorePortKeys.purpose(observed.store().kind(), port);
     };
   }
 

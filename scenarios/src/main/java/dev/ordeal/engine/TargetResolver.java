@@ -132,7 +132,10 @@ final class TargetResolver {
     List<String> first = members(named);
     Target otherTarget = fromIsRest ? from : to;
     List<String> second = waitFor(otherTarget, first);
-    return fromIsRest ? List.of(second, first) : List.of(first, second);
+    var gateways = new StoreGateways(plan);
+    List<String> one = gateways.addedTo(first, second);
+    List<String> other = gateways.addedTo(second, one);
+    return fromIsRest ? List.of(other, one) : List.of(one, other);
   }
 
   List<NodeName> nodes(Target target) throws UnresolvedTarget {
@@ -172,7 +175,7 @@ final class TargetResolver {
     if (plan.nodes().contains(name)) {
       return new Component.Node(name);
     }
-    if (plan.store().members().contains(name)) {
+    if (plan.store().members().contains(name) || plan.storeGateways().contains(name)) {
       return new Component.StoreMember(name);
     }
     if (plan.proxyNames().contains(name)) {

@@ -98,6 +98,13 @@ class EnvironmentDraftTest {
           image: 'ghcr.io/zalando/spilo-16:3.2-p2'                        | PATRONI
           image: 'bitnami/postgresql-repmgr:17@sha256:0'                  | REPMGR
           image: 'quay.io/coreos/etcd:v3.5.16', command: [--name, one]    | ETCD
+          image: 'zookeeper:3.9'                                          | ZOOKEEPER
+          image: confluentinc/cp-zookeeper                                | ZOOKEEPER
+          command: [/opt/zk/bin/zkServer.sh, start-foreground]            | ZOOKEEPER
+          image: hashicorp/consul, command: [agent, -server]              | CONSUL
+          image: own, command: [consul, agent, -dev]                      | CONSUL
+          image: consul, command: [consul, kv, put, a, b]                 |
+          image: hashicorp/consul-template                                |
           image: 'haproxy:3.0-alpine'                                     | HAPROXY
           image: bitnami/pgpool                                           | PGPOOL
           image: edoburu/pgbouncer                                        | PGBOUNCER
@@ -142,6 +149,32 @@ class EnvironmentDraftTest {
     assertThat(draft.text())
         .contains("services: { pool-1: Pool_1 }", "replication: { mode: synchronous, standbys: 2 }")
         .doesNotContain("store");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          consul: {host: client}     | store: { kind: consul, members: [server] }
+          zookeeper: {hosts: [zoo]}  | store: { kind: zookeeper, members: [zoo] }
+          etcd3: {hosts: [kv]}       | store: { members: [kv] }
+          """)
+  void the_store_is_the_one_for_which_patroni_is_configured(String section, String expected)
+      throws IOException {
+    Adoption draft =
+        withConfiguration(
+                section,
+                "kv: {image: etcd}, zoo: {image: zookeeper},"
+                    + " server: {image: consul, command: [agent, -server]},"
+                    + " client: {image: consul, command: [agent, -join=server]}")
+            .orElseThrow();
+
+    assertThat(draft.text()).contains(expected);
+    assertThat(
+            EnvironmentReader.read(
+                Files.writeString(folder.resolve("e.yaml"), draft.text()), problems))
+        .isPresent();
   }
 
   @Test

@@ -17,6 +17,8 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.plan.Replication;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
@@ -47,6 +49,8 @@ class ObservedEnvironmentTest {
           member("db1", Map.of(5432, 5432, 8008, 8008)),
           member("db2", Map.of(5432, 5432, 8008, 8008)));
   private List<Member> store = List.of(member("dcs", Map.of(2379, 2379, 2380, 2380)));
+  private StoreKind kind = StoreKind.ETCD;
+  private List<Member> gateways = List.of();
   private Agent agent =
       new Agent(
           AgentPlan.Kind.PATRONI,
@@ -70,7 +74,7 @@ class ObservedEnvironmentTest {
     var observed =
         new ObservedProject(
             nodes,
-            store,
+            new ObservedProject.Store(kind, store, gateways),
             route,
             agent,
             replication,
@@ -92,6 +96,7 @@ class ObservedEnvironmentTest {
             .orElseThrow(() -> new AssertionError(text + problems.inOrder()));
     List<Member> members = new ArrayList<>(nodes);
     members.addAll(store);
+    members.addAll(gateways);
     members.addAll(route.through());
     assertThat(plan.compose().orElseThrow().members().values())
         .as(text)
@@ -244,5 +249,34 @@ class ObservedEnvironmentTest {
     assertThat(plan.compose().orElseThrow().draft()).isFalse();
     assertThat(plan.compose().orElseThrow().logins().clients().password()).isEqualTo("a,b} \"c\"");
     assertThat(adoption(ONE_PROXY).summary().toString()).doesNotContain("a,b}");
+  }
+
+  @Test
+  void consul_with_a_client_agent() throws IOException {
+    kind = StoreKind.CONSUL;
+    store = List.of(member("kv", Map.of(8500, 8500, 8300, 9300, 8301, 8301), 8302, 8600));
+    gateways = List.of(member("Agent_1", Map.of(8500, 8510, 8301, 8301), 8600));
+
+    EnvironmentPlan plan = readBack(ONE_PROXY);
+
+    assertThat(plan.store().kind()).isEqualTo(StoreKind.CONSUL);
+    assertThat(plan.compose().orElseThrow().storeGateways())
+        .containsExactly(new NodeName("agent-1"));
+    assertThat(adoption(ONE_PROXY).summary().toString())
+        .contains("9300 (peers), 8301 (gossip), 8500 (clients), 8302, 8600");
+  }
+
+  @Test
+  void zookeeper_with_other_ports_on_each_member() throws IOException {
+    kind = StoreKind.ZOOKEEPER;
+    store =
+        List.of(
+            member("zoo1", Map.of(2181, 2181, 2888, 2888, 3888, 3888)),
+            member("zoo2", Map.of(2181, 2182, 2888, 2889, 3888, 3889)));
+
+    readBack(ONE_PROXY);
+
+    assertThat(adoption(ONE_PROXY).text())
+        .contains("store: { kind: zookeeper, members: [zoo1, zoo2] }");
   }
 }

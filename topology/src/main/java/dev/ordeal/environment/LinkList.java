@@ -71,12 +71,16 @@ public final class LinkList {
   }
 
   private static boolean mayUse(EnvironmentPlan plan, NodeName source, int port) {
+    // Any member may run a client agent, and agents and servers run the nodes' health checks.
+    if (plan.store().kind().clientAgent().isPresent()) {
+      return port != ServicePorts.PROXY_STATISTICS || plan.proxyNames().contains(source);
+    }
     if (plan.store().members().contains(source)) {
       return ServicePorts.isOther(port);
     }
     // One proxy may check the health of another at its statistics page.
     return port == ServicePorts.PROXY_STATISTICS
         ? plan.proxyNames().contains(source)
-        : !plan.store().kind().peerPorts().contains(port);
+        : plan.storeGateways().contains(source) || !plan.store().kind().peerPorts().contains(port);
   }
 }

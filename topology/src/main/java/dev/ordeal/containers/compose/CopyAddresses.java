@@ -5,9 +5,11 @@ import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.LinkList;
+import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -138,6 +140,24 @@ final class CopyAddresses implements Addresses {
 
   private long count(List<NodeName> members, String network) {
     return members.stream().filter(each -> ofMember(each.value()).containsKey(network)).count();
+  }
+
+  /** Consul uses UDP too, on its ports for gossip and DNS. */
+  boolean mayCarryDatagrams(Link link) {
+    StoreKind kind = plan.store().kind();
+    return kind == StoreKind.CONSUL
+        && !link.source().equals(Link.CLIENTS)
+        && (link.port() == kind.peerPorts().getLast() || ServicePorts.isOther(link.port()));
+  }
+
+  /**
+   * The port of a member that sensors need although it may listen on the loopback interface alone,
+   * as Consul's HTTP API does by default.
+   */
+  Optional<Integer> mayListenLocally(String member) {
+    StoreKind kind = plan.store().kind();
+    return Optional.ofNullable(member(member).ports().get(kind.clientPort()))
+        .filter(_ -> kind == StoreKind.CONSUL);
   }
 
   /** The names of all members. */

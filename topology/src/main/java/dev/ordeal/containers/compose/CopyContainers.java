@@ -154,7 +154,8 @@ final class CopyContainers implements ContainerSet {
   }
 
   NamespacePlug plug(NodeName member) {
-    return new NamespacePlug(networkOwner(member.value()));
+    return new NamespacePlug(
+        networkOwner(member.value()), member.value(), new CopyRules(addresses));
   }
 
   private MemberContainer networkOwner(String member) {

@@ -40,7 +40,7 @@ final class CopyNames {
   }
 
   /** The member that runs in the network namespace of a service. */
-  private Optional<NodeName> memberIn(String service) {
+  Optional<NodeName> memberIn(String service) {
     return members.entrySet().stream()
         .filter(member -> dependencies.networkOf(member.getKey()).equals(service))
         .map(Map.Entry::getValue)

@@ -2,8 +2,10 @@ package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.fault.Cut;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +20,9 @@ import java.util.stream.Collectors;
 record CopyRules(CopyAddresses addresses) {
   /** Before the engine's own rules, which serve names. */
   private static final int FIRST = -150;
+
+  /** Stands for a network; no network of Compose has this name. */
+  static final String LOOPBACK = "127.0.0.1";
 
   private static final int LAST = 150;
   private static final String SYN = "tcp flags & (syn | ack) == syn";
@@ -76,32 +81,39 @@ record CopyRules(CopyAddresses addresses) {
 
   /**
    * Lets this machine reach servers that listen in another network than that of the member's usual
-   * address, directly and through the clients' links.
+   * address, directly and through the clients' links. A port on the loopback interface is opened to
+   * all links, since a fault is checked by connecting through them.
    *
-   * @param networks the network in which each of these ports listens
+   * @param networks the network in which each of these ports listens, or {@link #LOOPBACK}
    */
   String listeners(String member, Map<Integer, String> networks) {
     String home = addresses.home(member);
     StringBuilder ports = new StringBuilder();
     StringBuilder sources = new StringBuilder();
     networks.forEach((port, network) -> {
-      String address = addresses.in(network, member);
+      boolean isLocal = network.equals(LOOPBACK);
+      String address = isLocal ? LOOPBACK : addresses.in(network, member);
       String dnat =
           "ip daddr %s tcp dport %%d dnat to %s:%d\n"
               .formatted(addresses.in(home, member), address, port);
       String machine = "ip saddr " + addresses.gateway(home) + " ";
       ports.append("    ").append(machine).append(dnat.formatted(port));
-      sources
-          .append("    ")
-          .append(machine)
-          .append(snat(address, port, addresses.gateway(network)));
+      if (!isLocal) {
+        sources
+            .append("    ")
+            .append(machine)
+            .append(snat(address, port, addresses.gateway(network)));
+      }
       for (Link link : addresses.links()) {
-        if (link.source().equals(Link.CLIENTS)
+        if ((isLocal || link.source().equals(Link.CLIENTS))
             && link.destination().equals(member)
             && addresses.port(link) == port) {
           int arrival = addresses.upstream(link).port();
           ports.append("    ").append(dnat.formatted(arrival));
-          sources.append(snat(address, arrival, addresses.ofToxiproxy().getOrDefault(network, "")));
+          if (!isLocal) {
+            sources.append(
+                snat(address, arrival, addresses.ofToxiproxy().getOrDefault(network, "")));
+          }
         }
       }
     });
@@ -117,6 +129,37 @@ record CopyRules(CopyAddresses addresses) {
       String name, int priority, CharSequence ports, CharSequence sources) {
     return table(
         name, chain("nat", "prerouting", priority, ports) + chain("nat", "input", LAST, sources));
+  }
+
+  /**
+   * Drops the datagrams that {@code member} would get on the ports of cut links, which carry only
+   * TCP. Empty if there are none.
+   */
+  Optional<String> datagramDrops(String table, String member, List<Cut.Flow> flows) {
+    StringBuilder rules = new StringBuilder();
+    for (Cut.Flow flow : flows) {
+      Link link = flow.link();
+      boolean gets = link.destination().equals(member);
+      if (addresses.mayCarryDatagrams(link)
+          && (gets ? flow.requests() : link.source().equals(member) && flow.answers())) {
+        rules.append(
+            "    ip saddr { %s } udp %s %d drop\n"
+                .formatted(
+                    String.join(
+                        ", ",
+                        addresses.ofMember(gets ? link.source() : link.destination()).values()),
+                    gets ? "dport" : "sport",
+                    addresses.port(link)));
+      }
+    }
+    return rules.isEmpty()
+        ? Optional.empty()
+        : Optional.of(table(table, chain("filter", "input", FIRST, rules)));
+  }
+
+  /** Removes a table, if it is there. */
+  static String removal(String table) {
+    return "table ip %1$s {}\ndelete table ip %1$s\n".formatted(table);
   }
 
   /** For Toxiproxy: lets each link listen in all its networks although it has one address. */
@@ -174,8 +217,7 @@ record CopyRules(CopyAddresses addresses) {
 
   /** Replaces the table as a whole, whatever was there. */
   private static String table(String name, String chains) {
-    return "table ip %1$s {}\ndelete table ip %1$s\ntable ip %1$s {\n%2$s}\n"
-        .formatted(name, chains);
+    return removal(name) + "table ip %s {\n%s}\n".formatted(name, chains);
   }
 
   private static String chain(String type, String hook, int priority, CharSequence rules) {

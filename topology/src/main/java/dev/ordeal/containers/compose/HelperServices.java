@@ -89,6 +89,12 @@ record HelperServices(
         .filter(setting -> setting.getKey().startsWith("net."))
         .forEach(setting ->
             owner.withObjectProperty("sysctls").set(setting.getKey(), setting.getValue()));
+    if (names
+        .memberIn(service)
+        .flatMap(each -> addresses.mayListenLocally(each.value()))
+        .isPresent()) {
+      owner.withObjectProperty("sysctls").put("net.ipv4.conf.all.route_localnet", "1");
+    }
     ObjectNode networks = networks(addresses.ofService(service), aliases(service, definition));
     for (var network : definition.path("networks").properties()) {
       if (network.getValue().has("priority")) {

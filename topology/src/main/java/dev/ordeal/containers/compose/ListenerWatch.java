@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Finds the servers of members with several networks that listen in only one of them, and leads the
- * connections of clients and sensors there.
+ * Finds the servers of members that listen in only one of several networks, or only on the loopback
+ * interface, and leads the connections of clients and sensors there.
  */
 final class ListenerWatch {
   private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -47,8 +47,12 @@ final class ListenerWatch {
   }
 
   private boolean isOpen(String member) {
-    return addresses.ofMember(member).size() > 1
-        && !seen(member).keySet().containsAll(addresses.member(member).ports().values());
+    return !seen(member)
+        .keySet()
+        .containsAll(
+            addresses.ofMember(member).size() > 1
+                ? addresses.member(member).ports().values()
+                : addresses.mayListenLocally(member).stream().toList());
   }
 
   private Map<Integer, String> seen(String member) {
@@ -78,6 +82,10 @@ final class ListenerWatch {
         seen(member).put(port, home);
       }
     }
+    addresses
+        .mayListenLocally(member)
+        .filter(port -> local.contains(CopyRules.LOOPBACK + ":" + port))
+        .ifPresent(port -> seen(member).putIfAbsent(port, CopyRules.LOOPBACK));
     Map<Integer, String> now = elsewhere(member, home);
     if (!now.equals(before)) {
       load.accept(member, new CopyRules(addresses).listeners(member, now));

@@ -74,7 +74,8 @@ public final class SurveyCopy implements AutoCloseable {
             Optional.empty(),
             logins,
             Optional.empty(),
-            true);
+            true,
+            List.of());
     plan =
         new EnvironmentPlan(
             "survey",

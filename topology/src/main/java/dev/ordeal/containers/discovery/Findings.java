@@ -8,6 +8,7 @@ import dev.ordeal.environment.observed.ObservedProject.Elapsed;
 import dev.ordeal.environment.observed.ObservedProject.Entries;
 import dev.ordeal.environment.observed.ObservedProject.Member;
 import dev.ordeal.environment.observed.ObservedProject.Route;
+import dev.ordeal.environment.plan.StoreKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,11 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
   private static final Map<String, String> PRODUCTS =
       Map.of("haproxy", "HAProxy", "pgbouncer", "PgBouncer", "pgpool", "Pgpool");
 
+  /** ZooKeeper's start script enables JMX, which has another port at each start. */
+  private static final int FIRST_EPHEMERAL = 32_768;
+
+  private static final String ZOOKEEPER = StoreKind.ZOOKEEPER.product();
+
   /**
    * @param earlier the notes of the survey so far
    */
@@ -31,21 +37,18 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
     List<SeenService> hops = hops();
     List<String> taken =
         Stream.concat(cluster.nodes().stream(), hops.stream()).map(SeenService::name).toList();
-    var store = new StoreChoice(services, cluster);
-    List<SeenService> storeMembers = store.members(taken);
+    var store = new StoreChoice(services, cluster, taken);
     var settings = new AgentSettings(cluster);
     List<SeenService> others =
         services.stream()
-            .filter(each -> !taken.contains(each.name()) && !storeMembers.contains(each))
+            .filter(each -> !taken.contains(each.name()))
+            .filter(each -> !store.members().contains(each) && !store.gateways().contains(each))
             .toList();
     List<String> notes = new ArrayList<>(earlier);
-    Stream.of(settings.notes(), store.notes(taken), route.notes(), notes(others))
-        .forEach(notes::addAll);
+    Stream.of(settings.notes(), store.notes(), route.notes(), notes(others)).forEach(notes::addAll);
     return new ObservedProject(
-        cluster.nodes().stream().map(this::node).toList(),
-        storeMembers.stream()
-            .map(each -> member(each, StoreChoice.KIND.product(), store.ports(each)))
-            .toList(),
+        cluster.nodes().stream().map(each -> node(each, store)).toList(),
+        store(store),
         route(hops),
         settings.agent(),
         settings.replication(),
@@ -55,6 +58,16 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
                 Collectors.toMap(SeenService::name, Findings::describe, (a, _) -> a, TreeMap::new)),
         notes,
         elapsed);
+  }
+
+  private static ObservedProject.Store store(StoreChoice store) {
+    String product = store.kind().title();
+    return new ObservedProject.Store(
+        store.kind(),
+        store.members().stream().map(each -> member(each, product, store.ports(each))).toList(),
+        store.gateways().stream()
+            .map(each -> member(each, "leads to " + product, store.ports(each)))
+            .toList());
   }
 
   private List<SeenService> hops() {
@@ -94,8 +107,9 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
         .orElse(new Clients(primary.user(), primary.database()));
   }
 
-  private Member node(SeenService node) {
+  private Member node(SeenService node, StoreChoice store) {
     SortedMap<Integer, Integer> ports = proxyPorts(node);
+    ports.putAll(store.portsOfClientAgent(node));
     node.server()
         .flatMap(SeenServer::port)
         .ifPresent(port -> ports.put(ServicePorts.POSTGRESQL, port));
@@ -163,7 +177,9 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
   private static Member member(
       SeenService service, String description, SortedMap<Integer, Integer> ports) {
     SortedSet<Integer> other = new TreeSet<>();
-    service.ports().forEach(port -> other.add(port.number()));
+    service.ports().stream()
+        .filter(port -> port.number() < FIRST_EPHEMERAL || !port.program().equals(ZOOKEEPER))
+        .forEach(port -> other.add(port.number()));
     other.removeAll(ports.values());
     return new Member(service.name(), description, ports, other);
   }

@@ -7,26 +7,26 @@ import dev.ordeal.containers.inspection.RunningPostgres;
 import dev.ordeal.containers.inspection.RunningProcess;
 import dev.ordeal.containers.inspection.RunningService;
 import dev.ordeal.containers.inspection.RunningService.Listener;
+import dev.ordeal.environment.plan.StoreKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Observes the Patroni of one service, or another agent with its REST API. */
 final class PatroniObserver {
-  private static final Pattern HOST =
-      Pattern.compile("(?:\\w+://)?(?:[^@]*@)?(?<host>[^:/]*)(?::(?<port>\\d{1,5}))?.*");
-
   /** Programs beside a server that are known to be no agent. */
   private static final List<String> NO_AGENT =
-      List.of("sshd", "haproxy", "pgbouncer", "pgpool", StoreChoice.KIND.product());
+      Stream.concat(
+              Stream.of("sshd", "haproxy", "pgbouncer", "pgpool"),
+              Stream.of(StoreKind.values()).map(StoreKind::product))
+          .toList();
 
   private final Set<Integer> otherPorts = new HashSet<>();
   private Optional<RunningPatroni> patroni = Optional.empty();
@@ -142,16 +142,6 @@ final class PatroniObserver {
             new SeenPatroni.Store(
                 store.section(),
                 store.hosts().stream().map(host -> host.replaceFirst("[^/]*@", "")).toList(),
-                store.hosts().stream().flatMap(host -> targets(host, resolver).stream()).toList()));
-  }
-
-  private static List<Target> targets(String address, Resolver resolver) {
-    Matcher parts = HOST.matcher(address);
-    if (!parts.matches()) {
-      return List.of();
-    }
-    String port = parts.group("port");
-    return resolver.targets(
-        parts.group("host"), port == null ? Target.UNKNOWN : Integer.parseInt(port));
+                store.hosts().stream().flatMap(host -> resolver.targets(host).stream()).toList()));
   }
 }

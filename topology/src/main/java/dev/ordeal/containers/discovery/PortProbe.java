@@ -70,7 +70,7 @@ record PortProbe(Endpoint endpoint) {
     }
   }
 
-  /** For a port of the store's program; both kinds tell the version, but only peers the members. */
+  /** For a port of the default store; both kinds tell the version, but only peers the members. */
   Optional<Protocol> ofStore() {
     Optional<ClientTls> tls = Optional.empty();
     if (json("/version", tls).isEmpty()) {

@@ -3,6 +3,8 @@ package dev.ordeal.containers.discovery;
 import dev.ordeal.containers.inspection.RunningService;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Finds the services behind the host names in the configuration of {@code service}.
@@ -10,6 +12,19 @@ import java.util.Map;
  * @param known the addresses by name that earlier looks at the service have found
  */
 record Resolver(RunningService service, AddressBook book, Map<String, List<String>> known) {
+  private static final Pattern HOST =
+      Pattern.compile("(?:\\w+://)?(?:[^@]*@)?(?<host>[^:/]*)(?::(?<port>\\d{1,5}))?.*");
+
+  /** For {@code host}, {@code host:port} or a URL. */
+  List<Target> targets(String address) {
+    Matcher parts = HOST.matcher(address);
+    if (!parts.matches()) {
+      return List.of();
+    }
+    String port = parts.group("port");
+    return targets(parts.group("host"), port == null ? Target.UNKNOWN : Integer.parseInt(port));
+  }
+
   /** None if {@code host} is no service of the project. */
   List<Target> targets(String host, int port) {
     if (book.isOmitted(host)) {

@@ -29,6 +29,7 @@ record SeenService(
     List<Connection> connections,
     Optional<SeenServer> server,
     Optional<SeenPatroni> patroni,
+    Optional<SeenStore> store,
     List<Forward> forwards,
     List<String> virtualAddresses,
     boolean initializing) {
@@ -60,6 +61,7 @@ record SeenService(
         group.stream().flatMap(each -> each.connections.stream()).toList(),
         server,
         patroni,
+        group.stream().flatMap(each -> each.store.stream()).findFirst(),
         group.stream().flatMap(each -> each.forwards.stream()).toList(),
         virtualAddresses,
         initializing);

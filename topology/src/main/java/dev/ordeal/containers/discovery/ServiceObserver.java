@@ -10,6 +10,7 @@ import dev.ordeal.containers.inspection.LoginWait;
 import dev.ordeal.containers.inspection.RunningProcess;
 import dev.ordeal.containers.inspection.RunningService;
 import dev.ordeal.containers.inspection.RunningService.Listener;
+import dev.ordeal.environment.plan.StoreKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +32,13 @@ final class ServiceObserver {
   private final ServerObserver server;
   private final PatroniObserver patroni = new PatroniObserver();
   private final ProxyObserver proxies = new ProxyObserver();
+  private final ZooKeeperObserver zooKeeper = new ZooKeeperObserver();
+  private final ConsulObserver consul = new ConsulObserver();
   private final Map<String, List<String>> hosts = new HashMap<>();
   private final Map<RunningProcess, SortedSet<String>> scripts = new HashMap<>();
   private final Map<Listener, Protocol> protocols = new ConcurrentHashMap<>();
   private final Map<Listener, Integer> silences = new ConcurrentHashMap<>();
+  private Optional<SeenStore> store = Optional.empty();
 
   /**
    * What holds for all services in one look.
@@ -75,6 +79,7 @@ final class ServiceObserver {
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         List.of(),
         List.of(),
         false);
@@ -84,6 +89,7 @@ final class ServiceObserver {
     var resolver = new Resolver(service, look.book(), hosts);
     Optional<SeenPatroni> agent = patroni.look(service, resolver);
     proxies.look(service, resolver, look.healthy());
+    store = zooKeeper.look(service, resolver).or(() -> consul.look(service, resolver));
     return new SeenService(
         state,
         service.processes().stream()
@@ -98,6 +104,7 @@ final class ServiceObserver {
         connections(service, look.book()),
         ServerObserver.in(service).map(found -> server.look(found, look.cloning())),
         agent,
+        store,
         proxies.forwards(),
         service.addresses().stream().filter(look.book()::isVirtual).toList(),
         LoginWait.mayInitialize(service));
@@ -157,6 +164,10 @@ final class ServiceObserver {
     if (proxies.servesStatistics(listener.port())) {
       return Protocol.STATISTICS;
     }
+    if (ConsulObserver.isAgent(listener.process())
+        || listener.process().program().equals(StoreKind.ZOOKEEPER.product())) {
+      return store.map(each -> each.protocol(listener.port())).orElse(Protocol.OTHER);
+    }
     Protocol known = protocols.get(listener);
     if (known != null) {
       return known;
@@ -181,7 +192,7 @@ final class ServiceObserver {
     if (listener.process().command().isAgent() || program.equals("sshd")) {
       return Optional.of(Protocol.OTHER);
     }
-    if (program.equals(StoreChoice.KIND.product())) {
+    if (program.equals(StoreKind.ETCD.product())) {
       return probe.ofStore();
     }
     boolean known =

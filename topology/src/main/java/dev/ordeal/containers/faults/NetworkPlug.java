@@ -1,6 +1,8 @@
 package dev.ordeal.containers.faults;
 
+import dev.ordeal.environment.fault.Cut;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Connects a member's machine with every network. A machine that loses its power falls silent at
@@ -22,4 +24,15 @@ public interface NetworkPlug {
 
   /** Ends {@link #pull}; peers are not notified about earlier connections. Idempotent. */
   void insert() throws IOException;
+
+  /**
+   * Drops the datagrams that the member would get on the ports of {@code flows}, where they do not
+   * pass the links.
+   *
+   * @param holder a name that no other fault has
+   */
+  default void dropDatagrams(String holder, List<Cut.Flow> flows) throws IOException {}
+
+  /** Ends {@link #dropDatagrams} with the same arguments. Idempotent. */
+  default void passDatagrams(String holder, List<Cut.Flow> flows) throws IOException {}
 }

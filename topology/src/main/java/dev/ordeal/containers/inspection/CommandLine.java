@@ -27,13 +27,24 @@ public record CommandLine(List<String> words) {
   /** What the kernel puts in front of a program for another processor. */
   private static final Pattern EMULATOR = Pattern.compile("qemu-\\w+(-static)?|rosetta");
 
+  /** The main classes of a ZooKeeper server. */
+  private static final Pattern ZOOKEEPER =
+      Pattern.compile(
+          "org\\.apache\\.zookeeper\\.server\\.(quorum\\.QuorumPeerMain|ZooKeeperServerMain)");
+
   public CommandLine {
     words = List.copyOf(words);
   }
 
-  /** The name of the program without its folder; for Python, that of the script or module. */
+  /**
+   * The name of the program without its folder; for Python, that of the script or module; {@code
+   * zookeeper} for Java that runs such a server.
+   */
   public String program() {
-    return words.isEmpty() ? "" : baseName(words.get(programIndex())).replaceFirst("\\.py$", "");
+    String word = words.isEmpty() ? "" : words.get(programIndex());
+    return ZOOKEEPER.matcher(word).matches()
+        ? "zookeeper"
+        : baseName(word).replaceFirst("\\.py$", "");
   }
 
   /** The words after the program. */
@@ -75,6 +86,13 @@ public record CommandLine(List<String> words) {
     if (baseName(words.get(first)).startsWith("python")) {
       for (int i = first + 1; i < words.size() && !words.get(i).equals("-c"); i++) {
         if (!words.get(i).startsWith("-") && !PYTHON_VALUES.contains(words.get(i - 1))) {
+          return i;
+        }
+      }
+    }
+    if (baseName(words.get(first)).equals("java")) {
+      for (int i = first + 1; i < words.size(); i++) {
+        if (ZOOKEEPER.matcher(words.get(i)).matches()) {
           return i;
         }
       }

@@ -1,5 +1,6 @@
 package dev.ordeal.containers.inspection;
 
+import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.configuration.PatroniYaml;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Problems;
@@ -39,10 +40,28 @@ public final class RunningPatroni {
    *
    * @param section the name of the section in the configuration, which tells the protocol
    * @param hosts as written: each {@code host}, {@code host:port} or a URL
-   * @param tls present if Patroni uses HTTPS
+   * @param login for ZooKeeper, that of the scheme {@code digest}
+   * @param tls present if Patroni uses TLS
+   * @param token Consul's ACL token
    */
   public record Store(
-      String section, List<String> hosts, Optional<Credentials> login, Optional<ClientTls> tls) {}
+      String section,
+      List<String> hosts,
+      Optional<Credentials> login,
+      Optional<ClientTls> tls,
+      Optional<String> token) {
+    /** Without a token. */
+    public Store(
+        String section, List<String> hosts, Optional<Credentials> login, Optional<ClientTls> tls) {
+      this(section, hosts, login, tls, Optional.empty());
+    }
+
+    /** Without the token, and the hosts, which may contain a password. */
+    @Override
+    public String toString() {
+      return section;
+    }
+  }
 
   /** Empty if no Patroni runs in {@code service}. */
   public static Optional<RunningPatroni> in(RunningService service) {
@@ -134,7 +153,12 @@ public final class RunningPatroni {
     } else if (section.equals("tags")) {
       return;
     }
-    values.put(section + "." + key, value);
+    if (key.equals("auth_data")) {
+      String mapping = value.strip().startsWith("{") ? value : "{" + value + "}";
+      merge(section + ": { auth_data: " + mapping + " }");
+    } else {
+      values.put(section + "." + key, value);
+    }
   }
 
   public RunningProcess process() {
@@ -162,32 +186,78 @@ public final class RunningPatroni {
     String namespace = values.getOrDefault("namespace", "service");
     String group = text("citus.database").flatMap(_ -> text("citus.group")).orElse("");
     return text("scope")
-        .map(scope -> String.join("/", "", namespace, scope, group, "").replaceAll("/+", "/"));
+        .map(scope ->
+            String.join("/", "", chroot(), namespace, scope, group, "").replaceAll("/+", "/"));
+  }
+
+  /** The path after the last of ZooKeeper's hosts, below which the client puts all nodes. */
+  private String chroot() {
+    return storeSection()
+        .filter("zookeeper"::equals)
+        .map(section -> hosts(section).getLast().replaceFirst("^[^/]*", ""))
+        .orElse("");
+  }
+
+  public Optional<Store> store() {
+    return storeSection().map(this::store);
   }
 
   /** Of several sections Patroni takes the first in alphabetical order. */
-  public Optional<Store> store() {
+  private Optional<String> storeSection() {
     return values.keySet().stream()
         .map(path -> path.replaceFirst("\\..*", ""))
         .filter(section -> !List.of("postgresql", "restapi", "tags").contains(section))
         .filter(section -> !hosts(section).isEmpty())
-        .findFirst()
-        .map(this::store);
+        .findFirst();
   }
 
   private Store store(String section) {
     List<String> hosts = hosts(section);
-    boolean https =
-        Stream.concat(hosts.stream(), text(section + ".protocol").stream())
-            .anyMatch(each -> each.equals("https") || each.startsWith("https://"));
+    boolean usesTls =
+        Stream.of(
+                    hosts.stream(),
+                    text(section + ".protocol").stream(),
+                    text(section + ".scheme").stream())
+                .flatMap(each -> each)
+                .anyMatch(each -> each.equals("https") || each.startsWith("https://"))
+            || text(section + ".use_ssl").filter(PatroniModes::isTrue).isPresent();
     return new Store(
         section,
         hosts,
-        credentials(section),
-        https ? Optional.of(tls(section + ".cert", section + ".key")) : Optional.empty());
+        credentials(section).or(() -> digest(section)),
+        usesTls ? Optional.of(tls(section + ".cert", section + ".key")) : Optional.empty(),
+        section.equals("consul") ? consulToken() : Optional.empty());
+  }
+
+  private Optional<Credentials> digest(String section) {
+    return text(section + ".auth_data.digest").flatMap(Credentials::parse);
+  }
+
+  /** The client library reads Consul's own variables. */
+  private Optional<String> consulToken() {
+    return text("consul.token").or(() -> variable("CONSUL_HTTP_TOKEN"));
+  }
+
+  private Optional<String> variable(String name) {
+    return Optional.ofNullable(service.environment(process).get(name))
+        .filter(value -> !value.isEmpty());
+  }
+
+  /** Consul's section may give the port by itself, and no address at all for the local agent. */
+  private List<String> consulHost() {
+    if (text("consul.url").isPresent()) {
+      return text("consul.url").stream().toList();
+    }
+    String host =
+        text("consul.host").or(() -> variable("CONSUL_HTTP_ADDR")).orElse("127.0.0.1:8500");
+    return List.of(
+        text("consul.port").map(port -> host.replaceFirst(":\\d+$", "") + ":" + port).orElse(host));
   }
 
   private List<String> hosts(String section) {
+    if (section.equals("consul")) {
+      return consulHost();
+    }
     return STORE_ADDRESSES.stream()
         .flatMap(key -> text(section + "." + key).stream())
         .limit(1)
@@ -240,9 +310,13 @@ public final class RunningPatroni {
 
   /** Every password in the configuration. */
   List<String> passwords() {
-    return values.entrySet().stream()
-        .filter(entry -> entry.getKey().matches(".*(password|\\.token)"))
-        .map(Map.Entry::getValue)
+    return Stream.of(
+            values.entrySet().stream()
+                .filter(entry -> entry.getKey().matches(".*(password|\\.token)"))
+                .map(Map.Entry::getValue),
+            digest("zookeeper").map(Credentials::password).stream(),
+            variable("CONSUL_HTTP_TOKEN").stream())
+        .flatMap(each -> each)
         .toList();
   }
 

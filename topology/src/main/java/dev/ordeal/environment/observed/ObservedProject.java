@@ -3,6 +3,7 @@ package dev.ordeal.environment.observed;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.plan.Replication;
+import dev.ordeal.environment.plan.StoreKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,14 +17,13 @@ import java.util.TreeSet;
  * and none is in more than one of the lists. Contains no password.
  *
  * @param nodes the services that run a server of the cluster; at least two
- * @param store the members of the store that the agents use; empty if faults cannot target it
  * @param clients the user and database with which sessions succeeded on the route
  * @param others the remaining services, each with a few words on what it was seen to do
  * @param notes what the user should know about the result, one line each
  */
 public record ObservedProject(
     List<Member> nodes,
-    List<Member> store,
+    Store store,
     Route route,
     Agent agent,
     Replication replication,
@@ -33,7 +33,6 @@ public record ObservedProject(
     Elapsed elapsed) {
   public ObservedProject {
     nodes = List.copyOf(nodes);
-    store = List.copyOf(store);
     others = new TreeMap<>(others);
     notes = List.copyOf(notes);
   }
@@ -55,6 +54,19 @@ public record ObservedProject(
     public Member {
       ports = new TreeMap<>(ports);
       other = new TreeSet<>(other);
+    }
+  }
+
+  /**
+   * The store that the agents use.
+   *
+   * @param members its servers; none if faults cannot target it
+   * @param gateways the services that pass requests on to them, except nodes
+   */
+  public record Store(StoreKind kind, List<Member> members, List<Member> gateways) {
+    public Store {
+      members = List.copyOf(members);
+      gateways = List.copyOf(gateways);
     }
   }
 

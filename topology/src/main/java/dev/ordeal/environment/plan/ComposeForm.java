@@ -1,5 +1,6 @@
 package dev.ordeal.environment.plan;
 
+import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Located;
@@ -8,8 +9,11 @@ import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.Values;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -42,15 +46,21 @@ final class ComposeForm {
           Shapes.mapOf("services by member", Scalars.TEXT.located()),
           "The Compose service of each member whose service has a different name.");
 
+  static final Field<List<Located<NodeName>>> STORE_GATEWAYS =
+      Field.optional(
+          "store-gateways",
+          Shapes.oneOrMore("names", MemberNames.SHAPE),
+          "The services that pass requests on to the store, such as client agents of Consul.");
+
   static final Field<Integer> POSTGRESQL_PORT =
       Field.optional("postgresql", port(), "The port of PostgreSQL. Default: 5432.");
   static final Field<Optional<Integer>> REST_PORT =
       Field.optional(
           "rest-api", portOrNone(), "The port of the agents' REST API, or none; usually 8008.");
-  static final Field<Integer> STORE_PORT =
-      Field.optional("etcd", port(), "The client port of etcd. Default: 2379.");
-  static final Field<Integer> STORE_PEER_PORT =
-      Field.optional("etcd-peers", port(), "The peer port of etcd. Default: 2380.");
+
+  /** Those of every kind of store, by their usual numbers. */
+  static final SequencedMap<Integer, Field<Integer>> STORE_PORTS = storePorts();
+
   static final Field<Optional<Integer>> WRITES_PORT =
       Field.optional(
           "writes", portOrNone(), "The proxy's port for the primary, or none. Default: 5000.");
@@ -61,14 +71,12 @@ final class ComposeForm {
       Field.optional(
           "statistics", portOrNone(), "The port of HAProxy's statistics page. Default: none.");
   private static final List<Field<?>> KNOWN_PORTS =
-      List.of(
-          POSTGRESQL_PORT,
-          REST_PORT,
-          STORE_PORT,
-          STORE_PEER_PORT,
-          WRITES_PORT,
-          READS_PORT,
-          STATISTICS_PORT);
+      Stream.<Collection<? extends Field<?>>>of(
+              List.of(POSTGRESQL_PORT, REST_PORT),
+              STORE_PORTS.values(),
+              List.of(WRITES_PORT, READS_PORT, STATISTICS_PORT))
+          .<Field<?>>flatMap(Collection::stream)
+          .toList();
   static final Field<Values> PORTS =
       Field.optional(
           "ports",
@@ -142,6 +150,7 @@ final class ComposeForm {
                   VARIABLES,
                   DRAFT,
                   SERVICES,
+                  STORE_GATEWAYS,
                   PORTS,
                   MEMBER_PORTS,
                   KEYS,
@@ -151,6 +160,20 @@ final class ComposeForm {
           "The Compose project that this environment copies; `./ordeal adopt` writes this.");
 
   private ComposeForm() {}
+
+  private static SequencedMap<Integer, Field<Integer>> storePorts() {
+    SequencedMap<Integer, Field<Integer>> fields = new LinkedHashMap<>();
+    for (StoreKind kind : StoreKind.values()) {
+      StorePortKeys.of(kind)
+          .forEach((usual, key) -> {
+            String about =
+                "The port of %s for %s. Default: %d."
+                    .formatted(kind.title(), StorePortKeys.purpose(kind, usual), usual);
+            fields.put(usual, Field.optional(key, port(), about));
+          });
+    }
+    return fields;
+  }
 
   private static Shape<Integer> port() {
     return Scalars.count(1, HIGHEST_PORT);

@@ -1,6 +1,7 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +14,14 @@ import java.util.TreeMap;
  * @param files the Compose files, as with {@code -f}: at least one, and later ones override
  * @param profiles the profiles that are active in the copy
  * @param variableFiles the files with variables for Compose, its {@code --env-file}
- * @param members the service behind every node, store member and proxy, by the member's name
+ * @param members the service behind every node, store member, gateway and proxy, by the member's
+ *     name
  * @param keyPrefix the prefix of the agents' keys in the store, with a slash at its end, such as
  *     {@code /service/demo/}; empty if there are none or they are unknown
  * @param logins the logins that the environment file gives; a run discovers the others
  * @param database the workload's database on the nodes; empty if the file names none
  * @param draft whether the environment was derived from files alone, and not observed
+ * @param storeGateways the members that pass requests on to the store
  */
 public record ComposePlan(
     List<Path> files,
@@ -28,7 +31,8 @@ public record ComposePlan(
     Optional<String> keyPrefix,
     Logins logins,
     Optional<String> database,
-    boolean draft) {
+    boolean draft,
+    List<NodeName> storeGateways) {
   public ComposePlan {
     if (files.isEmpty()) {
       throw new IllegalArgumentException("a Compose project needs at least one file");
@@ -36,6 +40,7 @@ public record ComposePlan(
     files = List.copyOf(files);
     profiles = List.copyOf(profiles);
     variableFiles = List.copyOf(variableFiles);
+    storeGateways = List.copyOf(storeGateways);
     members = new TreeMap<>(members);
   }
 
@@ -55,7 +60,8 @@ public record ComposePlan(
         keyPrefix,
         logins,
         logins.workload().map(DatabaseLogin::database),
-        false);
+        false,
+        List.of());
   }
 
   /** The project as Compose reads it. */

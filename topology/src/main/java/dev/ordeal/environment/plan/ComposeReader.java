@@ -2,6 +2,7 @@ package dev.ordeal.environment.plan;
 
 import static dev.ordeal.environment.plan.ComposeForm.*;
 
+import dev.ordeal.environment.Link;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import dev.ordeal.environment.plan.ComposePlan.DatabaseLogin;
@@ -15,6 +16,7 @@ import dev.ordeal.yaml.Suggestion;
 import dev.ordeal.yaml.Values;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -70,7 +72,8 @@ final class ComposeReader {
     List<Path> files = existing(values.need(COMPOSE_FILE));
     List<Path> variables = existing(values.get(VARIABLES, List.of()));
     List<String> profiles = values.get(PROFILES, List.of());
-    SortedMap<String, Member> members = members();
+    List<NodeName> gateways = gateways();
+    SortedMap<String, Member> members = members(gateways);
     if (problems.size() > before) {
       return Optional.empty();
     }
@@ -93,7 +96,8 @@ final class ComposeReader {
                 values.get(KEYS).map(ComposeReader::prefix),
                 logins,
                 database(),
-                values.get(DRAFT, false)));
+                values.get(DRAFT, false),
+                gateways));
   }
 
   private Optional<String> database() {
@@ -124,9 +128,27 @@ final class ComposeReader {
     return file;
   }
 
-  private SortedMap<String, Member> members() {
+  private List<NodeName> gateways() {
+    List<NodeName> gateways = new ArrayList<>();
+    for (Located<NodeName> gateway : values.get(STORE_GATEWAYS, List.of())) {
+      NodeName name = gateway.value();
+      if (plan.members().contains(name)
+          || gateways.contains(name)
+          || name.value().equals(Link.CLIENTS)) {
+        problems.add(
+            gateway.position(),
+            "the name `" + name + "` is a duplicate",
+            "list only services that are no other member");
+      } else {
+        gateways.add(name);
+      }
+    }
+    return gateways;
+  }
+
+  private SortedMap<String, Member> members(List<NodeName> gateways) {
     SortedMap<String, Member> members = new TreeMap<>();
-    new MemberPorts(values, plan, problems)
+    new MemberPorts(values, plan, gateways, problems)
         .read()
         .forEach((name, ports) -> members.put(name.value(), new Member(service(name), ports)));
     SortedMap<String, Located<String>> services = values.get(SERVICES, new TreeMap<>());

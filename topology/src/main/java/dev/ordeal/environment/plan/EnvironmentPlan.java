@@ -115,9 +115,18 @@ public record EnvironmentPlan(
     return route.proxies().stream().map(ProxyPlan::name).toList();
   }
 
-  /** The nodes, then the members of the store, then those of the route. */
+  /**
+   * The nodes, then the members of the store, then those of the route, then the store's gateways.
+   */
   public List<NodeName> members() {
-    return Stream.of(nodes, store.members(), route.members()).flatMap(List::stream).toList();
+    return Stream.of(nodes, store.members(), route.members(), storeGateways())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** The services of a copy that pass requests on to the store. */
+  public List<NodeName> storeGateways() {
+    return compose.map(ComposePlan::storeGateways).orElse(List.of());
   }
 
   /** The member that a scenario means by {@code name}; see {@link StorePlan#meantBy}. */

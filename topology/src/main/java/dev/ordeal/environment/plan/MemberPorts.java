@@ -13,22 +13,28 @@ import dev.ordeal.yaml.Suggestion;
 import dev.ordeal.yaml.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads where the members of a copy listen: from {@code member-ports}, else from {@code ports},
  * else the usual ports.
  *
  * @param compose the section of that name
+ * @param gateways those of the store
  */
-record MemberPorts(Values compose, EnvironmentPlan plan, Problems problems) {
+record MemberPorts(
+    Values compose, EnvironmentPlan plan, List<NodeName> gateways, Problems problems) {
   /** The real ports by purpose, of each member. */
   SortedMap<NodeName, SortedMap<Integer, Integer>> read() {
     SortedMap<NodeName, SortedMap<Integer, Integer>> members = new TreeMap<>();
-    plan.members().forEach(member -> members.put(member, of(member)));
-    checkMembersExist();
+    Stream.concat(plan.members().stream(), gateways.stream())
+        .forEach(member -> members.put(member, of(member)));
+    checkMembersExist(members.keySet().stream().map(NodeName::value).toList());
+    checkKindOfStore();
     checkEntries(plan.route().writes(plan.nodes()), WRITES_PORT, members);
     if (plan.route() instanceof ClientRoute.Hops) {
       checkEntries(plan.route().reads(plan.nodes()), READS_PORT, members);
@@ -39,16 +45,23 @@ record MemberPorts(Values compose, EnvironmentPlan plan, Problems problems) {
 
   private SortedMap<Integer, Integer> of(NodeName name) {
     var member = new Member(compose.get(PORTS), own(name));
+    StoreKind kind = plan.store().kind();
     if (plan.store().members().contains(name)) {
-      StoreKind kind = plan.store().kind();
-      member.add(STORE_PORT, kind.clientPort());
-      kind.peerPorts().forEach(peers -> member.add(STORE_PEER_PORT, peers));
+      StorePortKeys.of(kind).keySet().forEach(usual -> member.add(storeKey(usual), usual));
+    } else if (gateways.contains(name)) {
+      member.add(storeKey(kind.clientPort()), kind.clientPort());
     } else {
       if (plan.nodes().contains(name)) {
         member.add(POSTGRESQL_PORT, ServicePorts.POSTGRESQL);
         member.add(REST_PORT, ServicePorts.REST, plan.agent().kind() != AgentPlan.Kind.OTHER);
       }
       addProxyPorts(name, member);
+    }
+    if (!plan.store().members().contains(name)) {
+      kind.clientAgent()
+          .map(StoreKind.ClientAgent::gossipPort)
+          .filter(usual -> member.names(storeKey(usual)))
+          .ifPresent(usual -> member.add(storeKey(usual), usual));
     }
     member.own.ifPresent(own -> {
       checkKeys(name, own, member.keys);
@@ -101,8 +114,28 @@ record MemberPorts(Values compose, EnvironmentPlan plan, Problems problems) {
     }
   }
 
-  private void checkMembersExist() {
-    List<String> members = plan.members().stream().map(NodeName::value).toList();
+  private static Field<Integer> storeKey(int usualPort) {
+    return Objects.requireNonNull(STORE_PORTS.get(usualPort));
+  }
+
+  /** The port of another kind would be ignored, and the store's traffic would pass no link. */
+  private void checkKindOfStore() {
+    StoreKind kind = plan.store().kind();
+    compose
+        .get(PORTS)
+        .ifPresent(ports ->
+            STORE_PORTS.forEach((usual, key) -> {
+              if (ports.has(key) && !StorePortKeys.of(kind).containsKey(usual)) {
+                problems.add(
+                    ports.keyOf(key),
+                    "the store is %s, which has no port `%s`".formatted(kind.title(), key.name()),
+                    "set `store.kind`, or use "
+                        + String.join(", ", StorePortKeys.of(kind).values()));
+              }
+            }));
+  }
+
+  private void checkMembersExist(List<String> members) {
     if (compose.mapping().at(MEMBER_PORTS.name()).orElse(null)
         instanceof LocatedNode.Mapping mapping) {
       for (LocatedNode.Entry entry : mapping.entries()) {

@@ -22,7 +22,7 @@ class ClusterTest {
 
     assertThat(names(result.nodes())).containsExactly("east", "west");
     assertThat(result.nodes().getFirst().description()).isEqualTo("primary, PostgreSQL 17.6");
-    assertThat(names(result.store())).containsExactly("store");
+    assertThat(names(result.store().members())).containsExactly("store");
     assertThat(result.others()).isEmpty();
     assertThat(result.notes()).isEmpty();
     assertThat(result.elapsed().discovery()).isZero();

@@ -47,7 +47,7 @@ class ProxyObserverTest {
         server first alias-1:5432
       """;
 
-  private static ServiceState at(String service, String address) {
+  static ServiceState at(String service, String address) {
     return new ServiceState(
         service,
         ServiceState.Status.RUNNING,

@@ -7,9 +7,11 @@ import dev.ordeal.containers.discovery.Forward.Selection;
 import dev.ordeal.containers.discovery.SeenService.Connection;
 import dev.ordeal.containers.discovery.SeenService.Port;
 import dev.ordeal.environment.plan.ProxyPlan.Balance;
+import dev.ordeal.environment.plan.StoreKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -37,6 +39,7 @@ final class Service {
   final List<Connection> connections = new ArrayList<>();
   final List<Forward> forwards = new ArrayList<>();
   boolean initializing;
+  private Optional<SeenStore> storeProcess = Optional.empty();
 
   Optional<Integer> serverPort = Optional.empty();
   String systemIdentifier = "7001";
@@ -119,6 +122,14 @@ final class Service {
     return this;
   }
 
+  /** A process of ZooKeeper or Consul that listens on all of its {@code ports}. */
+  Service runs(StoreKind kind, boolean isServer, Map<Integer, Integer> ports, String... servers) {
+    var seen = new SeenStore(kind, isServer, new TreeMap<>(ports), targets(servers));
+    storeProcess = Optional.of(seen);
+    seen.ports().values().forEach(port -> listens(port, kind.product(), seen.protocol(port)));
+    return this;
+  }
+
   Service listens(int port, String program, Protocol protocol) {
     programs.add(program);
     ports.add(new Port(port, program, protocol));
@@ -193,6 +204,7 @@ final class Service {
                 Optional.of(facts).filter(_ -> failure.isEmpty()),
                 failure)),
         Optional.of(patroni).filter(_ -> isPatroni),
+        storeProcess,
         List.copyOf(forwards),
         List.of(),
         initializing);

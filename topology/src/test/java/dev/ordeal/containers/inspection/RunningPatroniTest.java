@@ -88,6 +88,46 @@ class RunningPatroniTest {
     assertThat(patroni().store()).isEmpty();
   }
 
+  @Test
+  void consul_without_a_host_is_the_local_agent() {
+    node.runs("patroni /p.yml", "CONSUL_HTTP_TOKEN=of-the-library")
+        .has("/p.yml", "consul: { register_service: true }");
+
+    RunningPatroni.Store store = patroni().store().orElseThrow();
+    assertThat(store.hosts()).containsExactly("127.0.0.1:8500");
+    assertThat(store.token()).contains("of-the-library");
+    assertThat(store.tls()).isEmpty();
+    assertThat(patroni().passwords()).containsExactly("of-the-library");
+  }
+
+  @Test
+  void consul_has_its_own_keys_for_the_port_the_scheme_and_the_token() {
+    node.runs("patroni /p.yml", "PATRONI_CONSUL_TOKEN=of-patroni")
+        .has("/p.yml", "consul: { host: 'kv:8500', port: 8501, scheme: https }");
+
+    RunningPatroni.Store store = patroni().store().orElseThrow();
+    assertThat(store.hosts()).containsExactly("kv:8501");
+    assertThat(store.token()).contains("of-patroni");
+    assertThat(store.tls()).isPresent();
+    assertThat(store.toString()).doesNotContain("of-patroni");
+  }
+
+  @Test
+  void zookeeper_has_a_chroot_and_a_digest() {
+    node.runs(
+        "patroni",
+        "PATRONI_SCOPE=shop",
+        "PATRONI_ZOOKEEPER_HOSTS='a:2181','b:2181/teams/db'",
+        "PATRONI_ZOOKEEPER_USE_SSL=true",
+        "PATRONI_ZOOKEEPER_AUTH_DATA=digest: 'ha:of-the-store'");
+
+    RunningPatroni.Store store = patroni().store().orElseThrow();
+    assertThat(patroni().keyPrefix()).contains("/teams/db/service/shop/");
+    assertThat(store.login()).contains(new Credentials("ha", "of-the-store"));
+    assertThat(store.tls()).isPresent();
+    assertThat(patroni().passwords()).containsExactly("of-the-store");
+  }
+
   private RunningPatroni patroni() {
     return RunningPatroni.in(node).orElseThrow();
   }
