@@ -37,6 +37,7 @@
     <common-protos.version>2.64.1</common-protos.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-statistics.version>1.2</commons-statistics.version>
+    <curator.version>5.9.0</curator.version>
     <d3.version>7.9.0</d3.version>
     <errorprone-annotations.version>2.47.0</errorprone-annotations.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -53,6 +54,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <logback.version>1.6.6</logback.version>
+    <metrics.version>4.2.37</metrics.version>
     <netty.version>4.2.20.Final</netty.version>
     <perfmark.version>0.27.0</perfmark.version>
     <picocli.version>4.7.7</picocli.version>
@@ -60,8 +62,10 @@
     <protobuf.version>3.25.9</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <snappy.version>1.1.10.8</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
 
     <!-- Build -->
     <errorprone.version>2.52.0</errorprone.version>
@@ -133,6 +137,18 @@
       <dependency><groupId>org.jfree</groupId><artifactId>org.jfree.svg</artifactId><version>${jfree-svg.version}</version></dependency>
       <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId><version>${toxiproxy-java.version}</version></dependency>
       <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>${jetcd.version}</version></dependency>
+      <!-- Without the native libraries, and without what only the server needs. -->
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version>
+        <exclusions>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
+          <exclusion><groupId>commons-io</groupId><artifactId>commons-io</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>${curator.version}</version></dependency>
+      <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${metrics.version}</version></dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>com.github.freva</groupId><artifactId>ascii-table</artifactId><version>${ascii-table.version}</version></dependency>

@@ -13,6 +13,10 @@
   <dependencies>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-world</artifactId></dependency>
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId></dependency>
+    <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId></dependency>
+    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
+    <!-- ZooKeeper's client refers to these classes when it uses TLS. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>tools.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId></dependency>
@@ -20,6 +24,9 @@
     <!-- Only for the agent's own process; the simulation has its own logging. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><optional>true</optional></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><optional>true</optional></dependency>
+    <!-- For the ZooKeeper server in the tests. -->
+    <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -11,6 +11,8 @@
   <logger name="io.etcd" level="${ordeal.log.libraries:-ERROR}"/>
   <logger name="io.grpc" level="${ordeal.log.libraries:-ERROR}"/>
   <logger name="io.vertx" level="${ordeal.log.libraries:-ERROR}"/>
+  <logger name="org.apache.zookeeper" level="${ordeal.log.libraries:-OFF}"/>
+  <logger name="org.apache.curator" level="${ordeal.log.libraries:-OFF}"/>
   <logger name="org.postgresql" level="${ordeal.log.libraries:-ERROR}"/>
   <root level="${ordeal.log:-WARN}">
     <appender-ref ref="STDERR"/>

@@ -1,13 +1,14 @@
 package dev.ordeal.agent.configuration;
 
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
+import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import java.util.List;
 import java.util.Optional;
 
 /** Chooses the DCS by the section that the configuration has. */
 final class DcsSections {
   /** The supported kinds. */
-  static final List<DcsKind> KINDS = List.of(EtcdSection.KIND);
+  static final List<DcsKind> KINDS = List.of(EtcdSection.KIND, ZooKeeperSection.KIND);
 
   /** The sections of all supported kinds. */
   static final List<String> NAMES = KINDS.stream().flatMap(kind -> kind.names().stream()).toList();

@@ -34,6 +34,10 @@ public final class AgentLogging {
   /** Libraries that warn of every failed call; the agent logs such failures itself, once. */
   private static final List<String> REPEATING = List.of("io.grpc", "io.etcd");
 
+  /** Libraries that log every failed connection even as an error. */
+  private static final List<String> ALARMING =
+      List.of("org.apache.zookeeper", "org.apache.curator");
+
   private AgentLogging() {}
 
   /**
@@ -61,6 +65,9 @@ public final class AgentLogging {
     for (String library : REPEATING) {
       Level least = debugging ? Level.INFO : Level.ERROR;
       context.getLogger(library).setLevel(atLeast(least, level.level()));
+    }
+    for (String library : ALARMING) {
+      context.getLogger(library).setLevel(debugging ? Level.INFO : Level.OFF);
     }
     section
         .loggers()

@@ -3,10 +3,12 @@ package dev.ordeal.agent.main;
 import dev.ordeal.agent.configuration.DcsSection;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
+import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.etcd.EtcdAccess;
 import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.agent.store.StoreAccess;
+import dev.ordeal.agent.zookeeper.ZooKeeperAccess;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -23,6 +25,10 @@ final class StoreClients {
           new Chosen<>(
               new EtcdAccess(world, Wiring.etcd(section), tasks, node.namespace(), node.scope()),
               fresh -> Wiring.etcd((EtcdSection) fresh));
+      case ZooKeeperSection section ->
+          new Chosen<>(
+              new ZooKeeperAccess(world, section, tasks, node.namespace(), node.scope()),
+              ZooKeeperSection.class::cast);
       default -> throw new IllegalStateException("no client for " + node.dcs().kind().names());
     };
   }
