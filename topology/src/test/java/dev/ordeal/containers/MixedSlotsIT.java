@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Permanent slots of a cluster under both agents: each node leads in turn, has the slots that the
@@ -26,7 +26,7 @@ class MixedSlotsIT {
   private static final String ENVIRONMENT =
       """
       nodes: 3
-      store: { members: 1 }
+      store: { kind: %s, members: 1 }
       agent: { kind: %s, except: { node1: reference, node3: patroni } }
       postgresql: { parameters: { wal_level: logical } }
       """;
@@ -45,9 +45,9 @@ class MixedSlotsIT {
           + " FROM pg_logical_slot_get_changes('feed', NULL, NULL) WHERE data LIKE 'table%'";
 
   @ParameterizedTest
-  @ValueSource(strings = {"reference", "patroni"})
-  void slots_are_kept_by_both_agents_and_a_reader_misses_nothing(String twice) {
-    try (var started = new Started(Plans.read("mixed-slots", ENVIRONMENT.formatted(twice)))) {
+  @CsvSource({"etcd, reference", "etcd, patroni", "zookeeper, reference", "zookeeper, patroni"})
+  void slots_are_kept_by_both_agents_and_a_reader_misses_nothing(String store, String twice) {
+    try (var started = new Started(Plans.read("mixed-slots", ENVIRONMENT.formatted(store, twice)))) {
       List<NodeName> nodes = started.environment.plan().nodes();
       NodeName leader = started.leader();
       assertThat(run(started, leader, CONFIGURE).ok()).isTrue();

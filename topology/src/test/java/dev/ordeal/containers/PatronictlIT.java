@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 
@@ -72,10 +74,11 @@ class PatronictlIT {
     }
   }
 
-  @Test
-  void says_the_same_of_both_agents() {
+  @ParameterizedTest
+  @ValueSource(strings = {"etcd", "zookeeper"})
+  void says_the_same_of_both_agents(String store) {
     Map<String, List<Said>> said = new ConcurrentHashMap<>();
-    Parallel.forEach(List.of("patroni", "reference"), agent -> said.put(agent, play(agent)));
+    Parallel.forEach(List.of("patroni", "reference"), agent -> said.put(agent, play(store, agent)));
     List<Said> patroni = said.getOrDefault("patroni", List.of());
     List<Said> ours = said.getOrDefault("reference", List.of());
     assertThat(patroni).hasSameSizeAs(ours).hasSameSizeAs(STORY.calls());
@@ -97,11 +100,15 @@ class PatronictlIT {
     }
   }
 
-  private static List<Said> play(String agent) {
+  private static List<Said> play(String store, String agent) {
     EnvironmentPlan plan =
         Plans.read(
             SCOPE,
-            "agent: { kind: %s, ttl: 20s, loop-wait: 1s, retry-timeout: 3s }".formatted(agent));
+            """
+            store: { kind: %s }
+            agent: { kind: %s, ttl: 20s, loop-wait: 1s, retry-timeout: 3s }
+            """
+                .formatted(store, agent));
     assertThat(plan.agent().kind().name()).isEqualToIgnoringCase(agent);
     List<Said> said = new ArrayList<>();
     try (var started = new Started(plan)) {
