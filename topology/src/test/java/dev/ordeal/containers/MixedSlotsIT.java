@@ -47,7 +47,8 @@ class MixedSlotsIT {
   @ParameterizedTest
   @CsvSource({"etcd, reference", "etcd, patroni", "zookeeper, reference", "zookeeper, patroni"})
   void slots_are_kept_by_both_agents_and_a_reader_misses_nothing(String store, String twice) {
-    try (var started = new Started(Plans.read("mixed-slots", ENVIRONMENT.formatted(store, twice)))) {
+    try (var started =
+        new Started(Plans.read("mixed-slots", ENVIRONMENT.formatted(store, twice)))) {
       List<NodeName> nodes = started.environment.plan().nodes();
       NodeName leader = started.leader();
       assertThat(run(started, leader, CONFIGURE).ok()).isTrue();

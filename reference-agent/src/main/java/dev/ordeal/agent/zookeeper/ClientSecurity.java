@@ -60,10 +60,10 @@ record ClientSecurity(ZKClientConfig config, List<AuthInfo> authentication, List
     return config.getBoolean(ZKClientConfig.SECURE_CLIENT);
   }
 
-  private static void useTls(ZKClientConfig config, TlsFiles tls, boolean verify) throws IOException {
+  private static void useTls(ZKClientConfig config, TlsFiles tls, boolean verify)
+      throws IOException {
     SuppliedContext.context =
-        ClientTls.of(
-            tls.certificate(), tls.key(), tls.keyPassword(), tls.authorities(), !verify);
+        ClientTls.of(tls.certificate(), tls.key(), tls.keyPassword(), tls.authorities(), !verify);
     config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
     config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "ClientCnxnSocketNetty");
     config.setProperty("zookeeper.ssl.context.supplier.class", SuppliedContext.class.getName());

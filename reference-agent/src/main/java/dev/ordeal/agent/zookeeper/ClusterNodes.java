@@ -77,9 +77,7 @@ final class ClusterNodes {
       SortedSet<String> listed = listed(snapshot);
       if (snapshot.nodes().keySet().containsAll(listed)) {
         Map<String, Entry> entries = new TreeMap<>();
-        snapshot
-            .nodes()
-            .forEach((path, node) -> entries.put(key(path).orElseThrow(), entry(node)));
+        snapshot.nodes().forEach((path, node) -> entries.put(key(path).orElseThrow(), entry(node)));
         return entries;
       }
       // Keys such as the leader key come back, whereas the names of members may not.

@@ -82,7 +82,8 @@ final class CuratorConnection implements ZooKeeperApi.Connection {
     this.security = security;
     this.requested = requested;
     this.established = world.mailbox();
-    this.host = new SingleAttempt(member, attempt, security.usesTls(), reason -> end(UNREACHABLE, reason));
+    this.host =
+        new SingleAttempt(member, attempt, security.usesTls(), reason -> end(UNREACHABLE, reason));
     int timeout = Math.toIntExact(requested.timeout().toMillis());
     this.curator =
         CuratorFrameworkFactory.builder()

@@ -79,8 +79,7 @@ final class LeaseSession {
       throws MemberFailure {
     Attachment first =
         retried(
-            end,
-            () -> attach(ensemble.get(), end, (member, limit) -> member.open(timeout, limit)));
+            end, () -> attach(ensemble.get(), end, (member, limit) -> member.open(timeout, limit)));
     return new LeaseSession(world, tasks, ensemble, cluster, first);
   }
 

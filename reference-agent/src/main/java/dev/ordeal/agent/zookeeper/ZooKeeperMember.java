@@ -40,7 +40,9 @@ final class ZooKeeperMember implements ZooKeeperApi {
           .establish(limit);
     } catch (IOException e) {
       String reason =
-          e instanceof FileSystemException file ? "could not read " + file.getFile() : e.getMessage();
+          e instanceof FileSystemException file
+              ? "could not read " + file.getFile()
+              : e.getMessage();
       throw new MemberFailure(MemberFailure.Kind.UNREACHABLE, address + ": " + reason);
     }
   }

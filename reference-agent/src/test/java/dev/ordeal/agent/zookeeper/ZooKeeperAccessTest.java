@@ -121,8 +121,10 @@ class ZooKeeperAccessTest {
 
     assertFails(
         connect(ZooKeeperSection.only(List.of(address))).store(),
-        unavailable(address, "could not establish a session; check zookeeper.hosts and that a majority of the"
- + " members runs"));
+        unavailable(
+            address,
+            "could not establish a session; check zookeeper.hosts and that a majority of the"
+                + " members runs"));
   }
 
   @Test
@@ -155,8 +157,7 @@ class ZooKeeperAccessTest {
     ZooKeeperAccess access = connect(with(server, "digest", "agent:wrong"));
     assertThatThrownBy(() -> access.store().read(LIMIT))
         .isInstanceOf(PortFailure.Refused.class)
-        .hasMessageEndingWith(
-            "permission denied; check zookeeper.auth_data and zookeeper.cert");
+        .hasMessageEndingWith("permission denied; check zookeeper.auth_data and zookeeper.cert");
 
     access.use(with(server, "digest", "agent:secret"));
     LeaseId lease = access.store().grant(LIMIT, LIMIT).id();
@@ -222,8 +223,12 @@ class ZooKeeperAccessTest {
 
     Files.writeString(authority, Files.readString(certificates.certificateFile("stranger")));
     access.use(withTls(server, files, true));
-    assertFails(access.store(), unavailable(address, "could not establish a session over TLS; check zookeeper.hosts, the certificates and"
- + " that a majority of the members runs"));
+    assertFails(
+        access.store(),
+        unavailable(
+            address,
+            "could not establish a session over TLS; check zookeeper.hosts, the certificates and"
+                + " that a majority of the members runs"));
 
     access.use(withTls(server, files, false));
     write(access.store(), LeaseId.NONE);
