@@ -38,6 +38,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <curator.version>5.9.0</curator.version>
+    <consul-client.version>1.12.1</consul-client.version>
     <d3.version>7.9.0</d3.version>
     <errorprone-annotations.version>2.47.0</errorprone-annotations.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -45,7 +46,8 @@
     <guava.version>33.6.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.1.8</jackson.version>
-    <jackson-annotations.version>2.21</jackson-annotations.version>
+    <jackson-annotations.version>2.22</jackson-annotations.version>
+    <jackson2.version>2.22.0</jackson2.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <jfree-svg.version>5.0.7</jfree-svg.version>
@@ -121,6 +123,9 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${jackson-annotations.version}</version></dependency>
+      <!-- Jackson 2, for the Consul client and jetcd. -->
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson2.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson2.version}</version></dependency>
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>tools.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId><version>${jackson.version}</version></dependency>
@@ -137,6 +142,8 @@
       <dependency><groupId>org.jfree</groupId><artifactId>org.jfree.svg</artifactId><version>${jfree-svg.version}</version></dependency>
       <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId><version>${toxiproxy-java.version}</version></dependency>
       <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>${jetcd.version}</version></dependency>
+      <!-- Retrofit asks for OkHttp 4, whose classes are also in the okhttp-jvm of the Consul client. -->
+      <dependency><groupId>org.kiwiproject</groupId><artifactId>consul-client</artifactId><version>${consul-client.version}</version><exclusions><exclusion><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp</artifactId></exclusion><exclusion><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId></exclusion></exclusions></dependency>
       <!-- Without the native libraries, and without what only the server needs. -->
       <dependency>
         <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version>

@@ -23,6 +23,7 @@
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reference-agent</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.kiwiproject</groupId><artifactId>consul-client</artifactId><scope>provided</scope></dependency>
   </dependencies>
 
   <build>

@@ -45,7 +45,14 @@ class MixedSlotsIT {
           + " FROM pg_logical_slot_get_changes('feed', NULL, NULL) WHERE data LIKE 'table%'";
 
   @ParameterizedTest
-  @CsvSource({"etcd, reference", "etcd, patroni", "zookeeper, reference", "zookeeper, patroni"})
+  @CsvSource({
+    "etcd, reference",
+    "etcd, patroni",
+    "zookeeper, reference",
+    "zookeeper, patroni",
+    "consul, reference",
+    "consul, patroni"
+  })
   void slots_are_kept_by_both_agents_and_a_reader_misses_nothing(String store, String twice) {
     try (var started =
         new Started(Plans.read("mixed-slots", ENVIRONMENT.formatted(store, twice)))) {

@@ -75,7 +75,7 @@ class PatronictlIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"etcd", "zookeeper"})
+  @ValueSource(strings = {"etcd", "zookeeper", "consul"})
   void says_the_same_of_both_agents(String store) {
     Map<String, List<Said>> said = new ConcurrentHashMap<>();
     Parallel.forEach(List.of("patroni", "reference"), agent -> said.put(agent, play(store, agent)));

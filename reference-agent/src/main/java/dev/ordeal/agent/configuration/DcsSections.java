@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.consul.ConsulSection;
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import java.util.List;
@@ -8,7 +9,8 @@ import java.util.Optional;
 /** Chooses the DCS by the section that the configuration has. */
 final class DcsSections {
   /** The supported kinds. */
-  static final List<DcsKind> KINDS = List.of(EtcdSection.KIND, ZooKeeperSection.KIND);
+  static final List<DcsKind> KINDS =
+      List.of(EtcdSection.KIND, ConsulSection.KIND, ZooKeeperSection.KIND);
 
   /** The sections of all supported kinds. */
   static final List<String> NAMES = KINDS.stream().flatMap(kind -> kind.names().stream()).toList();

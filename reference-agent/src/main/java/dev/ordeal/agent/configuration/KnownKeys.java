@@ -67,7 +67,7 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
               "ctl",
               of("insecure cacert certfile keyfile keyfile_password")
                   .with("authentication", CREDENTIALS))
-          .with(List.of("consul", "exhibitor", "kubernetes", "raft"), FREE)
+          .with(List.of("exhibitor", "kubernetes", "raft"), FREE)
           .withStores()
           .with(List.of("citus", "standby_cluster"), FREE)
           .with(

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.ConnectionPool;
@@ -38,11 +37,13 @@ final class ConsulConnection implements AutoCloseable {
 
   private final World world;
   private final Consul client;
-  private final AtomicReference<ConnectionPool> pool = new AtomicReference<>(new ConnectionPool());
+  private volatile ConnectionPool pool = new ConnectionPool();
 
   ConsulConnection(World world, ConsulSection settings) throws IOException {
     if (settings.token().filter(token -> !token.matches("[!-~]+")).isPresent()) {
-      throw new IOException("the Consul token contains a blank or a character that is not ASCII");
+      throw new IOException(
+          "invalid consul.token: it contains a blank or a character that is not ASCII; use the"
+              + " token's SecretID");
     }
     ModelCorrections.apply();
     Consul.Builder builder =
@@ -65,28 +66,32 @@ final class ConsulConnection implements AutoCloseable {
   private static void useTls(Consul.Builder builder, ConsulSection settings) throws IOException {
     TlsFiles files =
         settings.address().getScheme().equals("https") ? settings.tls() : TlsFiles.NONE;
-    builder.withSslContext(
-        ClientTls.of(
-            files.certificate(),
-            files.key(),
-            Optional.empty(),
-            files.authorities(),
-            !settings.verify()));
     if (!settings.verify()) {
       builder.withHostnameVerifier((_, _) -> true);
     }
     try {
+      builder.withSslContext(
+          ClientTls.of(
+              files.certificate(),
+              files.key(),
+              Optional.empty(),
+              files.authorities(),
+              !settings.verify()));
       // The context verifies certificates. The library needs a trust manager for certificate
       // pinning only, and would read all authorities of the JVM for it.
       builder.withTrustManager((X509TrustManager) PemFiles.trustManagers(Optional.empty())[0]);
-    } catch (GeneralSecurityException e) {
-      throw new IOException("could not set up TLS: " + e.getMessage(), e);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IOException(
+          "could not load the TLS files of section consul: "
+              + e.getMessage()
+              + "; check their paths, permissions and format",
+          e);
     }
   }
 
   /** The result of {@code request}, or its failure, within {@code limit}. */
   <T> T call(Function<Consul, T> request, Duration limit) throws ConsulFailure {
-    ConnectionPool used = pool.get();
+    ConnectionPool used = pool;
     Mailbox<Reply<T>> replies = world.mailbox();
     TaskGroup call = world.group("consul");
     try {
@@ -147,14 +152,16 @@ final class ConsulConnection implements AutoCloseable {
    * as well, and an HTTP/2 connection survives the end of a call. Pending calls continue; the pool
    * closes their connections when they have been idle for some minutes.
    */
-  private void retire(ConnectionPool used) {
-    pool.compareAndSet(used, new ConnectionPool());
+  private synchronized void retire(ConnectionPool used) {
+    if (used.equals(pool)) {
+      pool = new ConnectionPool();
+    }
     used.evictAll();
   }
 
   @Override
   public void close() {
-    retire(pool.get());
+    retire(pool);
   }
 
   /**
@@ -172,7 +179,7 @@ final class ConsulConnection implements AutoCloseable {
       try {
         return chain
             .withRetryOnConnectionFailure(false)
-            .withConnectionPool(pool.get())
+            .withConnectionPool(pool)
             .proceed(chain.request());
       } catch (IOException e) {
         throw new UncheckedIOException(e);

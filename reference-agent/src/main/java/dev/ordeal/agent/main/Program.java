@@ -5,6 +5,7 @@ import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.ConfigurationCheck;
 import dev.ordeal.agent.configuration.ConfigurationReader;
 import dev.ordeal.agent.configuration.CtlSection;
+import dev.ordeal.agent.configuration.DcsSection;
 import dev.ordeal.agent.configuration.EffectivePostgresql;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.cycle.Agent;
@@ -24,6 +25,7 @@ import dev.ordeal.agent.postgres.process.InstalledServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.rest.RestServer;
 import dev.ordeal.agent.store.KeyValueDcs;
+import dev.ordeal.agent.store.StoreAccess;
 import dev.ordeal.agent.watchdog.DeviceWatchdog;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.TaskFailed;
@@ -117,7 +119,7 @@ public final class Program {
     }
     ServerSettings settings =
         Wiring.server(configuration, EffectivePostgresql.section(Map.of(), configuration));
-    var store = StoreClients.connect(world, configuration, group, log);
+    var store = connect(world, configuration, group, log);
     var dcs = new KeyValueDcs(world, store.store());
     var postgres = new PostgresServer(world, settings);
     var installed = new InstalledServer(settings);
@@ -203,6 +205,17 @@ public final class Program {
 
   private static void warmUp(TaskGroup group, HttpPeerCalls calls, Map<String, String> addresses) {
     group.spawn("warm up TLS", () -> calls.warmUp(addresses.getOrDefault("api_url", "")));
+  }
+
+  private static StoreAccess<DcsSection> connect(
+      RealWorld world, LocalConfiguration configuration, TaskGroup group, AgentMessages log) {
+    try {
+      return StoreClients.connect(world, configuration, group, log);
+    } catch (IOException e) {
+      System.err.println(e.getMessage());
+      System.exit(1);
+      throw new IllegalStateException(e);
+    }
   }
 
   private static HttpPeerCalls peerCalls(CtlSection section) {

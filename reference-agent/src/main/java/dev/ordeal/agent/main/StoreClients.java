@@ -2,8 +2,10 @@ package dev.ordeal.agent.main;
 
 import dev.ordeal.agent.configuration.DcsSection;
 import dev.ordeal.agent.configuration.LocalConfiguration;
+import dev.ordeal.agent.configuration.consul.ConsulSection;
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
+import dev.ordeal.agent.consul.ConsulAccess;
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.etcd.EtcdAccess;
 import dev.ordeal.agent.store.KeyValueStore;
@@ -18,13 +20,21 @@ import java.util.function.Function;
 final class StoreClients {
   private StoreClients() {}
 
+  /**
+   * @throws IOException if the section's credentials or TLS files are invalid
+   */
   static StoreAccess<DcsSection> connect(
-      World world, LocalConfiguration node, TaskGroup tasks, AgentMessages log) {
+      World world, LocalConfiguration node, TaskGroup tasks, AgentMessages log) throws IOException {
     return switch (node.dcs()) {
       case EtcdSection section ->
           new Chosen<>(
               new EtcdAccess(world, Wiring.etcd(section), tasks, node.namespace(), node.scope()),
               fresh -> Wiring.etcd((EtcdSection) fresh));
+      case ConsulSection section ->
+          new Chosen<>(
+              new ConsulAccess(
+                  world, section, tasks, node.namespace(), node.scope(), node.name(), log),
+              ConsulSection.class::cast);
       case ZooKeeperSection section ->
           new Chosen<>(
               new ZooKeeperAccess(world, section, tasks, node.namespace(), node.scope()),

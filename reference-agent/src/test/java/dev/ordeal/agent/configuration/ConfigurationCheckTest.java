@@ -34,7 +34,7 @@ class ConfigurationCheckTest {
                       dcs: {ttl: 5, loop_wait: 1, retry_timeout: 2, slots: {a: {type: physical}}}
                     tags: {zone: a}
                     log: {format: '%(asctime)s %(threadName)s %(message)s'}
-                    consul: {host: a}
+                    raft: {self_addr: a}
                     """))
         .isEmpty();
   }

@@ -185,6 +185,16 @@ final class ConsulAgentTest {
     assertThat(answers("https://127.0.0.1:" + port, anonymous, true)).isFalse();
   }
 
+  @Test
+  void a_missing_certificate_is_named() {
+    var missing = Optional.of(Path.of("/no/such/ca.crt"));
+    var files = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), missing);
+    assertThatThrownBy(() -> agent("https://127.0.0.1:1", files, true))
+        .hasMessage(
+            "could not load the TLS files of section consul: /no/such/ca.crt;"
+                + " check their paths, permissions and format");
+  }
+
   private static boolean answers(String url, TlsFiles tls, boolean verify) throws IOException {
     try (ConsulAgent agent = agent(url, tls, verify)) {
       agent.list("service/", Consistency.CONSISTENT, LIMIT);

@@ -42,8 +42,10 @@ public interface OutageContract extends StoreFixture {
     });
   }
 
-  private static void callsAreAnswered(Place place) {
+  private void callsAreAnswered(Place place) {
     Dcs dcs = place.dcs();
+    Duration limit = LIMIT.plus(slowElection());
+    dcs.useTiming(limit, limit);
     assertThat(
             place.time(() -> {
               LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
@@ -53,7 +55,7 @@ public interface OutageContract extends StoreFixture {
               dcs.writeMember("node1", Map.of(), lease);
               assertThat(dcs.releaseLeaderKey("node1")).isTrue();
             }))
-        .isLessThan(LIMIT.plus(LIMIT));
+        .isLessThan(limit.plus(LIMIT));
   }
 
   @Test

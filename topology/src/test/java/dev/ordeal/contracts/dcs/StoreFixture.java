@@ -29,6 +29,11 @@ public interface StoreFixture {
   /** Runs {@code body}; all members run again afterwards. */
   void at(TestBody body);
 
+  /** How much longer than {@link #LIMIT} the store may need to replace its leader. */
+  default Duration slowElection() {
+    return Duration.ZERO;
+  }
+
   /** The steps of one test. */
   interface TestBody {
     void run(Place place) throws Exception;

@@ -58,6 +58,8 @@ public interface WatchContract extends StoreFixture {
   default void a_watch_continues_whichever_member_is_frozen() {
     at(place -> {
       Mailbox<String> changes = startWatch(place);
+      Duration limit = LIMIT.plus(slowElection());
+      place.another().useTiming(limit, limit);
       for (int i = 0; i < place.members().size(); i++) {
         NodeName away = place.members().get(i);
         String name = "node" + i;
