@@ -76,6 +76,9 @@ final class SimulatedFaults implements Faults {
   }
 
   private static AppliedFault powerOff(SimulatedCluster cluster, PowerOff fault) {
+    if (cluster.plan().store().members().contains(fault.node())) {
+      return powerOffMember(cluster, fault);
+    }
     SimulatedNode node = cluster.node(fault.node());
     node.losePower();
     return InjectedFault.lasting(
@@ -87,6 +90,22 @@ final class SimulatedFaults implements Faults {
                 node.presence(ServicePorts.POSTGRESQL) == HostPresence.SILENT, node + " is silent"),
         () -> {
           node.boot();
+          return "started with its disk";
+        });
+  }
+
+  private static AppliedFault powerOffMember(SimulatedCluster cluster, PowerOff fault) {
+    NodeName member = fault.node();
+    cluster.store().losePower(member);
+    return InjectedFault.lasting(
+        cluster.world(),
+        fault,
+        "no answers, memory lost",
+        () ->
+            effectIf(
+                cluster.store().presence(member) == HostPresence.SILENT, member + " is silent"),
+        () -> {
+          cluster.store().start(member);
           return "started with its disk";
         });
   }

@@ -73,7 +73,9 @@ public final class SimulatedAgent {
                     context.mistakes().endpoints(plan.store().members()),
                     () -> delays.nanos(Delays::agentStep),
                     configuration.local().namespace(),
-                    scope));
+                    scope,
+                    context.log(),
+                    context.mistakes()));
     SimulatedPostgres postgres =
         new SimulatedPostgres(
             world,

@@ -1,5 +1,8 @@
 package dev.ordeal.simulation.mistakes;
 
+import dev.ordeal.environment.plan.StoreKind;
+import java.util.Optional;
+
 /** A mistake planted into a simulated environment, to prove that a check detects it. */
 public enum Misbehaviour {
   // ---- mistakes outside the agents
@@ -70,5 +73,34 @@ public enum Misbehaviour {
   /** The agent never forgets a leader that once led in failsafe mode. */
   NEVER_FORGETS_FAILSAFE,
   /** A replica is promoted or started despite a partial segment that hides the end of its WAL. */
-  KEEPS_FRAGMENTS
+  KEEPS_FRAGMENTS,
+
+  // ---- the agent's use of Consul
+
+  /** The agent reads the cluster state with the consistency {@code stale}. */
+  READS_FROM_ANY_CONSUL_SERVER(StoreKind.CONSUL),
+
+  /** A session's TTL is a quarter of the lease, although Consul only doubles it. */
+  COUNTS_ON_FOUR_TIMES_THE_SESSION_TTL(StoreKind.CONSUL),
+
+  /** Keys are set without being deleted first, so that nobody sees the write of an equal value. */
+  EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX(StoreKind.CONSUL),
+
+  /** Sessions have Consul's default behavior, under which their keys outlive them. */
+  KEEPS_THE_SESSION_BEHAVIOR_RELEASE(StoreKind.CONSUL);
+
+  private final Optional<StoreKind> store;
+
+  Misbehaviour() {
+    this.store = Optional.empty();
+  }
+
+  Misbehaviour(StoreKind store) {
+    this.store = Optional.of(store);
+  }
+
+  /** The only store on which it has an effect; empty if it has one on all. */
+  public Optional<StoreKind> store() {
+    return store;
+  }
 }

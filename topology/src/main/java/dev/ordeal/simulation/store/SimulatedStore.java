@@ -1,10 +1,13 @@
 package dev.ordeal.simulation.store;
 
+import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.simulation.consul.SimulatedConsul;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.etcd.SimulatedEtcd;
+import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
@@ -20,7 +23,8 @@ public interface SimulatedStore {
   static SimulatedStore of(StorePlan plan, SimulatedWorld world, Network network, Delays delays) {
     return switch (plan.kind()) {
       case ETCD -> new SimulatedEtcd(world, network, plan, delays);
-      case ZOOKEEPER, CONSUL -> throw new UnsupportedOperationException(plan.kind().title());
+      case CONSUL -> new SimulatedConsul(world, network, plan, delays);
+      case ZOOKEEPER -> throw new UnsupportedOperationException(plan.kind().title());
     };
   }
 
@@ -91,5 +95,7 @@ public interface SimulatedStore {
       List<NodeName> members,
       LongSupplier stepNanos,
       String namespace,
-      String scope) {}
+      String scope,
+      AgentMessages log,
+      Mistakes mistakes) {}
 }
