@@ -15,14 +15,13 @@ import org.snakeyaml.engine.v2.common.FlowStyle;
  * A generated scenario that can still be changed, for instance shrunk. It has the parts of a
  * scenario file, so that every result can be run as one.
  *
- * @param environment the name of an environment
  * @param workload as under {@code workload} in a file
  * @param promises as under {@code promises}
  */
 record DraftScenario(
     String title,
     String about,
-    String environment,
+    DraftEnvironment environment,
     SequencedMap<String, Object> workload,
     List<DraftStep> steps,
     SequencedMap<String, Object> promises) {
@@ -46,7 +45,7 @@ record DraftScenario(
     return new DraftScenario(title, about, environment, workload, steps, others);
   }
 
-  DraftScenario withEnvironment(String other) {
+  DraftScenario withEnvironment(DraftEnvironment other) {
     return new DraftScenario(title, about, other, workload, steps, promises);
   }
 
@@ -59,7 +58,7 @@ record DraftScenario(
     SequencedMap<String, Object> file = new LinkedHashMap<>();
     file.put("scenario", title);
     file.put("about", about);
-    file.put("environment", environment);
+    file.put("environment", environment.asValue());
     file.put("workload", workload);
     file.put("warm-up", "2s");
     file.put("settle", "2m");

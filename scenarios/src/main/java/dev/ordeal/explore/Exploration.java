@@ -1,6 +1,7 @@
 package dev.ordeal.explore;
 
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.trials.ShellCommand;
@@ -59,6 +60,7 @@ public final class Exploration {
    * The settings of an exploration.
    *
    * @param environments names of environments that Ordeal ships
+   * @param store the store of the environments; ignored like {@code first}
    * @param first the first seed; ignored if the folder already has an exploration, which is then
    *     continued
    * @param runs the maximum number of schedules in this call
@@ -71,6 +73,7 @@ public final class Exploration {
    */
   public record Settings(
       List<String> environments,
+      StoreKind store,
       long first,
       long runs,
       Optional<Duration> time,
@@ -104,14 +107,15 @@ public final class Exploration {
   public Exploration(Settings settings, Set<Misbehaviour> planted) {
     this.settings = settings;
     this.planted = Collections.unmodifiableSortedSet(new TreeSet<>(planted));
-    this.generator = new ScheduleGenerator(settings.environments());
     this.previous =
         ExplorationState.isIn(settings.folder())
             ? ExplorationState.read(settings.folder())
             : ExplorationState.started(
                 settings.environments(),
+                settings.store(),
                 settings.first(),
                 settings.shard() + "/" + settings.shards());
+    this.generator = new ScheduleGenerator(settings.environments(), previous.storeKind());
     this.states = new TreeSet<>(previous.states());
     this.rules = new TreeMap<>(previous.rules());
     this.found = new ArrayList<>(previous.found());
@@ -123,14 +127,20 @@ public final class Exploration {
    * Writes the final schedule of {@code seed} into {@code folder} and returns the file. The
    * schedule is simulated, since the times of added faults depend on the run.
    */
-  public static Path writeScenario(List<String> environments, long seed, Path folder) {
-    Path file = folder.resolve("drawn-" + seed + ".yaml");
+  public static Path writeScenario(
+      List<String> environments, StoreKind store, long seed, Path folder) {
+    Path file = folder.resolve(onStore("drawn-" + seed, store) + ".yaml");
     write(
         file,
-        SeedRun.of(new ScheduleGenerator(environments).generate(seed), seed, Set.of())
+        SeedRun.of(new ScheduleGenerator(environments, store).generate(seed), seed, Set.of())
             .draft()
             .text());
     return file;
+  }
+
+  /** The name of a file or folder, with the store appended unless it is the default one. */
+  public static String onStore(String name, StoreKind store) {
+    return store == StoreKind.DEFAULT ? name : name + "-" + store.product();
   }
 
   /** The schedule that {@code seed} generates, without added faults. */
@@ -293,6 +303,7 @@ public final class Exploration {
   private synchronized ExplorationState state(Moment startTime) {
     return new ExplorationState(
         previous.environments(),
+        previous.store(),
         previous.first(),
         next,
         previous.shard(),

@@ -1,5 +1,7 @@
 package dev.ordeal.explore;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
@@ -7,11 +9,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param environments the environments of the schedules; with another list the seeds give other
  *     schedules
+ * @param store the store of all environments; empty for the default one
  * @param first the first seed of the exploration
  * @param next the next seed; no later one was run
  * @param shard the shard of all seeds, such as {@code 2/8}, or {@code 1/1} for all; after a merge
@@ -36,6 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record ExplorationState(
     List<String> environments,
+    Optional<StoreKind> store,
     long first,
     long next,
     String shard,
@@ -47,23 +54,32 @@ public record ExplorationState(
     SortedSet<Integer> states,
     SortedMap<String, Long> rules,
     List<Found> found) {
-  /** The version of the file; a reader refuses a newer one. Files of version 1 may have none. */
-  private static final int SCHEMA = 1;
+  /**
+   * The newest version of the file; a reader refuses a newer one. Files of version 1 may have none.
+   * Only a file that names a store has version 2, so older releases still continue all others.
+   */
+  private static final int SCHEMA = 2;
 
   private static final String FILE = "exploration.json";
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE, EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+          .changeDefaultPropertyInclusion(
+              value -> value.withValueInclusion(JsonInclude.Include.NON_ABSENT))
           .build();
 
   /** A schedule that broke a promise, with its file. */
   public record Found(
       long seed, String promise, String words, String file, String command, int steps) {}
 
-  static ExplorationState started(List<String> environments, long first, String shard) {
+  static ExplorationState started(
+      List<String> environments, StoreKind store, long first, String shard) {
     return new ExplorationState(
         environments,
+        Optional.of(store).filter(kind -> kind != StoreKind.DEFAULT),
         first,
         first,
         shard,
@@ -97,13 +113,19 @@ public record ExplorationState(
     try {
       Files.createDirectories(folder);
 
-      ObjectNode file = JSON.createObjectNode().put(StoredJson.VERSION, SCHEMA);
+      ObjectNode file =
+          JSON.createObjectNode().put(StoredJson.VERSION, store.isPresent() ? SCHEMA : 1);
       file.setAll((ObjectNode) JSON.valueToTree(this));
       AtomicFile.write(
           folder.resolve(FILE), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(file));
     } catch (IOException e) {
       throw new UncheckedIOException("could not write " + folder.resolve(FILE), e);
     }
+  }
+
+  /** The store on which the schedules run. */
+  public StoreKind storeKind() {
+    return store.orElse(StoreKind.DEFAULT);
   }
 
   /** Whether this is the sum of several shards. */
@@ -121,6 +143,7 @@ public record ExplorationState(
     allFound.addAll(other.found);
     return new ExplorationState(
         environments,
+        store,
         Math.min(first, other.first),
         Math.max(next, other.next),
         shard + " " + other.shard,

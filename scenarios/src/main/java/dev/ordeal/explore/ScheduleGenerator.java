@@ -2,15 +2,14 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Replication;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.world.RealWorld;
-import dev.ordeal.yaml.Position;
-import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.random.RandomGenerator;
 
@@ -40,13 +39,22 @@ final class ScheduleGenerator {
   static final String LINEARIZABLE = "registers-linearizable";
   static final String TIMELINES_LOST = "timelines-lost";
 
-  private final List<String> environments;
+  private final List<DraftEnvironment> environments;
 
   /**
-   * @param environments names of environments that Ordeal ships, at least one
+   * @param environments names or files of environments, at least one
    */
   ScheduleGenerator(List<String> environments) {
-    this.environments = List.copyOf(environments);
+    this(environments, StoreKind.DEFAULT);
+  }
+
+  /**
+   * @param store replaces the default store, which all shipped environments have
+   */
+  ScheduleGenerator(List<String> environments, StoreKind store) {
+    Optional<StoreKind> other = Optional.of(store).filter(kind -> kind != StoreKind.DEFAULT);
+    this.environments =
+        environments.stream().map(name -> new DraftEnvironment(name, other)).toList();
   }
 
   /**
@@ -58,8 +66,8 @@ final class ScheduleGenerator {
 
   Schedule generate(long seed) {
     RandomGenerator random = RealWorld.of(seed).random("schedule");
-    String name = environments.get(random.nextInt(environments.size()));
-    EnvironmentPlan plan = plan(name);
+    DraftEnvironment environment = environments.get(random.nextInt(environments.size()));
+    EnvironmentPlan plan = environment.plan();
     ScheduleKind kind = chooseKind(random, plan);
     RandomSteps randomSteps = RandomSteps.of(random, plan);
     List<DraftStep> steps = kind.steps(randomSteps);
@@ -77,7 +85,7 @@ final class ScheduleGenerator {
         new DraftScenario(
             "generated from seed " + seed,
             "A generated schedule.",
-            name,
+            environment,
             workload(plan),
             steps,
             promises);
@@ -96,13 +104,6 @@ final class ScheduleGenerator {
       case 6 -> random.nextBoolean() ? new ManualPromotions() : new KeysDeleted();
       default -> new RandomFaults();
     };
-  }
-
-  private static EnvironmentPlan plan(String name) {
-    var problems = new Problems();
-    return EnvironmentLibrary.shipped()
-        .find(name, new Position("--environment", 1, 1), problems)
-        .orElseThrow(() -> new IllegalArgumentException(problems.inOrder().toString()));
   }
 
   private static boolean isFailsafe(EnvironmentPlan plan) {

@@ -163,8 +163,8 @@ final class ScheduleShrinker {
     boolean alone = draft.promises().keySet().equals(Set.of(promise));
     if (alone
         && IN_EVERY_ENVIRONMENT.contains(promise)
-        && !draft.environment().equals(SIMPLEST_ENVIRONMENT)) {
-      any |= accept(draft.withEnvironment(SIMPLEST_ENVIRONMENT));
+        && !draft.environment().name().equals(SIMPLEST_ENVIRONMENT)) {
+      any |= accept(draft.withEnvironment(draft.environment().named(SIMPLEST_ENVIRONMENT)));
     }
     return any;
   }

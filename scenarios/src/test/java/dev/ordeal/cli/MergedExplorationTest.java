@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class MergedExplorationTest {
     Path shard = folder.resolve("shard-" + number);
     new ExplorationState(
             List.of("three-nodes"),
+            Optional.empty(),
             1,
             next,
             number + "/2",

@@ -3,6 +3,7 @@ package dev.ordeal.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ class ExplorationStateTest {
   private static final ExplorationState FIRST =
       new ExplorationState(
           List.of("three-nodes", "three-nodes-quorum"),
+          Optional.empty(),
           1,
           41,
           "1/1",
@@ -71,8 +73,21 @@ class ExplorationStateTest {
     ObjectNode written = (ObjectNode) json(folder);
     assertThat(written.remove("schema").asInt()).isEqualTo(1);
     assertThat(written)
-        .as("a new field goes into formats/exploration-2, and the old file is still read")
+        .as("a new field goes into formats/exploration-3, and the old files are still read")
         .isEqualTo(json(sample()));
+  }
+
+  /** An older release would continue it on etcd. */
+  @Test
+  void a_file_that_names_a_store_has_version_two() throws Exception {
+    Path sample = sample().resolveSibling("exploration-2");
+
+    ExplorationState state = ExplorationState.read(sample);
+    state.write(folder);
+
+    assertThat(state.storeKind()).isEqualTo(StoreKind.CONSUL);
+    assertThat(json(folder)).isEqualTo(json(sample));
+    assertThat(json(folder).get("schema").asInt()).isEqualTo(2);
   }
 
   private static JsonNode json(Path folder) throws IOException {
@@ -87,7 +102,8 @@ class ExplorationStateTest {
         "'\"next\" : 41', '\"next\" : \"soon\"', ':4:', '`next`'",
         "'\"next\" : 41,', '', ':', '`next` is missing'",
         "'\"steps\" : 3\n  } ]\n}', '', ':23:', 'end-of-input'",
-        "'\"first\" : 1,', '\"schema\" : 2, \"first\" : 1,', ':1:1:', 'version 2'"
+        "'\"first\" : 1,', '\"schema\" : 3, \"first\" : 1,', ':1:1:', 'version 3'",
+        "'\"first\" : 1,', '\"store\" : \"redis\", \"first\" : 1,', ':3:', '`store`'"
       })
   void a_damaged_file_is_reported_with_its_position_and_stays_unchanged(
       String from, String to, String place, String words) throws Exception {
@@ -95,7 +111,17 @@ class ExplorationStateTest {
     String before = Files.readString(file);
     var settings =
         new Exploration.Settings(
-            List.of("three-nodes"), 1, 1, Optional.empty(), 1, 1, 1, false, 1, folder);
+            List.of("three-nodes"),
+            StoreKind.DEFAULT,
+            1,
+            1,
+            Optional.empty(),
+            1,
+            1,
+            1,
+            false,
+            1,
+            folder);
     assertThatThrownBy(() -> new Exploration(settings, Set.of()))
         .isInstanceOf(UnreadableEvidence.class)
         .hasMessageStartingWith(file + place)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
@@ -34,7 +35,17 @@ class ExplorationTest {
 
   private Exploration.Settings settings(List<String> environments, long first, int runs, int jobs) {
     return new Exploration.Settings(
-        environments, first, runs, Optional.empty(), 1, 1, jobs, false, 100, folder);
+        environments,
+        StoreKind.DEFAULT,
+        first,
+        runs,
+        Optional.empty(),
+        1,
+        1,
+        jobs,
+        false,
+        100,
+        folder);
   }
 
   private static ExplorationState explore(Exploration.Settings settings, Misbehaviour... planted) {
@@ -129,7 +140,17 @@ class ExplorationTest {
   private ExplorationState shard(int part) {
     return explore(
         new Exploration.Settings(
-            ALL, 20, 2, Optional.empty(), part, 2, 1, false, 60, folder.resolve("shard" + part)));
+            ALL,
+            StoreKind.DEFAULT,
+            20,
+            2,
+            Optional.empty(),
+            part,
+            2,
+            1,
+            false,
+            60,
+            folder.resolve("shard" + part)));
   }
 
   @Test

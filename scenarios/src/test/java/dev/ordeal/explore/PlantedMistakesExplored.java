@@ -1,5 +1,6 @@
 package dev.ordeal.explore;
 
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Measures how many schedules and seconds the explorer needs to find each planted mistake, and the
  * size of the shrunk schedule. It tests no limit; run it by name. {@code -Dordeal.runs=10000} sets
  * the number of schedules, {@code -Dordeal.mistakes=ignores-lag,minds-no-job} and {@code
- * -Dordeal.environments=three-nodes} select mistakes and environments.
+ * -Dordeal.environments=three-nodes} select mistakes and environments. A mistake of one store runs
+ * on that store, all others on {@code -Dordeal.store=etcd}.
  */
 final class PlantedMistakesExplored {
   private static final String ENVIRONMENTS =
@@ -30,6 +32,8 @@ final class PlantedMistakesExplored {
     long most = Long.getLong("ordeal.runs", 1000);
     List<String> environments =
         List.of(System.getProperty("ordeal.environments", ENVIRONMENTS).split(",", -1));
+    StoreKind store =
+        StoreKind.valueOf(System.getProperty("ordeal.store", "etcd").toUpperCase(Locale.ROOT));
     String only = System.getProperty("ordeal.mistakes", "");
     System.out.println("| mistake | schedules | seconds | steps | broken |");
     System.out.println("| --- | --- | --- | --- | --- |");
@@ -42,7 +46,17 @@ final class PlantedMistakesExplored {
       Path folder = Files.createDirectory(folders.resolve(name(planted, '-')));
       var settings =
           new Exploration.Settings(
-              environments, 1, most, Optional.empty(), 1, 1, 2, false, 100, folder);
+              environments,
+              planted.store().orElse(store),
+              1,
+              most,
+              Optional.empty(),
+              1,
+              1,
+              2,
+              false,
+              100,
+              folder);
       ExplorationState state = new Exploration(settings, Set.of(planted)).explore(progress -> {});
       Optional<ExplorationState.Found> found = state.found().stream().findFirst();
       System.out.printf(

@@ -25,7 +25,7 @@ final class TargetedFaultTest {
       new DraftScenario(
           "a switchover",
           "Asked for, while other things happen.",
-          "three-nodes",
+          new DraftEnvironment("three-nodes", Optional.empty()),
           RandomSteps.group("writes", "50/s"),
           List.of(
               step(500, "switchover", RandomSteps.group("to", "any-replica"), 0),

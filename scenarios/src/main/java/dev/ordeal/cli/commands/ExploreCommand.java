@@ -1,13 +1,17 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.certify.Shard;
+import dev.ordeal.cli.options.ExploredStore;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.options.ShippedEnvironments;
 import dev.ordeal.cli.output.ExplorationPrinter;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.Exploration;
+import dev.ordeal.explore.ExplorationState;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
+import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Quantity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -32,6 +36,8 @@ public final class ExploreCommand extends Subcommand {
 
   @Mixin private ShippedEnvironments environments = new ShippedEnvironments();
 
+  @Mixin private ExploredStore store = new ExploredStore();
+
   @Option(
       names = "--runs",
       paramLabel = "N",
@@ -51,8 +57,9 @@ public final class ExploreCommand extends Subcommand {
   @Option(
       names = "--folder",
       paramLabel = "FOLDER",
-      description = "Folder of the exploration (default: ${DEFAULT-VALUE}).")
-  private Path folder = Path.of("runs", "exploration");
+      description =
+          "Folder of the exploration (default: runs/exploration, or runs/exploration-STORE).")
+  private @Nullable Path chosenFolder;
 
   @Option(
       names = "--shard",
@@ -75,7 +82,7 @@ public final class ExploreCommand extends Subcommand {
     PrintWriter out = out();
     var printer = new ExplorationPrinter(out);
     var exploration = new Exploration(settings, Set.of());
-    out.println("first seed: " + seed + ", folder: " + folder);
+    out.println("first seed: " + seed + ", folder: " + settings.folder());
     try (var _ = SignalHandler.install(exploration::interrupt, () -> {})) {
       return printer.print(exploration.explore(printer::line));
     }
@@ -83,6 +90,13 @@ public final class ExploreCommand extends Subcommand {
 
   private Exploration.Settings settings() {
     environments.check(errors);
+    Optional<StoreKind> chosen = store.read(errors);
+    StoreKind kind = chosen.orElse(StoreKind.DEFAULT);
+    Path folder =
+        chosenFolder == null
+            ? Path.of("runs", Exploration.onStore("exploration", kind))
+            : chosenFolder;
+    chosen.ifPresent(_ -> checkSameStore(folder, kind));
     Optional<Duration> limit = Optional.ofNullable(time).flatMap(Quantity::duration);
     if (time != null && limit.isEmpty()) {
       errors.add(InputErrors.invalidTime(time));
@@ -94,6 +108,7 @@ public final class ExploreCommand extends Subcommand {
     requireValidInput();
     return new Exploration.Settings(
         environments.names(),
+        kind,
         seed,
         limit.isPresent() && !spec.commandLine().getParseResult().hasMatchedOption("--runs")
             ? Long.MAX_VALUE
@@ -105,5 +120,15 @@ public final class ExploreCommand extends Subcommand {
         keepGoing,
         SHRINKING_RUNS,
         folder);
+  }
+
+  private void checkSameStore(Path folder, StoreKind chosen) {
+    StoreKind stored =
+        ExplorationState.isIn(folder) ? ExplorationState.read(folder).storeKind() : chosen;
+    if (stored != chosen) {
+      errors.add(
+          "%s: the exploration in %s runs on %s; omit %1$s to continue it, or use another --folder"
+              .formatted(StoreChoice.OPTION, folder, stored.title()));
+    }
   }
 }

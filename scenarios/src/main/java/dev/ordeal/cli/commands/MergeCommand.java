@@ -12,6 +12,7 @@ import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.output.CertificateOutput;
 import dev.ordeal.cli.output.CertificationPrinter;
 import dev.ordeal.cli.output.ExplorationPrinter;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.ExplorationState;
 import dev.ordeal.terminal.ExitCode;
 import java.io.PrintWriter;
@@ -61,8 +62,21 @@ public final class MergeCommand extends Subcommand {
                     + " `ordeal certify`"));
     into.flatMap(folder -> OutputFolder.problem("--into", folder)).ifPresent(errors::add);
     requireValidInput();
-    ExplorationState sum =
-        folders.stream().map(ExplorationState::read).reduce(ExplorationState::and).orElseThrow();
+    List<ExplorationState> shards = folders.stream().map(ExplorationState::read).toList();
+    StoreKind store = shards.getFirst().storeKind();
+    for (int i = 1; i < shards.size(); i++) {
+      if (shards.get(i).storeKind() != store) {
+        errors.add(
+            "%s: the exploration ran on %s, but that in %s on %s; merge only shards of one store"
+                .formatted(
+                    folders.get(i),
+                    shards.get(i).storeKind().title(),
+                    folders.getFirst(),
+                    store.title()));
+      }
+    }
+    requireValidInput();
+    ExplorationState sum = shards.stream().reduce(ExplorationState::and).orElseThrow();
     into.ifPresent(sum::write);
     return new ExplorationPrinter(out()).print(sum);
   }

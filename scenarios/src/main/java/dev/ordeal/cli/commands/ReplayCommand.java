@@ -1,7 +1,9 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.cli.options.ExploredStore;
 import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.ShippedEnvironments;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.Exploration;
 import dev.ordeal.terminal.ExitCode;
 import java.nio.file.Path;
@@ -24,14 +26,17 @@ public final class ReplayCommand extends Subcommand {
 
   @Mixin private ShippedEnvironments environments = new ShippedEnvironments();
 
+  @Mixin private ExploredStore store = new ExploredStore();
+
   @Mixin private RunsOption runs = new RunsOption();
 
   @Override
   ExitCode run() {
     environments.check(errors);
+    StoreKind kind = store.read(errors).orElse(StoreKind.DEFAULT);
     runs.check(errors);
     requireValidInput();
-    Path file = Exploration.writeScenario(environments.names(), seed, runs.path());
+    Path file = Exploration.writeScenario(environments.names(), kind, seed, runs.path());
     CommandLine ordeal = spec.commandLine().getParent();
     return ExitCode.of(
         ordeal.execute(

@@ -41,7 +41,7 @@ public final class ExplorationPrinter {
         "%d schedules (%s) in %d runs and %.0f s: %d broken, %d inconclusive.%n%d distinct cluster"
             + " states; %d schedules were repeated to check determinism.%n",
         state.runs(),
-        seeds(state),
+        seeds(state) + state.store().map(store -> ", on " + store.title()).orElse(""),
         state.plays(),
         state.seconds(),
         state.found().size(),
