@@ -46,7 +46,9 @@ final class ConsulRequests {
     try {
       return call.get();
     } catch (PortFailure.Unavailable e) {
-      throw new PortFailure.Unavailable(e.getMessage() + "; " + hint, e);
+      throw e.getMessage().endsWith(hint)
+          ? e
+          : new PortFailure.Unavailable(e.getMessage() + "; " + hint, e);
     }
   }
 }

@@ -3,22 +3,37 @@ package dev.ordeal.agent.etcd;
 import dev.ordeal.agent.store.MemberFailure;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
+import java.net.URI;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /** Classifies errors of calls to an etcd member. */
 final class EtcdErrors {
+  private static final String HINT =
+      "check the etcd3 section and that a majority of the members runs";
+
   private EtcdErrors() {}
 
-  /** Converts the error of a call. */
-  static MemberFailure failure(Exception error) {
+  /** Converts the error of a call to {@code endpoint}. */
+  static MemberFailure failure(URI endpoint, Exception error) {
     Throwable cause =
         error instanceof ExecutionException && error.getCause() != null ? error.getCause() : error;
     if (!isTokenRefused(error) && isConnection(error)) {
-      return new MemberFailure(MemberFailure.Kind.UNREACHABLE, cause);
+      return new MemberFailure(
+          MemberFailure.Kind.UNREACHABLE, endpoint + ": " + reason(cause) + "; " + HINT, cause);
     }
     return new MemberFailure(
         isLeaseGone(error) ? MemberFailure.Kind.LEASE_GONE : MemberFailure.Kind.REFUSED, cause);
+  }
+
+  /** The innermost message, such as that of the refused connection or the TLS handshake. */
+  private static String reason(Throwable error) {
+    String reason = error instanceof TimeoutException ? "no answer in time" : error.toString();
+    for (Throwable each = error; each != null; each = each.getCause()) {
+      reason = Objects.requireNonNullElse(each.getMessage(), reason);
+    }
+    return reason.lines().findFirst().orElse("");
   }
 
   /** Whether the member was unreachable or too slow, so that another one may answer. */

@@ -205,12 +205,12 @@ final class EtcdMember implements EtcdMemberApi {
     }
   }
 
-  private static <T> T await(CompletableFuture<T> answer, Duration limit) throws MemberFailure {
+  private <T> T await(CompletableFuture<T> answer, Duration limit) throws MemberFailure {
     try {
       return answer.get(Math.max(1, limit.toNanos()), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException e) {
       answer.cancel(true);
-      throw EtcdErrors.failure(e);
+      throw EtcdErrors.failure(endpoint, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new MemberFailure(MemberFailure.Kind.UNREACHABLE, e);

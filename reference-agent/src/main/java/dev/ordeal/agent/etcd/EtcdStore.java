@@ -49,7 +49,8 @@ public final class EtcdStore implements KeyValueStore {
   }
 
   private MemberRequests<EtcdMemberApi> requestsTo(List<? extends EtcdMemberApi> all) {
-    return new MemberRequests<>(world, "etcd", "check the etcd3 section and DNS", all, tasks);
+    return new MemberRequests<>(
+        world, "etcd", "check the etcd3 section, DNS and the network", all, tasks);
   }
 
   /**

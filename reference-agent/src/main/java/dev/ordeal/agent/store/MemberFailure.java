@@ -27,7 +27,11 @@ public final class MemberFailure extends Exception {
   }
 
   public MemberFailure(Kind kind, Throwable cause) {
-    super(String.valueOf(cause), cause);
+    this(kind, String.valueOf(cause), cause);
+  }
+
+  public MemberFailure(Kind kind, String message, Throwable cause) {
+    super(message, cause);
     this.kind = kind;
   }
 

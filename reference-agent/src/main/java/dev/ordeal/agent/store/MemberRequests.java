@@ -41,7 +41,7 @@ public final class MemberRequests<M> {
 
   /**
    * @param store its name in messages
-   * @param hint what to check if no member is known
+   * @param hint what to check if no member is known or none answers
    * @param members empty while none is known; requests then fail
    * @param tasks group for the tasks of parallel requests
    */
@@ -209,6 +209,6 @@ public final class MemberRequests<M> {
                 cause))
         .orElseGet(() ->
             new PortFailure.Unavailable(
-                "could not " + what + ": " + store + " did not answer in time"));
+                "could not " + what + ": " + store + " did not answer in time; " + hint));
   }
 }

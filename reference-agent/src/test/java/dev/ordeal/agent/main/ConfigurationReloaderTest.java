@@ -63,6 +63,14 @@ final class ConfigurationReloaderTest {
   }
 
   @Test
+  void another_kind_of_store_is_not_applied() throws IOException {
+    write(FILE.replace("etcd3:", "zookeeper:"));
+    reloading.reload();
+    assertThat(taken).isEmpty();
+    assertThat(log.messages()).singleElement().asString().contains("changing the kind of DCS");
+  }
+
+  @Test
   void contradicting_tags_are_reported() throws IOException {
     write(FILE + "tags: {nofailover: false, failover_priority: 0}\n");
     reloading.reload();
