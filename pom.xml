@@ -36,6 +36,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <common-protos.version>2.64.1</common-protos.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-lang3.version>3.20.0</commons-lang3.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <curator.version>5.9.0</curator.version>
     <consul-client.version>1.12.1</consul-client.version>
@@ -133,6 +134,7 @@
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>${commons-lang3.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-descriptive</artifactId><version>${commons-statistics.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-distribution</artifactId><version>${commons-statistics.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
