@@ -49,20 +49,28 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
       OperationRules.check(step, written, found, problems);
     });
     switch (step.action()) {
+      case StepAction.OnNodes fault when fault.type() == FaultType.POWER_OFF ->
+          noProxy(
+              fault.target(),
+              written,
+              "`power-off` only applies to PostgreSQL nodes and store members",
+              "use `kill` or `cut` for a proxy");
       case StepAction.OnNodes fault ->
           nodesOnly(
               fault.target(),
               written,
               "`" + fault.type().yamlName() + "`",
-              switch (fault.type()) {
-                case SLOW_DISK -> "use `member` for the disk of a store member";
-                case POWER_OFF -> "use `kill` or `cut` for a store member or a proxy";
-                default -> A_NODE;
-              });
+              fault.type() == FaultType.SLOW_DISK
+                  ? "use `member` for the disk of a store member"
+                  : A_NODE);
       case StepAction.OnComponents fault -> {
         part(fault.part(), fault.target(), written);
         if (fault.type() == FaultType.SLOW_DISK) {
-          hasDisk(fault.target(), written);
+          noProxy(
+              fault.target(),
+              written,
+              "the proxy has no disk that can be slowed",
+              "use a node or store member, such as leader or dcs-leader");
         }
       }
       case StepAction.Request request ->
@@ -234,24 +242,27 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
     }
   }
 
-  private void hasDisk(Target target, WrittenStep written) {
+  private void noProxy(Target target, WrittenStep written, String problem, String meant) {
     for (Target each : Targets.flat(target)) {
       boolean isProxy =
-          switch (each) {
-            case Target.ByRole role -> role.role() == Target.RoleWord.PROXY;
-            case Target.Named named ->
-                plan.stream()
-                    .flatMap(found -> found.proxyNames().stream())
-                    .anyMatch(proxy -> proxy.value().equals(named.name()));
-            case Target.ByFault _, Target.Group _ -> false;
-          };
+          each instanceof Target.ByFault reference
+              ? before.targetsOf(reference.type()).stream().anyMatch(this::isProxy)
+              : isProxy(each);
       if (isProxy) {
-        problems.add(
-            written.word(TargetSyntax.written(each)),
-            "the proxy has no disk that can be slowed",
-            "use a node or store member, such as leader or dcs-leader");
+        problems.add(written.word(TargetSyntax.written(each)), problem, meant);
       }
     }
+  }
+
+  private boolean isProxy(Target target) {
+    return switch (target) {
+      case Target.ByRole role -> role.role() == Target.RoleWord.PROXY;
+      case Target.Named named ->
+          plan.stream()
+              .flatMap(found -> found.route().members().stream())
+              .anyMatch(proxy -> proxy.value().equals(named.name()));
+      case Target.ByFault _, Target.Group _ -> false;
+    };
   }
 
   private void heal(StepAction.Heal heal, WrittenStep written) {

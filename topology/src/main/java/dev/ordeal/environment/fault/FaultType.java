@@ -11,7 +11,7 @@ import java.util.Optional;
 public enum FaultType {
   POWER_OFF(
       "power-off",
-      "A node loses power: it stops answering and closes no connection.",
+      "A node or store member loses power: it stops answering and closes no connection.",
       "the-powered-off",
       End.START),
   KILL("kill", "Ends a member or process by SIGKILL.", "the-killed", End.START),

@@ -2,6 +2,6 @@ scenario: a case
 environment: three-nodes
 workload: { writes: 100/s }
 steps:
-  - power-off: dcs-leader
+  - power-off: proxy
 promises:
   writes-out: { at-most: 5s }
