@@ -44,6 +44,7 @@ final class ConsulClient implements MemberClient {
 
   @Override
   public void connectLike(RunningPatroni.Store agents) {
+    headers = agents.token().map(token -> Map.of("X-Consul-Token", token)).orElse(Map.of());
     agents.tls().map(ClientTls::context).ifPresent(tls -> api = api.withTls(tls));
   }
 

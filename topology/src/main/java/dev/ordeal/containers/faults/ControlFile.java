@@ -17,7 +17,7 @@ record ControlFile(MemberContainer container, String user, String path) {
 
   /** Writes it atomically, by rename: a process must never read half of it. */
   void write(String content) throws IOException {
-    ExecAnswer answer = container.exec(user, LIMIT, "bash", "-c", WRITE, "control", path, content);
+    ExecAnswer answer = container.exec(user, LIMIT, "sh", "-c", WRITE, "control", path, content);
     if (!answer.ok()) {
       throw new IOException(answer.describe());
     }

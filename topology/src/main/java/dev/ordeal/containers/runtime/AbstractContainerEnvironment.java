@@ -9,6 +9,7 @@ import dev.ordeal.containers.links.Links;
 import dev.ordeal.containers.probes.ProxyProbe;
 import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.containers.store.LateListeners;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.Baseline;
 import dev.ordeal.environment.Environment;
@@ -63,6 +64,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private volatile @Nullable Running<C> running;
   private volatile @Nullable EnvironmentClients clients;
   private volatile Instant preparedAt = Instant.EPOCH;
+  private volatile Optional<String> linkNote = Optional.empty();
 
   private volatile boolean abandoned;
 
@@ -166,6 +168,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
         .until(
             () -> toxiproxyLinks().api().answers(CALL_LIMIT),
             "timed out waiting for Toxiproxy to start; see its log");
+    linkNote = LateListeners.install(plan.store().kind(), links(), toxiproxyLinks());
     toxiproxyLinks().open(LINK_LIMIT);
   }
 
@@ -243,7 +246,10 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
 
   @Override
   public final List<String> notes() {
-    return Stream.concat(clients().probes().notes().stream(), steady.notes()).distinct().toList();
+    return Stream.of(linkNote.stream(), clients().probes().notes().stream(), steady.notes())
+        .flatMap(notes -> notes)
+        .distinct()
+        .toList();
   }
 
   private Wait within(Duration limit) {
