@@ -11,6 +11,7 @@ import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.zookeeper.SimulatedZooKeeper;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.TaskGroup;
 import java.util.List;
@@ -23,8 +24,8 @@ public interface SimulatedStore {
   static SimulatedStore of(StorePlan plan, SimulatedWorld world, Network network, Delays delays) {
     return switch (plan.kind()) {
       case ETCD -> new SimulatedEtcd(world, network, plan, delays);
+      case ZOOKEEPER -> new SimulatedZooKeeper(world, network, plan, delays);
       case CONSUL -> new SimulatedConsul(world, network, plan, delays);
-      case ZOOKEEPER -> throw new UnsupportedOperationException(plan.kind().title());
     };
   }
 

@@ -1,0 +1,30 @@
+package dev.ordeal.simulation.zookeeper;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * What a member does for its clients under one leader. No callback runs after the role has ended.
+ */
+interface Role {
+  /** Whether the member has caught up with the leader and accepts clients. */
+  boolean serves();
+
+  /** Notes that the client of a session is alive. */
+  void touch(long session, Duration timeout);
+
+  /** {@code answer} runs once this member has applied the transaction. */
+  void submit(Transaction transaction, Consumer<Response> answer);
+
+  /**
+   * Has the leader touch a session and give it to this member; {@code valid} gets whether it is
+   * live. No majority is asked.
+   */
+  void revalidate(long session, Duration timeout, Consumer<Boolean> valid);
+
+  /** Runs {@code then} once this member has what the leader has applied. No majority is asked. */
+  void sync(Runnable then);
+
+  /** Closes the connections to other members. */
+  void end();
+}

@@ -1,0 +1,24 @@
+package dev.ordeal.simulation.zookeeper;
+
+import dev.ordeal.agent.zookeeper.ZooKeeperApi.Operation;
+import java.time.Duration;
+import java.util.List;
+
+/** An entry of the log. Its index serves as its zxid. */
+sealed interface Transaction {
+  record CreateSession(long session, Duration timeout) implements Transaction {}
+
+  /** Ends a session, on request or by expiry, and deletes its ephemeral nodes. */
+  record CloseSession(long session) implements Transaction {}
+
+  record Multi(long session, List<Operation> operations) implements Transaction {}
+
+  /** A request that the leader has turned down; it is committed like any other. */
+  record Failed(Response response) implements Transaction {}
+
+  /** A probe sets the data of a node, and creates it and its parents if necessary. */
+  record Put(String path, String data) implements Transaction {}
+
+  /** An administrator deletes all nodes whose paths, with a slash added, begin so. */
+  record DeleteBelow(String prefix) implements Transaction {}
+}

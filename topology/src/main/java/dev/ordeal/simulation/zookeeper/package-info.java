@@ -1,0 +1,5 @@
+/** The simulated ZooKeeper. */
+@NullMarked
+package dev.ordeal.simulation.zookeeper;
+
+import org.jspecify.annotations.NullMarked;
