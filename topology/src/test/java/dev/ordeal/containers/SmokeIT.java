@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.StoreKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,9 @@ class SmokeIT {
   @Test
   void every_image_works() throws Exception {
     ReferenceImage.buildIfNeeded(Set.of(AgentPlan.Kind.REFERENCE), Images.configured());
+    for (StoreKind kind : StoreKind.values()) {
+      StoreImages.buildIfNeeded(kind, Images.configured());
+    }
     Process smoke =
         new ProcessBuilder(Home.folder().resolve("docker/smoke-test").toString())
             .redirectErrorStream(true)
@@ -36,6 +40,15 @@ class SmokeIT {
             .toList();
     assertThat(passed)
         .as(output)
-        .containsExactly("base", "reaper", "haproxy", "toxiproxy", "etcd", "postgres", "reference");
+        .containsExactly(
+            "base",
+            "reaper",
+            "haproxy",
+            "toxiproxy",
+            "etcd",
+            "postgres",
+            "reference",
+            "zookeeper",
+            "consul");
   }
 }
