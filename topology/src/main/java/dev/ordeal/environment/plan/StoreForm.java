@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /** The keys of {@code store} in environment files, and the store that they declare. */
 final class StoreForm {
-  private static final Pattern IMAGE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/@-]*");
+  /** With a tag or a repository, so that it cannot be mistaken for a kind. */
+  private static final Pattern IMAGE_NAME = Pattern.compile("[A-Za-z0-9][\\w.@-]*[:/][\\w.:/@-]+");
 
   static final Field<StoreKind> KIND =
       Field.optional(
@@ -35,7 +36,7 @@ final class StoreForm {
           Scalars.TEXT.that(
               name -> IMAGE_NAME.matcher(name).matches(),
               "invalid name of an image",
-              "write it as for `docker run`, such as zookeeper:3.9"),
+              "write it with its tag, such as zookeeper:3.9"),
           "Your own image for the members of the store.");
 
   static final Field<Duration> HEARTBEAT =

@@ -124,6 +124,7 @@ class StoreFormTest {
       textBlock =
           """
           store: {kind: consol, tick-time: 1s}                    | e.yaml:1:15: `consol` is not a kind of store; did you mean `consul`?
+          store: consul                                           | e.yaml:1:8: `store` must be a mapping, not the value `consul`; did you mean `{ kind: consul }`?
           store: {tick-time: 1s}                                  | e.yaml:1:9: `tick-time` is a setting of ZooKeeper, but the store is etcd
           store: {kind: consul, pre-vote: on}                     | e.yaml:1:23: `pre-vote` is a setting of etcd, but the store is Consul
           store: {kind: zookeeper, members: 2}                    | e.yaml:1:35: 2 store members survive no more
