@@ -8,7 +8,8 @@ RUN mkdir -p /usr/share/man/man1 \
     && install -d -o zookeeper -g zookeeper /var/lib/zookeeper /var/lib/ordeal \
     && dpkg-query -W -f 'zookeeper=${Version}\n' libzookeeper-java >>/etc/ordeal/versions
 COPY --from=ordeal/etcd:local /usr/local/bin/fsync-gate /usr/local/bin/run-store /usr/local/bin/
-COPY zookeeper/entrypoint zookeeper/zookeeper-server /usr/local/bin/
+COPY zookeeper/entrypoint zookeeper/zookeeper-server zookeeper/rehearse /usr/local/bin/
+RUN rehearse && rm /usr/local/bin/rehearse
 USER zookeeper
 EXPOSE 2181 2888 3888
 ENTRYPOINT ["tini", "--", "/usr/local/bin/entrypoint"]
