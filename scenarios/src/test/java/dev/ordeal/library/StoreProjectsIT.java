@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Called;
+import dev.ordeal.containers.StoreImages;
+import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.StoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("container")
 @Tag("full")
 class StoreProjectsIT {
-  private static final Path DOCKER = Path.of(System.getProperty("ordeal.home"), "docker");
   private static final String ETCD = "etcd3:\n  hosts: dcs:2379";
   private static final String TOKEN = "test-token-of-patroni";
 
@@ -44,14 +46,10 @@ class StoreProjectsIT {
 
   @BeforeAll
   static void buildImages() throws IOException, InterruptedException {
-    String script = DOCKER.resolve("store-image").toString();
-    for (List<String> command :
-        List.of(
-            List.of(DOCKER.resolve("compose").toString()),
-            List.of(script, "zookeeper"),
-            List.of(script, "consul"))) {
-      assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
-    }
+    String script = Path.of(System.getProperty("ordeal.home"), "docker/compose").toString();
+    assertThat(new ProcessBuilder(script).inheritIO().start().waitFor()).isZero();
+    StoreImages.buildIfNeeded(StoreKind.ZOOKEEPER, Images.configured());
+    StoreImages.buildIfNeeded(StoreKind.CONSUL, Images.configured());
   }
 
   private static ProjectVariant withStore(String section, String services) {

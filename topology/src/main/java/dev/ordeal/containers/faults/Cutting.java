@@ -28,12 +28,13 @@ final class Cutting {
   private Cutting() {}
 
   static AppliedFault apply(FaultContext context, Cut fault) throws IOException, FaultUnavailable {
-    Interruption cut =
+    Interruption ofLinks =
         switch (fault.manner()) {
           case SILENCE -> drop(context, fault.flows());
           case STALL -> stall(context, fault.flows());
           case REFUSAL -> refuse(context, fault);
         };
+    Interruption cut = DatagramCut.extend(context, fault.flows(), ofLinks);
     List<Link> links =
         fault.manner() == Cut.Manner.STALL
             ? LinkCheck.showingStall(context, fault.flows())
