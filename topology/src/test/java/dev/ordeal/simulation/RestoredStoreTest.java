@@ -13,14 +13,13 @@ import dev.ordeal.environment.Operation;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.simulation.etcd.SimulatedEtcd;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store is restored from a snapshot that was taken before a switchover. */
@@ -28,10 +27,10 @@ final class RestoredStoreTest {
   private record Story(NodeName former, NodeName present, Runnable restore) {}
 
   @ParameterizedTest
-  @ValueSource(strings = {"asynchronous", "quorum"})
-  void the_running_primary_stays_the_leader(String replication) {
+  @CsvSource({"asynchronous, etcd", "quorum, etcd", "quorum, consul", "quorum, zookeeper"})
+  void the_running_primary_stays_the_leader(String replication, String store) {
     SimulationTestSupport.run(
-        plan(replication),
+        plan(replication, store),
         (world, environment) -> {
           Story story = snapshotAndSwitchover(world, environment);
           story.restore().run();
@@ -47,10 +46,11 @@ final class RestoredStoreTest {
         });
   }
 
-  @Test
-  void without_a_primary_the_member_with_the_most_wal_is_elected() {
+  @ParameterizedTest
+  @ValueSource(strings = {"etcd", "consul", "zookeeper"})
+  void without_a_primary_the_member_with_the_most_wal_is_elected(String store) {
     SimulationTestSupport.run(
-        plan("asynchronous"),
+        plan("asynchronous", store),
         (world, environment) -> {
           Story story = snapshotAndSwitchover(world, environment);
           SimulatedNode former = cluster(environment).node(story.former());
@@ -59,8 +59,7 @@ final class RestoredStoreTest {
           for (int i = 2; i < 20; i++) {
             assertThat(writes(environment, i)).isTrue();
           }
-          var etcd = (SimulatedEtcd) cluster(environment).store();
-          environment.plan().store().members().forEach(etcd::kill);
+          environment.plan().store().members().forEach(cluster(environment).store()::kill);
           until(world, SECOND.multipliedBy(60), () -> !isPrimary(environment, story.present()));
           former.thawAgent();
           world.sleep(SECOND.multipliedBy(30));
@@ -70,10 +69,11 @@ final class RestoredStoreTest {
         });
   }
 
-  @Test
-  void the_former_leader_is_not_promoted_while_an_unreachable_primary_takes_writes() {
+  @ParameterizedTest
+  @ValueSource(strings = {"etcd", "consul", "zookeeper"})
+  void the_former_leader_is_not_promoted_while_an_unreachable_primary_takes_writes(String store) {
     SimulationTestSupport.run(
-        plan("asynchronous"),
+        plan("asynchronous", store),
         (world, environment) -> {
           Story story = snapshotAndSwitchover(world, environment);
           cluster(environment).node(story.present()).freezeAgent();
@@ -115,11 +115,12 @@ final class RestoredStoreTest {
     return ((SimulatedEnvironment) environment).running();
   }
 
-  private static EnvironmentPlan plan(String replication) {
+  private static EnvironmentPlan plan(String replication, String store) {
     var problems = new Problems();
     String text =
         "agent: {ttl: 30s, loop-wait: 10s, retry-timeout: 10s}\nreplication: {mode: %s}\n"
-            .formatted(replication);
+                .formatted(replication)
+            + "store: {kind: %s}\n".formatted(store);
     return EnvironmentReader.read("written", "written.yaml", text, problems)
         .orElseThrow(() -> new AssertionError(problems.inOrder().toString()));
   }
