@@ -23,7 +23,6 @@ import org.apache.curator.RetryPolicy;
 import org.apache.curator.RetrySleeper;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.framework.api.CuratorWatcher;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.WatchedEvent;
@@ -192,25 +191,26 @@ final class CuratorConnection implements ZooKeeperApi.Connection {
   public void watch(String path, ZooKeeperApi.Watcher receiver, Duration limit)
       throws MemberFailure {
     watcher.set(receiver);
-    CuratorWatcher changes =
+    Watcher changes =
         event -> {
           if (event.getType() != EventType.None) {
             receiver.changed(event.getPath(), event.getZxid());
           }
         };
+    // Curator's own watchers drop the ID of the transaction.
     call(
         limit,
         answers ->
             curator
-                .watchers()
-                .add()
-                .withMode(AddWatchMode.PERSISTENT_RECURSIVE)
-                .inBackground((_, event) -> {
-                  int code = event.getResultCode();
-                  answers.put(() -> answered(code, code == Code.OK.intValue() ? true : null));
-                })
-                .usingWatcher(changes)
-                .forPath(path));
+                .getZookeeperClient()
+                .getZooKeeper()
+                .addWatch(
+                    path,
+                    changes,
+                    AddWatchMode.PERSISTENT_RECURSIVE,
+                    (code, _, _) ->
+                        answers.put(() -> answered(code, code == Code.OK.intValue() ? true : null)),
+                    null));
   }
 
   @Override

@@ -239,6 +239,17 @@ class ZooKeeperStoreTest {
         .contains(Map.entry("members/node2", entry("members/node2").revision()));
   }
 
+  @Test
+  void a_watch_identifies_a_deletion_by_its_transaction() throws Exception {
+    put(store, "sync", "{}", LeaseId.NONE);
+    store.read(LIMIT);
+    Mailbox<Map.Entry<String, Long>> changes = watch();
+    patroni.delete(ROOT + "/sync", -1);
+    var deleted = Map.entry("sync", patroni.exists(ROOT, false).getPzxid());
+
+    assertThat(changes.take(LIMIT)).contains(deleted);
+  }
+
   private Mailbox<Map.Entry<String, Long>> watch() {
     Mailbox<Map.Entry<String, Long>> changes = WORLD.mailbox();
     Mailbox<Boolean> started = WORLD.mailbox();

@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +33,8 @@ final class ZooKeeperDcsIT implements DcsContract {
   private static final StorePlan PLAN = StorePlan.usual(StoreKind.ZOOKEEPER, 3);
   private static final World WORLD = RealWorld.of(1);
   private static final AtomicInteger TEST_NUMBER = new AtomicInteger();
+  private static final Duration START = Duration.ofSeconds(60);
+  private static final String SERVING = "Mode: ";
   private static StoreContainers store;
 
   @BeforeAll
@@ -56,10 +59,10 @@ final class ZooKeeperDcsIT implements DcsContract {
     try (KeyValueDcs dcs = connect(tasks, scope);
         KeyValueDcs another = connect(tasks, scope);
         KeyValueDcs otherCluster = connect(tasks, scope + "2")) {
-      Place place = new RealPlace(dcs, another, otherCluster);
+      Place place = new RealPlace(dcs, another, otherCluster, new HashSet<>());
       place.until(
-          Duration.ofSeconds(60),
-          () -> PLAN.members().stream().allMatch(member -> status(member).contains("Mode: ")));
+          START,
+          () -> PLAN.members().stream().allMatch(member -> status(member).contains(SERVING)));
       place.until(
           Duration.ofSeconds(30),
           () -> OutageContract.answers(another) && OutageContract.answers(otherCluster));
@@ -100,7 +103,7 @@ final class ZooKeeperDcsIT implements DcsContract {
     }
   }
 
-  private record RealPlace(KeyValueDcs dcs, KeyValueDcs another, KeyValueDcs otherCluster)
+  private record RealPlace(KeyValueDcs dcs, KeyValueDcs another, KeyValueDcs otherCluster, Set<NodeName> killed)
       implements Place {
     @Override
     public World world() {
@@ -123,11 +126,17 @@ final class ZooKeeperDcsIT implements DcsContract {
     @Override
     public void kill(NodeName member) {
       store.member(member).kill();
+      killed.add(member);
     }
 
+    /** Waits for the server's JVM, which takes seconds to start, and for its return to a majority. */
     @Override
     public void start(NodeName member) {
       store.member(member).start();
+      killed.remove(member);
+      String expected = killed.isEmpty() ? SERVING : "\n";
+      until(
+          START, () -> status(member).contains(expected));
     }
 
     @Override
