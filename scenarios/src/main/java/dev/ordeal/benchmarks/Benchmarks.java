@@ -41,7 +41,14 @@ public final class Benchmarks implements AutoCloseable {
 
   /** Starts the environment; Ctrl-C ends it. */
   public static Benchmarks open(PrintWriter out) {
-    var benchmarks = new Benchmarks(out, plan());
+    return open(out, plan());
+  }
+
+  /**
+   * @param plan {@link #plan}, possibly with another store
+   */
+  public static Benchmarks open(PrintWriter out, EnvironmentPlan plan) {
+    var benchmarks = new Benchmarks(out, plan);
     benchmarks.printMachine();
     benchmarks.print("starting the environment " + ENVIRONMENT + " …");
     try {

@@ -1,17 +1,23 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.benchmarks.Benchmarks;
+import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.RunsOption;
+import dev.ordeal.cli.options.StoreOption;
 import dev.ordeal.cli.output.EngineCheck;
 import dev.ordeal.cli.output.ImageCheck;
 import dev.ordeal.containers.EngineAbility;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.ReferenceImage;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.trials.StoreChoice;
+import dev.ordeal.yaml.Problems;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -64,6 +70,8 @@ public final class DoctorCommand extends Subcommand {
 
   @Mixin private RunsOption runs = new RunsOption();
 
+  @Mixin private StoreOption store = new StoreOption();
+
   @Override
   ExitCode run() {
     PrintWriter out = out();
@@ -73,6 +81,10 @@ public final class DoctorCommand extends Subcommand {
           spec.commandLine(),
           "--simulation and --turnover cannot be combined with other benchmarks; run them"
               + " separately");
+    }
+    if (store.text().isPresent() && !needsEnvironment) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(), "--store needs one of --at-rest, --throughput and --calibrate");
     }
     if (!needsEnvironment && !turnover && !simulation) {
       return check(out);
@@ -86,9 +98,16 @@ public final class DoctorCommand extends Subcommand {
 
   private boolean measure(PrintWriter out) {
     runs.check(errors);
+    var problems = new Problems();
+    Optional<EnvironmentPlan> plan =
+        store.text().isEmpty()
+            ? Optional.of(Benchmarks.plan())
+            : StoreChoice.read(store.text().get(), problems)
+                .flatMap(choice -> choice.of(Benchmarks.plan(), problems));
+    InputErrors.addAll(problems, errors);
     requireValidInput();
     boolean good = true;
-    try (Benchmarks benchmarks = Benchmarks.open(out)) {
+    try (Benchmarks benchmarks = Benchmarks.open(out, plan.orElseThrow())) {
       // First, since the other measurements write data.
       good &= !atRest || benchmarks.atRest();
       good &= !throughput || benchmarks.throughput();
