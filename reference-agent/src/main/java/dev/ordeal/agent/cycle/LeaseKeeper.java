@@ -66,6 +66,7 @@ final class LeaseKeeper {
   private volatile boolean feeding;
   private volatile @Nullable Moment agreedSent;
   private volatile boolean silenceLogged;
+  private boolean failureLogged;
 
   /**
    * @param onChange called when the lease was granted, lost, or renewed after its deadline
@@ -324,9 +325,13 @@ final class LeaseKeeper {
         onChange.run();
         grant(world.monotonic(), wallClockAhead());
       }
+      failureLogged = false;
       return true;
     } catch (PortFailure e) {
-      log.warning(e.getMessage() + "; retrying");
+      if (!failureLogged) {
+        failureLogged = true;
+        log.warning(e.getMessage() + "; retrying");
+      }
       return false;
     }
   }

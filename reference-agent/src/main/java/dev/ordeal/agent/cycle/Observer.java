@@ -75,6 +75,7 @@ final class Observer {
   private Moment serverAsked;
   private SilentSince silentSince = SilentSince.NOT;
   private long demotionsBefore;
+  private boolean storeFailureLogged;
   private List<String> silentPeers = List.of();
 
   Observer(
@@ -268,8 +269,10 @@ final class Observer {
       agentState.storeReachable = true;
       agentState.storeSeenAt = parts.world().wallClock();
       agentState.storeReadAt = now;
+      storeFailureLogged = false;
     } catch (PortFailure e) {
-      if (agentState.storeReachable) {
+      if (!storeFailureLogged) {
+        storeFailureLogged = true;
         parts.log().error("Error communicating with DCS: " + e.getMessage());
       }
       agentState.storeReachable = false;

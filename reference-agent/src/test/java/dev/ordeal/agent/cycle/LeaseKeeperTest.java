@@ -96,6 +96,20 @@ class LeaseKeeperTest {
   }
 
   @Test
+  void each_outage_of_the_store_is_logged_once() {
+    guarded((simulated, keeper, store, watched) -> {
+      for (int outage = 0; outage < 2; outage++) {
+        store.unreachable = true;
+        simulated.sleep(SECOND.multipliedBy(3));
+        store.unreachable = false;
+        simulated.sleep(SECOND);
+      }
+      assertThat(store.warnings)
+          .containsExactly("out of reach; retrying", "out of reach; retrying");
+    });
+  }
+
+  @Test
   void a_released_server_gets_new_deadlines() {
     guarded((simulated, keeper, store, watched) -> {
       keeper.failsafeAgreed(simulated.monotonic().plus(SECOND.multipliedBy(5)));

@@ -27,6 +27,7 @@ import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +92,23 @@ class ObserverTest {
           assertThat(node.observes().job())
               .as("the look that began after the end has come")
               .isEmpty();
+        });
+  }
+
+  @Test
+  void the_reason_is_logged_once_for_a_store_that_has_never_answered() {
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          Supplier<StoreView> wrongAddress =
+              () -> {
+                throw new PortFailure.Unavailable("no such host");
+              };
+          Node node = new Node(world, wrongAddress, STOPPED);
+          node.observes();
+          node.observes();
+          assertThat(node.logged).containsExactly("Error communicating with DCS: no such host");
         });
   }
 
@@ -331,6 +349,7 @@ class ObserverTest {
     private final AgentState agentState;
     private final JobRunner jobs;
     private final Observer observer;
+    private final List<String> logged = new ArrayList<>();
 
     /**
      * @param store its answers, each after {@link #READ}
@@ -347,7 +366,10 @@ class ObserverTest {
                 }
                 return Optional.empty();
               });
-      AgentParts parts = Ports.parts(world, dcs, postgres);
+      AgentMessages log =
+          Ports.portOf(
+              AgentMessages.class, (_, arguments) -> logged.add(String.valueOf(arguments[0])));
+      AgentParts parts = Ports.logging(Ports.parts(world, dcs, postgres), log);
       agentState = new AgentState(world.wallClock(), world.monotonic());
       jobs = new JobRunner(world, group, world.mailbox(), Ports.log());
       LeaseKeeper keeper =

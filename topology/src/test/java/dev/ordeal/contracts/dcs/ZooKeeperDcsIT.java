@@ -103,7 +103,8 @@ final class ZooKeeperDcsIT implements DcsContract {
     }
   }
 
-  private record RealPlace(KeyValueDcs dcs, KeyValueDcs another, KeyValueDcs otherCluster, Set<NodeName> killed)
+  private record RealPlace(
+      KeyValueDcs dcs, KeyValueDcs another, KeyValueDcs otherCluster, Set<NodeName> killed)
       implements Place {
     @Override
     public World world() {
@@ -129,14 +130,15 @@ final class ZooKeeperDcsIT implements DcsContract {
       killed.add(member);
     }
 
-    /** Waits for the server's JVM, which takes seconds to start, and for its return to a majority. */
+    /**
+     * Waits for the server's JVM, which takes seconds to start, and for its return to a majority.
+     */
     @Override
     public void start(NodeName member) {
       store.member(member).start();
       killed.remove(member);
       String expected = killed.isEmpty() ? SERVING : "\n";
-      until(
-          START, () -> status(member).contains(expected));
+      until(START, () -> status(member).contains(expected));
     }
 
     @Override
