@@ -1,6 +1,7 @@
 package dev.ordeal.agent.store;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedSet;
 import java.util.function.Consumer;
 
@@ -14,21 +15,21 @@ final class DistinctChanges implements KeyValueStore.Watcher {
   private static final int REMEMBERED = 256;
 
   private final Consumer<String> onChange;
-  private final RenewalSightings renewals;
+  private final List<Sightings> sightings;
   private final SequencedSet<Change> reported = new LinkedHashSet<>();
 
   private record Change(String key, long revision) {}
 
-  DistinctChanges(Consumer<String> onChange, RenewalSightings renewals) {
+  DistinctChanges(Consumer<String> onChange, List<Sightings> sightings) {
     this.onChange = onChange;
-    this.renewals = renewals;
+    this.sightings = sightings;
   }
 
   @Override
   public synchronized void changed(String key, long revision) {
-    if (key.equals(ClusterKeys.RENEWED)) {
-      renewals.watched(revision);
-    } else if (revision == 0 || reported.add(new Change(key, revision))) {
+    sightings.forEach(each -> each.watched(key, revision));
+    if (!key.equals(ClusterKeys.RENEWED)
+        && (revision == 0 || reported.add(new Change(key, revision)))) {
       if (reported.size() > REMEMBERED) {
         reported.removeFirst();
       }
@@ -39,7 +40,7 @@ final class DistinctChanges implements KeyValueStore.Watcher {
   @Override
   public synchronized void interrupted() {
     reported.clear();
-    renewals.watchInterrupted();
+    sightings.forEach(Sightings::watchInterrupted);
     onChange.accept("");
   }
 }

@@ -32,7 +32,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
   private final World world;
   private final KeyValueStore store;
   private final RenewalRecorder recorder;
-  private final RenewalSightings sightings;
+  private final Sightings renewals;
+  private final Sightings statuses;
   private final DecodedValueCache decoded = new DecodedValueCache();
   private volatile Duration limit = Duration.ofSeconds(10);
   private volatile Duration renewalLimit = Duration.ofSeconds(3);
@@ -41,7 +42,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
     this.world = world;
     this.store = store;
     this.recorder = new RenewalRecorder(store);
-    this.sightings = new RenewalSightings(world);
+    this.renewals = new Sightings(world, ClusterKeys.RENEWED);
+    this.statuses = new Sightings(world, "status");
   }
 
   @Override
@@ -64,7 +66,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
       StoreView view =
           StoreDecoding.view(
               entries,
-              sightings.read(Optional.ofNullable(entries.get(ClusterKeys.RENEWED))),
+              renewals.in(entries).map(seen -> StoreDecoding.renewal(seen.entry(), seen.first())),
+              statuses.in(entries).map(Sightings.Sighting::first),
               decoded);
       if (recorder.accepts(before, view.leader(), deadline)) {
         return view;
@@ -308,7 +311,7 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
 
   @Override
   public void watch(Consumer<String> onChange) {
-    store.watch(new DistinctChanges(onChange, sightings));
+    store.watch(new DistinctChanges(onChange, List.of(renewals, statuses)));
   }
 
   private void write(String key, String value, LeaseId lease) {

@@ -46,7 +46,10 @@ final class StoreDecoding {
    * @param entries by key, without the cluster's prefix
    */
   static StoreView view(
-      Map<String, Entry> entries, Optional<RecordedRenewal> renewal, DecodedValueCache values) {
+      Map<String, Entry> entries,
+      Optional<RecordedRenewal> renewal,
+      Optional<Moment> statusSeen,
+      DecodedValueCache values) {
     SortedMap<String, Member> members = new TreeMap<>();
     entries.forEach((key, entry) -> {
       if (key.startsWith(ClusterKeys.MEMBERS)) {
@@ -76,6 +79,7 @@ final class StoreDecoding {
         Optional.ofNullable(entries.get("sync")).map(StoreDecoding::sync).orElse(SyncState.ABSENT),
         value(entries, "failsafe").flatMap(Json::object).map(StoreDecoding::texts).orElse(Map.of()),
         renewal,
+        statusSeen,
         UnreadableKeys.in(entries, values));
   }
 

@@ -67,6 +67,7 @@ public final class Seen {
   private Optional<String> initialize = Optional.of("71");
   private Optional<List<HistoryLine>> history = Optional.empty();
   private long released;
+  private Optional<Moment> statusSeen = Optional.empty();
   private Set<UnreadableKey> unreadable = Set.of();
   private final Set<StoreCapability> capabilities = EnumSet.allOf(StoreCapability.class);
   private Optional<RecordedRenewal> renewal = Optional.empty();
@@ -250,6 +251,12 @@ public final class Seen {
 
   public Seen unreadable(UnreadableKey key) {
     unreadable = Set.of(key);
+    return this;
+  }
+
+  /** The key {@code status} was last seen to change at {@code when}. */
+  public Seen statusSeen(Moment when) {
+    statusSeen = Optional.of(when);
     return this;
   }
 
@@ -606,6 +613,7 @@ public final class Seen {
             sync,
             failsafe,
             renewal,
+            statusSeen,
             unreadable);
     Server server =
         new Server(

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoreDecodingTest {
   private static SyncState sync(String json) {
     var entry = new KeyValueStore.Entry(json.replace('\'', '"'), 9, LeaseId.NONE);
-    return StoreDecoding.view(Map.of("sync", entry), Optional.empty(), new DecodedValueCache())
+    return StoreDecoding.view(
+            Map.of("sync", entry), Optional.empty(), Optional.empty(), new DecodedValueCache())
         .sync();
   }
 
@@ -46,7 +47,8 @@ class StoreDecodingTest {
 
   private static StoreView view(UnreadableKey key, String json) {
     var entry = new KeyValueStore.Entry(json.replace('\'', '"'), 9, LeaseId.NONE);
-    return StoreDecoding.view(Map.of(key.key(), entry), Optional.empty(), new DecodedValueCache());
+    return StoreDecoding.view(
+        Map.of(key.key(), entry), Optional.empty(), Optional.empty(), new DecodedValueCache());
   }
 
   @ParameterizedTest

@@ -76,6 +76,7 @@ final class MistakenObservation {
             original.sync(),
             original.failsafe(),
             original.renewal(),
+            original.statusSeen(),
             original.unreadable())
         : original;
   }

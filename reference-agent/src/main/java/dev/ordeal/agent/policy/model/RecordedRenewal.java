@@ -28,12 +28,7 @@ public record RecordedRenewal(LeaseId lease, long revision, Moment writesUntil) 
     return store.renewal().map(RecordedRenewal::revision).orElse(0L);
   }
 
-  /**
-   * Until when the former holder of the free leader key may write; empty if that is unknown.
-   *
-   * <p>Limit: Patroni records nothing. When its session ends, the key counts as expired or
-   * released, as it does for Patroni's own replicas.
-   */
+  /** Until when the former holder of the free leader key may write; empty if that is unknown. */
   static Optional<Moment> formerLeaderWritesUntil(Observation seen) {
     return seen.memory().lastRead().flatMap(read -> formerLeaderWritesUntil(seen, read));
   }
@@ -43,14 +38,18 @@ public record RecordedRenewal(LeaseId lease, long revision, Moment writesUntil) 
       return Optional.of(seen.now());
     }
     if (read.ledByPatroni() && !hasChanged(seen)) {
-      // If this node's own key is gone as well, all keys may have been deleted.
-      return seen.store().member(seen.me()).map(_ -> seen.now());
+      return FormerPatroniLeader.writesUntil(seen, read);
     }
     return seen.store()
         .renewal()
         .filter(last -> !last.lease.isNone())
         .filter(last -> hasChanged(seen) || last.lease.equals(read.leaderLease()))
         .map(RecordedRenewal::writesUntil);
+  }
+
+  /** Whether the leader key is known to have been released after this renewal. */
+  boolean isReleased(Observation seen) {
+    return seen.storeHas(StoreCapability.SHARED_REVISIONS) && seen.store().released() > revision;
   }
 
   /** Whether the key was released since the previous read, and not acquired again. */

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.model;
 
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
  * @param released revision at which a reference agent last released the leader key; 0 for never
  * @param failsafe API addresses by name, the leader's included; empty while the mode is off
  * @param renewal the last one that a leader has recorded
+ * @param statusSeen when this agent first saw this revision of {@code status}
  */
 public record StoreView(
     Optional<LeaderKey> leader,
@@ -33,6 +35,7 @@ public record StoreView(
     SyncState sync,
     Map<String, String> failsafe,
     Optional<RecordedRenewal> renewal,
+    Optional<Moment> statusSeen,
     Set<UnreadableKey> unreadable) {
 
   /**
@@ -98,6 +101,7 @@ public record StoreView(
         sync,
         failsafe,
         Optional.empty(),
+        Optional.empty(),
         Set.of());
   }
 
@@ -132,6 +136,7 @@ public record StoreView(
             sync,
             failsafe,
             renewal,
+            statusSeen,
             unreadable);
   }
 

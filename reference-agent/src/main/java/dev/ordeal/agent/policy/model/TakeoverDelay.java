@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.model;
 
 import static dev.ordeal.agent.policy.model.Comparables.max;
+import static dev.ordeal.agent.policy.model.Comparables.min;
 
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -18,9 +19,10 @@ import java.util.Optional;
  * <p>If the lease ended without a release, the leader's member key, which has the same lease, is
  * gone too or already under another lease.
  *
- * <p>Without {@link StoreCapability#LEASE_LEFT}, the delay follows from {@link RecordedRenewal}.
- * With it: if the lease expired on time, a missed renewal was seen before. Limit: this is wrong if
- * that renewal arrived late, between two queries, and the store ended the lease before the second.
+ * <p>Without {@link StoreCapability#LEASE_LEFT}, the delay follows from {@link RecordedRenewal} or
+ * {@link FormerPatroniLeader}. With it: if the lease expired on time, a missed renewal was seen
+ * before. Limit: this is wrong if that renewal arrived late, between two queries, and the store
+ * ended the lease before the second.
  *
  * @param until the former leader may still write until then
  */
@@ -40,7 +42,11 @@ public record TakeoverDelay(Moment until) {
     return before
         .filter(_ -> !wasClaimed(seen) && !RecordedRenewal.hasChanged(seen))
         .map(known -> isWaitedFor(seen.memory()) && stillRenewsLease(seen) ? waiting(seen) : known)
-        .or(() -> Optional.of(new TakeoverDelay(until(seen))));
+        .or(() -> Optional.of(new TakeoverDelay(until(seen))))
+        .map(delay ->
+            FormerPatroniLeader.hasSteppedDown(seen)
+                ? new TakeoverDelay(min(delay.until, seen.now()))
+                : delay);
   }
 
   /**

@@ -84,9 +84,26 @@ final class RecordedRenewalTest {
   }
 
   @Test
-  void the_end_of_a_session_of_patroni_is_trusted_unless_all_keys_are_gone() {
-    assertThat(until(after(replica()))).isEqualTo(NOW);
-    assertThat(until(after(replica()).without("node1"))).isEqualTo(AFTER_TTL);
+  void a_patroni_leader_is_waited_for_from_its_last_status() {
+    Moment ttlAgo = NOW.minus(AFTER_TTL.since(NOW));
+    assertThat(until(after(replica()).statusSeen(ttlAgo))).as("expired").isEqualTo(NOW);
+    assertThat(until(after(replica()).statusSeen(NOW))).as("ended early").isEqualTo(AFTER_TTL);
+    assertThat(until(after(replica()))).as("all keys deleted").isEqualTo(AFTER_TTL);
+  }
+
+  @Test
+  void patroni_has_released_the_key_if_its_session_is_still_there() {
+    AgentMemory led = MemoryUpdate.after(replica().now());
+    assertThat(until(replica().remembers(led).noLeader().statusSeen(NOW))).isEqualTo(NOW);
+  }
+
+  @Test
+  void the_wait_for_patroni_ends_when_it_is_back_as_a_replica_and_no_other_leader_can_write() {
+    AgentMemory waiting = MemoryUpdate.after(after(replica()).statusSeen(NOW).now());
+    Seen back = replica().remembers(waiting).noLeader().statusSeen(NOW).anotherLease("node2");
+    assertThat(until(back)).isEqualTo(NOW);
+    RecordedRenewal unseen = later(LeaseId.of(9), 7);
+    assertThat(until(back.renewal(unseen))).isEqualTo(unseen.writesUntil());
   }
 
   @Test
