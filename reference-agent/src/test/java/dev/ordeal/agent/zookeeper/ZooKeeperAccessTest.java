@@ -42,6 +42,7 @@ import org.apache.zookeeper.server.auth.DigestLoginModule;
 import org.apache.zookeeper.server.auth.ProviderRegistry;
 import org.apache.zookeeper.server.auth.SASLAuthenticationProvider;
 import org.apache.zookeeper.server.auth.X509AuthenticationProvider;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,7 +179,7 @@ class ZooKeeperAccessTest {
     Configuration.setConfiguration(
         new Configuration() {
           @Override
-          public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+          public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String name) {
             var users =
                 new AppConfigurationEntry(
                     DigestLoginModule.class.getName(),
