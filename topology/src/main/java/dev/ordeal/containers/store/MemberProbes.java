@@ -13,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Probes a store of any kind through the clients of its members. */
@@ -26,6 +29,8 @@ final class MemberProbes implements StoreProbes {
   private interface Call<T> {
     T on(MemberClient member, Duration limit) throws IOException;
   }
+
+  private record Outcome<T>(int member, Optional<T> answer) {}
 
   MemberProbes(Map<NodeName, MemberClient> members) {
     this.members = new LinkedHashMap<>(members);
@@ -53,8 +58,8 @@ final class MemberProbes implements StoreProbes {
   @Override
   public boolean put(String key, String value, Duration limit) {
     Call<Boolean> put =
-        (member, share) -> {
-          member.put(key, value, share);
+        (member, left) -> {
+          member.put(key, value, left);
           return true;
         };
     return throughAny(put, limit).isPresent();
@@ -62,19 +67,19 @@ final class MemberProbes implements StoreProbes {
 
   @Override
   public Optional<Entry> get(String key, Duration limit) {
-    return throughAny((member, share) -> member.get(key, share), limit);
+    return throughAny((member, left) -> member.get(key, left), limit);
   }
 
   @Override
   public Optional<Long> deleteBelow(String prefix, Duration limit) {
-    return throughAny((member, share) -> member.deleteBelow(prefix, share), limit);
+    return throughAny((member, left) -> member.deleteBelow(prefix, left), limit);
   }
 
   @Override
   public void revoke(String lease, Duration limit) {
     Call<Boolean> revoke =
-        (member, share) -> {
-          member.revoke(lease, share);
+        (member, left) -> {
+          member.revoke(lease, left);
           return true;
         };
     throughAny(revoke, limit);
@@ -87,21 +92,46 @@ final class MemberProbes implements StoreProbes {
     return watch::close;
   }
 
-  /** Tries one member after the other, each for its share of {@code limit}. */
+  /**
+   * Returns the first answer. The next member is asked when the last one has failed or used its
+   * share of {@code limit}; a slow one may still answer after that.
+   */
   private <T> Optional<T> throughAny(Call<T> call, Duration limit) {
     List<MemberClient> all = List.copyOf(members.values());
+    BlockingQueue<Outcome<T>> outcomes = new LinkedBlockingQueue<>();
+    long deadline = System.nanoTime() + limit.toNanos();
     int first = preferred;
-    for (int tried = 0; tried < all.size(); tried++) {
-      int index = (first + tried) % all.size();
+    int asked = 0;
+    int failed = 0;
+    while (failed < all.size() && deadline - System.nanoTime() > 0) {
+      Duration left = Duration.ofNanos(deadline - System.nanoTime());
+      if (asked < all.size()) {
+        int index = (first + asked++) % all.size();
+        Thread.startVirtualThread(
+            () -> outcomes.add(new Outcome<>(index, attempt(call, all.get(index), left))));
+      }
       try {
-        T answer = call.on(all.get(index), limit.dividedBy(all.size()));
-        preferred = index;
-        return Optional.of(answer);
-      } catch (IOException e) {
-        // The next one may answer.
+        Outcome<T> outcome =
+            outcomes.poll(left.toNanos() / (all.size() - asked + 1), TimeUnit.NANOSECONDS);
+        if (outcome != null && outcome.answer().isPresent()) {
+          preferred = outcome.member();
+          return outcome.answer();
+        }
+        failed += outcome == null ? 0 : 1;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        break;
       }
     }
     return Optional.empty();
+  }
+
+  private static <T> Optional<T> attempt(Call<T> call, MemberClient member, Duration limit) {
+    try {
+      return Optional.of(call.on(member, limit));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   /** A leader counts only if no member knows a later term. */

@@ -8,15 +8,17 @@ import dev.ordeal.names.NodeName;
 import java.lang.reflect.Proxy;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class MemberProbesTest {
-  private static final Duration LIMIT = Duration.ofSeconds(1);
+  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final AtomicInteger timeouts = new AtomicInteger();
   private final MemberClient silent =
@@ -43,6 +45,26 @@ class MemberProbesTest {
     assertThat(probes.get("/leader", LIMIT)).contains(entry);
     assertThat(probes.get("/leader", LIMIT)).contains(entry);
     assertThat(timeouts).hasValue(1);
+  }
+
+  @Test
+  void a_slow_member_may_answer_after_the_others_were_asked() {
+    var entry = new Entry(Optional.of("node1"), 4);
+    var nextAsked = new CountDownLatch(1);
+    MemberClient slow =
+        answering(() -> {
+          nextAsked.await();
+          return entry;
+        });
+    MemberClient next =
+        answering(() -> {
+          nextAsked.countDown();
+          throw new SocketTimeoutException();
+        });
+    MemberClient[] members = new MemberClient[60];
+    Arrays.fill(members, next);
+    members[0] = slow;
+    assertThat(probes(members).get("/leader", LIMIT)).contains(entry);
   }
 
   @Test
