@@ -1,6 +1,7 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.environment.fault.Fault;
+import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.language.StepAction.Links;
 import dev.ordeal.names.NodeName;
@@ -20,6 +21,10 @@ record FaultMaker(TargetResolver resolver, LinkFinder finder) {
    */
   List<Planned> faults(StepAction.Injection action) throws UnresolvedTarget {
     return switch (action) {
+      case StepAction.OnNodes each when each.type() == FaultType.POWER_OFF ->
+          resolver.components(StepAction.Part.WHOLE, each.target()).stream()
+              .map(member -> planned(each.fault().apply(member.host()), member.host()))
+              .toList();
       case StepAction.OnNodes each ->
           resolver.nodes(each.target()).stream()
               .map(node -> planned(each.fault().apply(node), node))
