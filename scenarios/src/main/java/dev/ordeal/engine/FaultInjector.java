@@ -7,6 +7,7 @@ import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.NoFaultTarget;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
+import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;
@@ -122,7 +123,7 @@ final class FaultInjector {
 
   /** Checks whether the fault takes effect, and whether it ends by itself. */
   private void watch(FaultInForce fault) {
-    if (!checkEffect(fault, EFFECT_LIMIT) && !fault.isClaimed()) {
+    if (!checkEffect(fault, effectLimit(fault)) && !fault.isClaimed()) {
       mark(fault, FaultMark.FAILED, "no effect was observed");
     }
     fault.endEffectCheck();
@@ -132,6 +133,13 @@ final class FaultInjector {
     if (fault.claim()) {
       end(fault, "no longer in force");
     }
+  }
+
+  /** A slow disk shows only when a write has ended, which may take two fsync calls. */
+  private static Duration effectLimit(FaultInForce fault) {
+    return fault.applied().fault() instanceof SlowDisk slow
+        ? EFFECT_LIMIT.plus(slow.fsync().multipliedBy(2))
+        : EFFECT_LIMIT;
   }
 
   /** Whether an effect of the fault is observed, now or earlier. */
