@@ -161,6 +161,8 @@ final class CopiedProject {
     ObjectNode copy = definition.deepCopy();
     copy.remove(NAMES);
     helpers.addOwn(copy, names.suffix(name));
+    ConsulAddress.advertise(
+        copy, definition.path("image").asString(""), addresses.ofService(name).values());
     images.assign(name, copy);
     copy.remove("volumes_from");
     // Compose would fail to create it with an optional one; StartOrder still waits for these.

@@ -114,18 +114,26 @@ public final class Survey implements AutoCloseable {
   private UnsupportedProject refusal(String reason, Optional<String> service, String hint) {
     Optional<String> line = service.filter(_ -> knowsPasswords()).flatMap(copy::lastError);
     return copy.refusal(
-        service, reason + line.map(text -> "; its log says: " + text).orElse(""), hint);
+        service,
+        reason + line.map(text -> "; its log says: " + text).orElse(""),
+        line.filter(text -> text.contains("No private IPv4 address")).isPresent()
+            ? "start Consul with -bind='{{ GetInterfaceIP \"eth0\" }}', since it does not count the"
+                + " addresses of a copy as private"
+            : hint);
   }
 
   /** Reads the passwords of the running services, so that a line of a log can be masked. */
   private boolean knowsPasswords() {
-    try {
-      logins.lookAt(copy.inspect(_ -> true).values());
-      logins.found();
-      return true;
-    } catch (EnvironmentFailed e) {
-      return false;
+    for (int failed = 0; failed < MOST_FAILED_LOOKS; failed++) {
+      try {
+        logins.lookAt(copy.inspect(_ -> true).values());
+        logins.found();
+        return true;
+      } catch (EnvironmentFailed e) {
+        // Another container has ended during this look.
+      }
     }
+    return false;
   }
 
   @Override
