@@ -109,7 +109,8 @@ record Cluster(List<SeenService> nodes) {
 
   /** As the first process, Patroni exits with code 0 whatever has happened. */
   private static boolean isMeantAsNode(SeenService service) {
-    return ClusterPrograms.anyOfNode(service.commanded());
+    return ClusterPrograms.anyOfNode(service.commanded())
+        || ClusterPrograms.anyOfAgent(service.scripted());
   }
 
   private static Obstacle tooFew(List<SeenService> servers, String omissions) {

@@ -23,6 +23,9 @@ final class CopyObserver {
   /** By service and number of restarts, since the processes of a new container reuse their IDs. */
   private final Map<String, ServiceObserver> observers = new ConcurrentHashMap<>();
 
+  /** The agent that an earlier look has seen, by service. */
+  private final Map<String, String> agents = new ConcurrentHashMap<>();
+
   private SortedMap<String, RunningService> running = new TreeMap<>();
   private AddressBook book = new AddressBook(List.of(), List.of());
 
@@ -54,16 +57,17 @@ final class CopyObserver {
         states,
         state -> seen.put(state.service(), look(state.within(book.owner(state.service())), look)));
     List<SeenService> all = List.copyOf(new TreeMap<>(seen).values());
+    all.forEach(each -> each.agent().ifPresent(agent -> agents.put(each.name(), agent)));
     return all.stream().map(service -> service.withGuests(all)).toList();
   }
 
   private SeenService look(ServiceState state, ServiceObserver.Look look) {
     RunningService service = running.get(state.service());
     if (!state.runs()) {
-      return ServiceObserver.notRunning(state);
+      return ServiceObserver.notRunning(state, Optional.ofNullable(agents.get(state.service())));
     }
     if (service == null) {
-      return ServiceObserver.notRunning(state.justStarted());
+      return ServiceObserver.notRunning(state.justStarted(), Optional.empty());
     }
     return observers
         .computeIfAbsent(

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * that share its network namespace.
  *
  * @param programs of its processes
- * @param scripted the {@link ClusterPrograms} that its running shell scripts contain as commands
+ * @param scripted the {@link ClusterPrograms} that its running shell scripts contain as commands;
+ *     after its exit, the agent that it ran
  * @param agent the program among its processes that decides about failovers
  * @param ports on which other services can reach it
  * @param connections that it has opened to services of the copy

@@ -69,11 +69,14 @@ final class ServiceObserver {
         .orElseGet(process::program);
   }
 
-  static SeenService notRunning(ServiceState state) {
+  /**
+   * @param agent the one that it ran before
+   */
+  static SeenService notRunning(ServiceState state, Optional<String> agent) {
     return new SeenService(
         state,
         new TreeSet<>(),
-        new TreeSet<>(),
+        new TreeSet<>(agent.stream().toList()),
         Optional.empty(),
         List.of(),
         List.of(),

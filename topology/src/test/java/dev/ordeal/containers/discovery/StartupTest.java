@@ -150,6 +150,15 @@ class StartupTest {
   }
 
   @Test
+  void a_patroni_that_a_script_has_started_is_a_node_although_it_exits_with_code_0() {
+    Service east = new Service("east").exited(0, "/entrypoint.sh");
+    east.scripted.add("patroni");
+
+    assertThat(new Project().with(Service.store("store"), east).refusal())
+        .isEqualTo("service `east` exited with exit code 0");
+  }
+
+  @Test
   void an_exit_without_a_code_is_not_taken_for_a_success() {
     Service door = new Service("door").exited(0, "haproxy -f /haproxy.cfg");
     door.exitCode = OptionalLong.empty();
