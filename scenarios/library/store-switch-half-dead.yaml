@@ -14,3 +14,9 @@ promises:
   leaders-at-once: { at-most: 1 }
   writes-misrouted: { at-most: 0 }
   leader-changes: { at-most: 0 }
+expected:
+  reference-on-consul:
+    may-break: [writes-out, leader-changes]
+    because: >-
+      Consul 1.8 has no pre-vote, so the server that was cut off forces an election when it returns.
+      That takes about 3 s, in which a primary with a ttl of 5 s may have to demote itself.

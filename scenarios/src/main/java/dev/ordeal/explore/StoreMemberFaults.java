@@ -2,6 +2,7 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
+import dev.ordeal.environment.plan.StoreKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
@@ -27,17 +28,28 @@ final class StoreMemberFaults implements ScheduleKind {
   @Override
   public List<DraftStep> steps(RandomSteps randomSteps) {
     RandomSteps stepsOnOneMember = randomSteps.withOneMember();
+    List<FaultKind> memberFaults = memberFaults(randomSteps.plan().store().kind());
     int count = randomSteps.between(1, MOST_STEPS);
     List<DraftStep> steps = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       FaultKind kind =
           i == 0 || randomSteps.random().nextBoolean()
-              ? randomSteps.pick(MEMBER_FAULTS)
+              ? randomSteps.pick(memberFaults)
               : randomSteps.pick(OTHER_KINDS);
       steps.add(kind.generate(stepsOnOneMember));
     }
     steps.add(randomSteps.finalWait());
     return steps;
+  }
+
+  /**
+   * A client agent waits for its server while gossip reaches that server through others, so one
+   * silent link can cost a node its lease.
+   */
+  private static List<FaultKind> memberFaults(StoreKind store) {
+    return MEMBER_FAULTS.stream()
+        .filter(kind -> store.clientAgent().isEmpty() || kind != FaultKind.CUT_NODE_FROM_MEMBER)
+        .toList();
   }
 
   @Override

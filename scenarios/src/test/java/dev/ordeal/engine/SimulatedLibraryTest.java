@@ -2,7 +2,10 @@ package dev.ordeal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.trials.StoreChoice;
+import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +20,9 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Plays all scenarios in {@code library} and {@code found} under the reference agent in virtual
  * time. Each must have the outcome its file expects, or be listed here with the reason.
+ *
+ * <p>On the other stores it plays the scenarios that have {@code store} in their name, and all with
+ * {@code -Dordeal.whole-library=true}.
  */
 final class SimulatedLibraryTest {
   private static final List<Path> FOLDERS = List.of(Path.of("library"), Path.of("found"));
@@ -29,6 +35,31 @@ final class SimulatedLibraryTest {
 
   @TestFactory
   List<DynamicTest> every_scenario_comes_out_as_expected() throws IOException {
+    List<Path> files = files();
+    List<String> names = files.stream().map(SimulatedLibraryTest::name).toList();
+    assertThat(names).hasSizeGreaterThan(30).containsAll(OTHER_OUTCOMES.keySet());
+    return tests(files, StoreKind.ETCD);
+  }
+
+  @TestFactory
+  List<DynamicTest> on_zookeeper() throws IOException {
+    return tests(filesForOtherStores(), StoreKind.ZOOKEEPER);
+  }
+
+  @TestFactory
+  List<DynamicTest> on_consul() throws IOException {
+    return tests(filesForOtherStores(), StoreKind.CONSUL);
+  }
+
+  private static List<Path> filesForOtherStores() throws IOException {
+    boolean all = Boolean.getBoolean("ordeal.whole-library");
+    List<Path> files =
+        files().stream().filter(file -> all || name(file).contains("store")).toList();
+    assertThat(files).hasSizeGreaterThan(10);
+    return files;
+  }
+
+  private static List<Path> files() throws IOException {
     List<Path> files = new ArrayList<>();
     for (Path folder : FOLDERS) {
       try (Stream<Path> all = Files.walk(folder)) {
@@ -40,13 +71,15 @@ final class SimulatedLibraryTest {
             .forEach(files::add);
       }
     }
-    List<String> names = files.stream().map(SimulatedLibraryTest::name).toList();
-    assertThat(names).hasSizeGreaterThan(30).containsAll(OTHER_OUTCOMES.keySet());
+    return files;
+  }
+
+  private static List<DynamicTest> tests(List<Path> files, StoreKind store) {
     try (var processors =
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
       return files.stream()
           .map(file -> {
-            var judged = processors.submit(() -> run(file));
+            var judged = processors.submit(() -> run(file, store));
             return DynamicTest.dynamicTest(name(file), () -> verify(file, judged.get()));
           })
           .toList();
@@ -58,8 +91,12 @@ final class SimulatedLibraryTest {
     return file.subpath(1, file.getNameCount()).toString().replaceFirst("\\.yaml$", "");
   }
 
-  private static Judgement run(Path file) {
-    Scenario scenario = SimulatedRun.read(file);
+  private static Judgement run(Path file, StoreKind store) {
+    Scenario own = SimulatedRun.read(file);
+    Scenario scenario =
+        store == StoreKind.DEFAULT
+            ? own
+            : new StoreChoice(store, false).of(own, new Problems()).orElseThrow();
     return Judgement.of(scenario, SimulatedRun.run(scenario, 3));
   }
 

@@ -46,17 +46,18 @@ public final class SimulatedConsul extends RaftCluster<Command, ConsulServer> {
     this.gossip = new Gossip(this, StoreKind.CONSUL.clientAgent().orElseThrow().gossipPort());
   }
 
+  /** A follower looks at its timer at random intervals, so the spread exceeds the timeout. */
   private static RaftSettings settings(StorePlan plan) {
     long election = plan.electionTimeout().toNanos();
     return new RaftSettings(
         plan.heartbeatInterval().toNanos(),
         election,
-        election,
-        election / 2,
-        false,
-        true,
-        false,
-        false);
+        /* spread= */ election * 5 / 4,
+        /* leaderLease= */ election / 2,
+        /* preVote= */ false,
+        /* votesOnlyWithoutLeader= */ true,
+        /* announcesCommits= */ false,
+        /* silentDuringFsync= */ false);
   }
 
   @Override

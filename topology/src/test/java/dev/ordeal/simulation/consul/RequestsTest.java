@@ -19,6 +19,8 @@ import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -116,6 +118,27 @@ final class RequestsTest {
 
       Duration hold = place.consul().timers().rpcHoldTimeout();
       assertThat(place.world().monotonic().since(sent)).isBetween(hold, hold.plusMillis(100));
+    });
+  }
+
+  /** Real servers of version 1.8.7 with the same timers needed 2.4 to 4.4 s. */
+  @Test
+  void the_election_after_the_end_of_a_leader_takes_about_three_election_timeouts() {
+    ConsulFixture.run(place -> {
+      List<Long> millis = new ArrayList<>();
+      for (int i = 0; i < 21; i++) {
+        NodeName killed = place.leader();
+        place.kill(killed);
+        millis.add(
+            place
+                .until(Duration.ofSeconds(20), () -> !place.consul().leaders().isEmpty())
+                .toMillis());
+        place.start(killed);
+        place.world().sleep(Duration.ofSeconds(10));
+        place.awaitLeader();
+      }
+      Collections.sort(millis);
+      assertThat(millis.get(10)).as("the median").isBetween(2400L, 3600L);
     });
   }
 

@@ -1,0 +1,85 @@
+package dev.ordeal.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.simulation.mistakes.Misbehaviour;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Generated schedules on Consul. */
+final class ConsulSchedulesTest {
+  private static final ScheduleGenerator THREE_NODES =
+      new ScheduleGenerator(List.of("three-nodes"), StoreKind.CONSUL);
+
+  @ParameterizedTest
+  @CsvSource({
+    "KEEPS_THE_SESSION_BEHAVIOR_RELEASE, writes-out, 2",
+    "COUNTS_ON_FOUR_TIMES_THE_SESSION_TTL, writes-misrouted, 39",
+    "EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX, leaders-at-once, 70"
+  })
+  void a_stored_seed_finds_a_planted_mistake(Misbehaviour planted, String promise, long seed) {
+    SeedRun found = SeedRun.of(THREE_NODES.generate(seed), seed, Set.of(planted));
+
+    assertThat(found.run().broken()).extracting(Verdict::promise).contains(promise);
+    assertThat(ScheduleRun.of(found.draft(), seed, Set.of()).broken())
+        .as("without the mistake")
+        .isEmpty();
+  }
+
+  @Test
+  void a_shrunk_schedule_stays_on_its_store() {
+    DraftScenario draft =
+        new ScheduleGenerator(List.of("five-stores"), StoreKind.CONSUL).generate(1).draft();
+
+    DraftScenario simpler = draft.withEnvironment(draft.environment().named("three-nodes"));
+
+    assertThat(draft.scenario().plan().store().members()).isEqualTo(StoreKind.CONSUL.members(5));
+    assertThat(simpler.scenario().plan().store().members()).isEqualTo(StoreKind.CONSUL.members(3));
+  }
+
+  @Test
+  void a_seed_gives_the_same_evidence_again() {
+    DraftScenario draft = THREE_NODES.generate(29).draft();
+
+    assertThat(ScheduleRun.of(draft, 29, Set.of()).events())
+        .isNotEmpty()
+        .isEqualTo(ScheduleRun.of(draft, 29, Set.of()).events());
+  }
+
+  /** An election takes Consul about three seconds, too long for the shipped leases. */
+  @Test
+  void only_a_long_lease_must_outlast_the_faults_of_one_server(@TempDir Path folder)
+      throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("long-lease.yaml"), "store: { kind: consul }\nagent: { ttl: 20s }\n");
+
+    List<DraftScenario> drafts = onOneServer(new ScheduleGenerator(List.of(file.toString())));
+
+    assertThat(onOneServer(THREE_NODES)).isEmpty();
+    assertThat(drafts)
+        .hasSizeGreaterThan(5)
+        .flatExtracting(DraftScenario::steps)
+        .as("a cut between a node and one server")
+        .noneMatch(step -> step.meaning().toString().contains("and=consul"));
+    assertThat(ScheduleRun.of(drafts.getFirst(), 1, Set.of()).broken()).isEmpty();
+  }
+
+  private static List<DraftScenario> onOneServer(ScheduleGenerator generator) {
+    return LongStream.range(1, 150)
+        .mapToObj(seed -> generator.generate(seed).draft())
+        .filter(draft ->
+            draft.promises().keySet().containsAll(Set.of("leader-changes", ScheduleGenerator.LOST)))
+        .toList();
+  }
+}
