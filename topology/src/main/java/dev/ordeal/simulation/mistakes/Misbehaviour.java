@@ -87,7 +87,15 @@ public enum Misbehaviour {
   EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX(StoreKind.CONSUL),
 
   /** Sessions have Consul's default behavior, under which their keys outlive them. */
-  KEEPS_THE_SESSION_BEHAVIOR_RELEASE(StoreKind.CONSUL);
+  KEEPS_THE_SESSION_BEHAVIOR_RELEASE(StoreKind.CONSUL),
+
+  // ---- the agent's use of ZooKeeper
+
+  /** Any answer of a member counts as a renewal and makes a read current, without a commit. */
+  TRUSTS_A_ZOOKEEPER_MEMBER_ALONE(StoreKind.ZOOKEEPER),
+
+  /** After a lost connection the agent opens a new session, and takes it for the old one. */
+  OPENS_A_NEW_SESSION_FOR_A_NEW_CONNECTION(StoreKind.ZOOKEEPER);
 
   private final Optional<StoreKind> store;
 

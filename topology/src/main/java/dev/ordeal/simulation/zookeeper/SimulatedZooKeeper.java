@@ -108,8 +108,10 @@ public final class SimulatedZooKeeper extends RaftCluster<Transaction, ZooKeeper
   public Dcs connect(Client client) {
     List<ZooKeeperApi> members =
         client.members().stream()
-            .<ZooKeeperApi>map(
-                member -> new MemberClient(this, client.process(), member, client.stepNanos()))
+            .<ZooKeeperApi>map(member ->
+                new MistakenApi(
+                    new MemberClient(this, client.process(), member, client.stepNanos()),
+                    client.mistakes()))
             .toList();
     return new KeyValueDcs(
         world(),
