@@ -31,7 +31,7 @@ class StoreProjectsIT {
       environment: three-nodes
       workload: { writes: 20/s }
       steps:
-        - cut: { between: leader, and: every-dcs-member }
+        - cut: { between: leader, and: every-dcs-member, by: silence }
         - { expect: { leader: another-node }, within: %s }
         - heal: the-cut
         - { expect: { writes: flowing }, within: 20s }
