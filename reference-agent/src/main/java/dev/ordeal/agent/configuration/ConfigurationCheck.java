@@ -70,6 +70,9 @@ public final class ConfigurationCheck {
     addresses(root.section("postgresql"));
     users();
     format();
+    local
+        .flatMap(LocalConfiguration::dcsWarning)
+        .ifPresent(warning -> problems.add(document.keyAt(""), warning, ""));
     local.ifPresent(this::tags);
     local.ifPresent(this::dynamic);
     local.ifPresent(this::watchdog);

@@ -41,9 +41,11 @@ public final class ConfigurationReader {
     return configuration.orElseThrow();
   }
 
-  /** The problems of the tags, which may contradict each other. */
+  /** The problems of stores and tags that contradict each other. */
   public static List<String> warnings(LocalConfiguration configuration) {
-    return TagRules.warnings(configuration.tags());
+    return Stream.concat(
+            configuration.dcsWarning().stream(), TagRules.warnings(configuration.tags()).stream())
+        .toList();
   }
 
   /** Whether the server and its tools must not inherit this variable, as it may hold a password. */

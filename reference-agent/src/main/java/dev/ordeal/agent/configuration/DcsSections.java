@@ -17,8 +17,44 @@ final class DcsSections {
 
   private DcsSections() {}
 
-  /** Empty, with a problem noted, unless there is a valid section of exactly one kind. */
+  private static final String KEEP_ONE =
+      "keep one of these sections, and check the PATRONI_ variables of the others";
+
+  /**
+   * Empty, with a problem noted, unless there is a valid section of exactly one kind. Beside etcd,
+   * other kinds are only {@linkplain #warning warned of}, so that existing files keep working.
+   */
   static Optional<DcsSection> read(Section root) {
+    List<Configured> found = configured(root);
+    if (found.isEmpty()) {
+      root.missing("etcd3", "configure the DCS, for example etcd3: {hosts: 10.0.0.1:2379}");
+      return Optional.empty();
+    }
+    Configured chosen = found.getFirst();
+    if (found.size() > 1 && !chosen.kind().equals(EtcdSection.KIND)) {
+      root.conflict(found.getLast().name(), several(found), KEEP_ONE);
+      return Optional.empty();
+    }
+    return chosen.kind().reader().apply(root.section(chosen.name())).map(DcsSection.class::cast);
+  }
+
+  /** Says which section is used, if there are several. */
+  static Optional<String> warning(Section root) {
+    List<Configured> found = configured(root);
+    return found.size() > 1
+        ? Optional.of(
+            "%s; this agent uses %s, but Patroni may choose another; %s"
+                .formatted(several(found), found.getFirst().name(), KEEP_ONE))
+        : Optional.empty();
+  }
+
+  private static String several(List<Configured> found) {
+    return "more than one DCS is configured: "
+        + String.join(", ", found.stream().map(Configured::name).toList());
+  }
+
+  /** The sections with an address, or else the first of the others. */
+  private static List<Configured> configured(Section root) {
     List<Configured> found =
         KINDS.stream()
             .flatMap(kind ->
@@ -29,20 +65,7 @@ final class DcsSections {
             .toList();
     // A section without an address may come from a single variable, such as one for a token.
     List<Configured> addressed = found.stream().filter(each -> each.hasAddress(root)).toList();
-    if (found.isEmpty()) {
-      root.missing("etcd3", "configure the DCS, for example etcd3: {hosts: 10.0.0.1:2379}");
-      return Optional.empty();
-    }
-    if (addressed.size() > 1) {
-      root.conflict(
-          addressed.getLast().name(),
-          "more than one DCS is configured: "
-              + String.join(", ", addressed.stream().map(Configured::name).toList()),
-          "keep one of these sections, and check the PATRONI_ variables of the others");
-      return Optional.empty();
-    }
-    Configured chosen = addressed.isEmpty() ? found.getFirst() : addressed.getFirst();
-    return chosen.kind().reader().apply(root.section(chosen.name())).map(DcsSection.class::cast);
+    return addressed.isEmpty() ? found.stream().limit(1).toList() : addressed;
   }
 
   private record Configured(DcsKind kind, String name) {

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param scope the cluster's name
  * @param name this member's name
  * @param namespace the key prefix of all clusters in the DCS; begins with a slash, ends without
+ * @param dcsWarning present if the sections of other stores are ignored
  * @param bootstrap absent if this node may not create a new cluster
  * @param tags in the order and with the types of the file
  * @param postgresqlAsWritten the whole section, which overrides the dynamic one
@@ -24,6 +25,7 @@ public record LocalConfiguration(
     RestApiSection restApi,
     CtlSection ctl,
     DcsSection dcs,
+    Optional<String> dcsWarning,
     Optional<BootstrapSection> bootstrap,
     PostgresqlSection postgresql,
     WatchdogSection watchdog,
@@ -65,6 +67,7 @@ public record LocalConfiguration(
             restApi.get(),
             ctl,
             dcs.get(),
+            DcsSections.warning(root),
             bootstrap,
             postgresql.get(),
             watchdog,
