@@ -44,6 +44,37 @@ class TrialsCommandTest {
   }
 
   @Test
+  void a_comparison_of_stores_has_a_row_for_each_and_can_be_judged_again() throws IOException {
+    var called =
+        Called.with(
+            "compare",
+            SCENARIO,
+            "--world",
+            "simulated",
+            "--store",
+            "etcd,zookeeper,consul",
+            "--agent",
+            "reference,reference:minimum",
+            "--count",
+            "1",
+            "--seed",
+            "4",
+            "--runs",
+            runs.toString());
+    assertThat(called.exitCode()).as(called.error()).isZero();
+    assertThat(called.output().lines().dropWhile(line -> !line.contains("| writes out")).limit(3))
+        .map(row -> row.split("\\|", -1))
+        .allSatisfy(cells -> assertThat(cells[4] + cells[5]).matches("(.* s \\(1\\) *){2}"))
+        .map(cells -> cells[3].strip())
+        .containsExactly("etcd", "zookeeper", "consul");
+    try (var folders = Files.list(runs)) {
+      var judged = Called.with("judge", folders.findFirst().orElseThrow().toString());
+      assertThat(judged.exitCode()).as(judged.error()).isZero();
+      assertThat(judged.output()).contains("simulated, zookeeper", "simulated, consul");
+    }
+  }
+
+  @Test
   void the_results_are_left_in_a_file() throws IOException {
     var called =
         Called.with(
