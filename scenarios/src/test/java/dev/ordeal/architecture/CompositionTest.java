@@ -33,7 +33,9 @@ class CompositionTest {
    * those that read its configuration and build it.
    */
   private static final String CHOOSERS =
-      "ContainerStore|SimulatedStore|DcsSections|LocalConfiguration|Program|Wiring";
+      "ContainerStore|StoreLaunch|SimulatedStore|DcsSections|StoreClients|Wiring";
+
+  private static final String[] ADAPTERS = {"..etcd..", "..zookeeper..", "..consul.."};
 
   /** The word, except in the released member names etcd1 and etcd2; etcd3 is a section too. */
   private static final Pattern ETCD = Pattern.compile("(?i)etcd(?![12]\\b)");
@@ -41,15 +43,28 @@ class CompositionTest {
   /** Other files that may name etcd. */
   private static final Set<String> MAY_NAME_ETCD =
       Set.of(
-          // Declares the kinds.
+          // Declare the kinds, with their timers and their keys in environment files.
           "StoreKind",
+          "StoreTimers",
+          "StorePlan",
+          "StoreForm",
+          "StoreRules",
+          // The help of the option --store.
+          "StoreOption",
+          "ExploredStore",
+          // Comments that compare the stores.
+          "LeaseId",
+          "Raft",
           // The released YAML keys compose.ports.etcd and compose.ports.etcd-peers.
-          "ComposeForm",
+          "StorePortKeys",
           // The names of sections in the user's patroni.yml.
           "PatroniKeys",
           // `adopt` recognizes the kind of store in the user's Compose file.
           "ServiceKind",
           "PatroniSettings",
+          // A survey recognizes it in the running copy.
+          "ServiceObserver",
+          "StoreChoice",
           // The name of jetcd's logger.
           "AgentLogging",
           // The member name etcd3 in sample evidence.
@@ -59,13 +74,13 @@ class CompositionTest {
   static final ArchRule only_the_choosers_use_an_adapter =
       noClasses()
           .that()
-          .resideOutsideOfPackage("..etcd..")
+          .resideOutsideOfPackages(ADAPTERS)
           .and()
           .haveNameNotMatching(".*\\.(" + CHOOSERS + ")(\\$.*)?")
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("..etcd..")
-          .because("this covers jetcd too; everything else uses the interface of its world");
+          .resideInAnyPackage(ADAPTERS)
+          .because("everything else uses the interface of its world, never a client library");
 
   @ArchTest
   static final ArchRule nothing_assumes_one_proxy =

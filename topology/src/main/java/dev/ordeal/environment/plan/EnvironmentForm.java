@@ -45,9 +45,7 @@ final class EnvironmentForm {
 
   static final Field<Values> STORE =
       Field.optional(
-          "store",
-          StoreForm.FORM.partly(),
-          "The configuration store (DCS) that holds the leader key.");
+          "store", StoreForm.SHAPE, "The configuration store (DCS) that holds the leader key.");
 
   static final Field<Located<NodeName>> PROXY_NAME =
       Field.optional("name", MemberNames.SHAPE, "The name of the proxy.");

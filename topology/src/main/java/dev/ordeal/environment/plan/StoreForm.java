@@ -102,7 +102,13 @@ final class StoreForm {
           milliseconds(50, Duration.ofMinutes(1)),
           "Consul: rpc_hold_timeout, for which a request waits for a leader.");
 
-  static final Form FORM = form();
+  /** A single value is most likely meant as the kind or the number of members, as its hint says. */
+  static final Shape<Values> SHAPE =
+      Shape.of(
+          form()::schema,
+          (node, problems) ->
+              (node instanceof LocatedNode.Scalar ? Form.of("`store`", KIND, MEMBERS) : form())
+                  .readPartly(node, problems));
 
   private StoreForm() {}
 

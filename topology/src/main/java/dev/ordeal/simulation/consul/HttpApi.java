@@ -2,6 +2,7 @@ package dev.ordeal.simulation.consul;
 
 import dev.ordeal.agent.consul.ConsulApi;
 import dev.ordeal.agent.consul.ConsulFailure;
+import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.World;
 import java.time.Duration;
@@ -25,7 +26,7 @@ record HttpApi(World world, ClientAgent agent, Session.Behavior behavior, LongSu
 
   @Override
   public String address() {
-    return "http://127.0.0.1:8500";
+    return ConnectionSecurity.NONE.url("127.0.0.1:8500");
   }
 
   @Override
