@@ -39,7 +39,7 @@ final class RequestsTest {
   }
 
   private static String value(Listing listing) {
-    return listing.entries().get("").value();
+    return Optional.ofNullable(listing.entries().get("")).orElseThrow().value();
   }
 
   @Test
