@@ -131,7 +131,7 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
         lease,
         () ->
             new SignedTransaction(what, when, then, recorder.writes(lease))
-                .commit(world, store, limit));
+                .commit(world, store, limit, deadline -> recorder.confirm(lease, deadline)));
   }
 
   @Override
@@ -324,7 +324,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
 
   /** As {@link #commit}, and also true if the answer to a successful first attempt was lost. */
   private boolean commitSigned(String what, List<Condition> when, List<Write.Put> then) {
-    return new SignedTransaction(what, when, then, List.of()).commit(world, store, limit);
+    return new SignedTransaction(what, when, then, List.of())
+        .commit(world, store, limit, _ -> true);
   }
 
   private Outcome transaction(String what, List<Condition> when, List<Write> then) {

@@ -81,6 +81,11 @@ final class RenewalRecorder {
     }
   }
 
+  /** Records the renewals since an acquisition of unknown age; false if the key is lost. */
+  boolean confirm(LeaseId lease, RequestDeadline deadline) {
+    return !needed || write(lease, deadline.left());
+  }
+
   /** Call this before a read, for {@link #accepts}. */
   synchronized long beforeRead() {
     return changesEnded;

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +24,12 @@ import java.util.stream.Stream;
 record SignedTransaction(
     String what, List<Condition> when, List<Write.Put> signature, List<Write> others) {
 
-  boolean commit(World world, KeyValueStore store, Duration limit) {
+  /**
+   * @param confirm has the last word, within the given time, if the writes were only found: they
+   *     may be those of an earlier request
+   */
+  boolean commit(
+      World world, KeyValueStore store, Duration limit, Predicate<RequestDeadline> confirm) {
     var deadline = new RequestDeadline(world, what, limit);
     List<Write> then = Stream.<Write>concat(signature.stream(), others.stream()).toList();
     Outcome outcome = store.transact(what, when, then, limit);
@@ -38,7 +44,7 @@ record SignedTransaction(
     if (signature.size() > 1 && !store.capabilities().contains(StoreCapability.SHARED_REVISIONS)) {
       throw new PortFailure.Unavailable("could not " + what + ": the answer of the DCS was lost");
     }
-    return revisions.stream().distinct().count() == 1;
+    return revisions.stream().distinct().count() == 1 && confirm.test(deadline);
   }
 
   private List<Long> revisionsOfSignature(Map<String, Entry> entries) {

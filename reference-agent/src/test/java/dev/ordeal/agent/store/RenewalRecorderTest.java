@@ -64,7 +64,9 @@ final class RenewalRecorderTest {
           case Write.Delete delete -> keys.remove(delete.key());
         }
       }
-      return new Outcome(!repeats, revision, repeats);
+      boolean lost = repeats;
+      repeats = false;
+      return new Outcome(!lost, revision, lost);
     }
 
     @Override
@@ -155,6 +157,10 @@ final class RenewalRecorderTest {
     play(dcs -> {
       store.repeats = true;
       assertThat(dcs.takeLeaderKey("node1", MINE, TimelineClaim.NONE)).isTrue();
+      assertThat(store.keys.get("renewed").revision())
+          .as("recorded again, since the key may be from an earlier request")
+          .isGreaterThan(store.keys.get("leader").revision());
+      store.repeats = true;
       assertThatThrownBy(() -> dcs.createInitialize("node1", ""))
           .isInstanceOf(PortFailure.Unavailable.class);
     });

@@ -23,6 +23,11 @@ final class FormerPatroniLeader {
     if (member(seen).filter(member -> member.lease().equals(read.leaderLease())).isPresent()) {
       return Optional.of(seen.now());
     }
+    return byStatus(seen);
+  }
+
+  /** A time to live after the last write of {@code status}; empty if the key is absent. */
+  static Optional<Moment> byStatus(Observation seen) {
     return seen.store()
         .statusSeen()
         .map(written -> written.plus(seen.settings().timing().timeToLive()));

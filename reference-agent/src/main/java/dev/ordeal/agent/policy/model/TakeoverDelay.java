@@ -25,8 +25,9 @@ import java.util.Optional;
  * ended the lease before the second.
  *
  * @param until the former leader may still write until then
+ * @param leaderUnknown whether a Patroni member may have led since the last leader that was seen
  */
-public record TakeoverDelay(Moment until) {
+public record TakeoverDelay(Moment until, boolean leaderUnknown) {
   /** How late a cycle may be without missing a change. */
   private static final Duration LATE = Duration.ofSeconds(1);
 
@@ -41,12 +42,32 @@ public record TakeoverDelay(Moment until) {
     }
     return before
         .filter(_ -> !wasClaimed(seen) && !RecordedRenewal.hasChanged(seen))
-        .map(known -> isWaitedFor(seen.memory()) && stillRenewsLease(seen) ? waiting(seen) : known)
-        .or(() -> Optional.of(new TakeoverDelay(until(seen))))
+        .filter(_ -> !(mayHaveMissedPatroni(seen) && wasStatusWritten(seen)))
+        .map(known ->
+            isWaitedFor(seen.memory()) && stillRenewsLease(seen)
+                ? new TakeoverDelay(afterTimeToLive(seen), known.leaderUnknown)
+                : known)
+        .or(() -> Optional.of(new TakeoverDelay(until(seen), mayHaveMissedPatroni(seen))))
         .map(delay ->
-            FormerPatroniLeader.hasSteppedDown(seen)
-                ? new TakeoverDelay(min(delay.until, seen.now()))
+            !delay.leaderUnknown && FormerPatroniLeader.hasSteppedDown(seen)
+                ? new TakeoverDelay(min(delay.until, seen.now()), false)
                 : delay);
+  }
+
+  /** Patroni records neither its renewals nor its release of the key; it only writes the status. */
+  private static boolean mayHaveMissedPatroni(Observation seen) {
+    return !seen.storeHas(StoreCapability.LEASE_LEFT) && !wasReadRecently(seen);
+  }
+
+  private static boolean wasReadRecently(Observation seen) {
+    return seen.memory().lastRead().filter(read -> isRecent(seen, read.at())).isPresent();
+  }
+
+  private static boolean wasStatusWritten(Observation seen) {
+    return seen.memory()
+        .lastRead()
+        .flatMap(read -> seen.store().statusSeen().filter(read.at()::isBefore))
+        .isPresent();
   }
 
   /**
@@ -60,8 +81,8 @@ public record TakeoverDelay(Moment until) {
         .isPresent();
   }
 
-  private static TakeoverDelay waiting(Observation seen) {
-    return new TakeoverDelay(seen.now().plus(seen.settings().timing().timeToLive()));
+  private static Moment afterTimeToLive(Observation seen) {
+    return seen.now().plus(seen.settings().timing().timeToLive());
   }
 
   /**
@@ -108,11 +129,9 @@ public record TakeoverDelay(Moment until) {
       return seen.now();
     }
     if (!seen.storeHas(StoreCapability.LEASE_LEFT)) {
-      return RecordedRenewal.formerLeaderWritesUntil(seen).orElse(waiting(seen).until());
+      return byRecordedRenewal(seen);
     }
-    boolean missedNothing =
-        seen.memory().lastRead().filter(read -> isRecent(seen, read.at())).isPresent()
-            && !wasClaimed(seen);
+    boolean missedNothing = wasReadRecently(seen) && !wasClaimed(seen);
     if (missedNothing && wasReleased(seen)) {
       return seen.now();
     }
@@ -123,7 +142,20 @@ public record TakeoverDelay(Moment until) {
         .filter(
             left -> left.isOverdue(seen.settings().timing()) && !seen.now().isBefore(left.until()))
         .map(RemainingLease::atMost)
-        .orElse(seen.now().plus(seen.settings().timing().timeToLive()));
+        .orElse(afterTimeToLive(seen));
+  }
+
+  private static Moment byRecordedRenewal(Observation seen) {
+    // The leader may not know that ttl has been lowered since its last renewal.
+    Moment unknown =
+        seen.store()
+            .renewal()
+            .map(last -> max(last.writesUntil(), afterTimeToLive(seen)))
+            .orElse(afterTimeToLive(seen));
+    Moment known = RecordedRenewal.formerLeaderWritesUntil(seen).orElse(unknown);
+    return mayHaveMissedPatroni(seen)
+        ? max(known, FormerPatroniLeader.byStatus(seen).orElse(unknown))
+        : known;
   }
 
   /** Whether a member took the key for a promotion since the previous read. */

@@ -106,6 +106,39 @@ final class RecordedRenewalTest {
     assertThat(until(back.renewal(unseen))).isEqualTo(unseen.writesUntil());
   }
 
+  private static Seen longAfter(Seen before) {
+    AgentMemory memory = MemoryUpdate.after(before.later(Duration.ofMinutes(-5)).now());
+    return replica().remembers(memory).noLeader().statusSeen(NOW);
+  }
+
+  @Test
+  void a_patroni_member_that_may_have_led_while_the_store_was_unreachable_is_waited_for() {
+    Seen led = replica().referenceAgent("node2").renewal(EXPIRED);
+    Seen vacant = afterReferenceAgent().renewal(EXPIRED);
+    assertThat(until(longAfter(led).without("node2").renewal(EXPIRED))).isEqualTo(AFTER_TTL);
+    assertThat(until(longAfter(vacant).without("node2").renewal(EXPIRED))).isEqualTo(AFTER_TTL);
+  }
+
+  @Test
+  void a_patroni_leader_that_is_back_as_a_replica_says_nothing_about_an_unseen_successor() {
+    Seen first = longAfter(replica()).anotherLease("node2");
+    Seen next =
+        replica()
+            .remembers(MemoryUpdate.after(first.now()))
+            .noLeader()
+            .statusSeen(NOW)
+            .anotherLease("node2");
+    assertThat(until(first)).isEqualTo(AFTER_TTL);
+    assertThat(until(next)).isEqualTo(AFTER_TTL);
+  }
+
+  @Test
+  void a_recorded_time_to_live_counts_if_the_configured_one_is_shorter() {
+    var longer = new RecordedRenewal(LEADER, 6, AFTER_TTL.plus(Duration.ofSeconds(9)));
+    assertThat(until(replica().remembers(AgentMemory.NONE).noLeader().renewal(longer)))
+        .isEqualTo(longer.writesUntil());
+  }
+
   @Test
   void an_agent_that_has_just_started_waits_for_a_time_to_live() {
     assertThat(until(replica().remembers(AgentMemory.NONE).noLeader().renewal(EXPIRED)))
