@@ -24,6 +24,9 @@ final class LinkCheck {
   private static final int CONNECT_MILLIS = 400;
   private static final int ANSWER_MILLIS = 800;
 
+  /** A store member also closes a peer's connection on which nothing arrives, after 500 ms. */
+  private static final int CLOSE_MILLIS = 250;
+
   /** How a connection attempt ended. */
   enum Response {
     ANSWERS,
@@ -101,7 +104,7 @@ final class LinkCheck {
   static Response response(FaultContext context, Link link) throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(context.links().listen(link).socketAddress(), CONNECT_MILLIS);
-      socket.setSoTimeout(ANSWER_MILLIS);
+      socket.setSoTimeout(answers(context, link) ? ANSWER_MILLIS : CLOSE_MILLIS);
       socket.getOutputStream().write(request(context, link));
       try {
         return socket.getInputStream().read() < 0 ? Response.REFUSES : Response.ANSWERS;
