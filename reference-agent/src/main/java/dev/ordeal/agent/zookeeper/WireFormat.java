@@ -124,7 +124,9 @@ final class WireFormat {
     return switch (code) {
       case SESSIONEXPIRED, UNKNOWNSESSION ->
           new MemberFailure(LEASE_GONE, member + ": the session has expired");
-      case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
+      case AUTHFAILED ->
+          new MemberFailure(REFUSED, where + "authentication failed; check zookeeper.auth_data");
+      case NOAUTH, SESSIONCLOSEDREQUIRESASLAUTH ->
           new MemberFailure(
               REFUSED, where + "permission denied; check zookeeper.auth_data and zookeeper.cert");
       case INVALIDACL ->
