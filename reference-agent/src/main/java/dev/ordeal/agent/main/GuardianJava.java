@@ -1,9 +1,10 @@
 package dev.ordeal.agent.main;
 
 import java.net.URI;
-import java.net.URL;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The command that starts the guardian's JVM: with the agent's own classes only, since it needs no
@@ -24,11 +25,14 @@ final class GuardianJava {
         "-XX:ReservedCodeCacheSize=8m",
         "-Djdk.reflect.useNativeAccessorOnly=true",
         "-cp",
-        ownClasses().toString());
+        ownClasses());
   }
 
-  private static Path ownClasses() {
-    URL place = GuardianJava.class.getProtectionDomain().getCodeSource().getLocation();
-    return Path.of(URI.create(place.toString()));
+  /** A class from the start-up cache of a moved installation may not know its jar. */
+  private static String ownClasses() {
+    return Optional.ofNullable(GuardianJava.class.getProtectionDomain().getCodeSource())
+        .map(CodeSource::getLocation)
+        .map(place -> Path.of(URI.create(place.toString())).toString())
+        .orElseGet(() -> System.getProperty("java.class.path"));
   }
 }
