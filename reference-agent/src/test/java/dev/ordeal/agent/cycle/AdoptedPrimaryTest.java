@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.LeaseId;
@@ -43,7 +44,7 @@ class AdoptedPrimaryTest {
                   Dcs.class,
                   method ->
                       switch (method) {
-                        case "read" -> Views.ledBy("node1", lease.get());
+                        case "read" -> Views.ledBy("node1", requireNonNull(lease.get()));
                         case "grantLease" -> {
                           world.sleep(GRANTING);
                           yield MINE;

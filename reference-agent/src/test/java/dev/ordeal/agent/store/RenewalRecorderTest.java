@@ -1,5 +1,6 @@
 package dev.ordeal.agent.store;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -157,9 +158,9 @@ final class RenewalRecorderTest {
     play(dcs -> {
       store.repeats = true;
       assertThat(dcs.takeLeaderKey("node1", MINE, TimelineClaim.NONE)).isTrue();
-      assertThat(store.keys.get("renewed").revision())
+      assertThat(requireNonNull(store.keys.get("renewed")).revision())
           .as("recorded again, since the key may be from an earlier request")
-          .isGreaterThan(store.keys.get("leader").revision());
+          .isGreaterThan(requireNonNull(store.keys.get("leader")).revision());
       store.repeats = true;
       assertThatThrownBy(() -> dcs.createInitialize("node1", ""))
           .isInstanceOf(PortFailure.Unavailable.class);
