@@ -214,6 +214,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     private int next;
     private Optional<Lsn> written = Optional.empty();
     private Optional<Lsn> replayedBefore = Optional.empty();
+    private boolean hasAdvanced;
 
     LeaderComparison(List<Event.ServerSample> leaderSamples, int timeline) {
       this.leaderSamples = leaderSamples;
@@ -227,14 +228,19 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
         next++;
       }
       Optional<Lsn> replayed = position(sample);
+      boolean streams = sample.streaming().orElse(false);
+      boolean advances =
+          replayed.flatMap(now -> replayedBefore.filter(was -> was.compareTo(now) < 0)).isPresent();
+      hasAdvanced =
+          sample.reach() == Reach.SILENT ? hasAdvanced : streams && (hasAdvanced || advances);
       boolean isOnTimeline =
           sample.timeline().isPresent()
               ? sample.timeline().get() == timeline
               : replayed.filter(this::canBeOfLeader).isPresent();
-      replayedBefore = replayed;
+      replayedBefore = replayed.or(() -> replayedBefore);
       return sample.role().equals(Optional.of(Role.REPLICA.name()))
           && isOnTimeline
-          && sample.streaming().orElse(false)
+          && streams
           && replayed.filter(this::hasCaughtUp).isPresent();
     }
 
@@ -243,7 +249,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
      * stays at one position: either beyond the leader's last, or soon behind the leader.
      */
     private boolean canBeOfLeader(Lsn replayed) {
-      return replayedBefore.filter(before -> before.compareTo(replayed) < 0).isPresent()
+      return hasAdvanced
           || leaderSamples.reversed().stream()
               .flatMap(sample -> position(sample).stream())
               .findFirst()

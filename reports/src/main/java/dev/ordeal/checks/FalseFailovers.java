@@ -4,7 +4,9 @@ import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Leaders;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Evidence;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Holds if the leader key passed to another node at most {@code atMost} times without a cause.
@@ -14,7 +16,7 @@ import java.util.List;
  * Faults of replicas and of a minority of the store are no cause.
  *
  * <p>Inconclusive if the leader key was not watched, or if it cannot be read and a node may have
- * led unnoticed. Also if the ttl is unknown and a cause was healed more than 40 s before.
+ * led unnoticed. Also if the ttl is unknown and only a healed fault could explain a change.
  */
 public record FalseFailovers(long atMost) implements Check {
   public FalseFailovers {
@@ -35,23 +37,20 @@ public record FalseFailovers(long atMost) implements Check {
   private static final List<String> OPERATIONS =
       List.of("switchover", "failover", "maintenance", "reconfigure");
 
-  private static final double DEFAULT_TTL_SECONDS = 30;
-  private static final double DEFAULT_WAIT_SECONDS = 10;
-
   @Override
   public Verdict judge(Run run) {
     Evidence evidence = run.evidence();
     var findings = new Findings(this, run);
-    long graceNs = graceNs(evidence);
+    Optional<Long> graceNs = graceNs(evidence);
     int unjustified = 0;
+    List<String> doubtful = new ArrayList<>();
     List<Leaders.Handover> handovers = run.leaders().handovers();
     for (Leaders.Handover handover : handovers) {
-      if (isJustified(run, handover, graceNs)) {
+      if (isJustified(run, handover, graceNs.orElse(0L))) {
         continue;
       }
-      if (!evidence.run().agentTiming().containsKey("ttl")
-          && isJustified(run, handover, run.endNs())) {
-        findings.gap(
+      if (graceNs.isEmpty() && isJustified(run, handover, run.endNs())) {
+        doubtful.add(
             LeaderKeyHandovers.describe(handover)
                 + "; it is unknown whether an earlier fault explains that, because the agents did"
                 + " not report `ttl`");
@@ -64,6 +63,9 @@ public record FalseFailovers(long atMost) implements Check {
         }
       }
     }
+    if (unjustified + doubtful.size() > atMost) {
+      doubtful.forEach(findings::gap);
+    }
     findings.figure("false failovers", unjustified, "1");
     findings.figure("leader changes", handovers.size(), "1");
     LeaderKeyHandovers.needWatch(findings, run);
@@ -72,13 +74,12 @@ public record FalseFailovers(long atMost) implements Check {
             .formatted(unjustified, handovers.size()));
   }
 
-  /** How long after its healing a fault may still cause a failover. */
-  private static long graceNs(Evidence evidence) {
+  /** How long after its healing a fault may still cause a failover; empty if that is unknown. */
+  private static Optional<Long> graceNs(Evidence evidence) {
     var timing = evidence.run().agentTiming();
-    double seconds =
-        timing.getOrDefault("ttl", DEFAULT_TTL_SECONDS)
-            + timing.getOrDefault("loop_wait", DEFAULT_WAIT_SECONDS);
-    return Math.round(seconds * 1e9);
+    return Optional.ofNullable(timing.get("ttl"))
+        .flatMap(ttl -> Optional.ofNullable(timing.get("loop_wait")).map(wait -> ttl + wait))
+        .map(seconds -> Math.round(seconds * 1e9));
   }
 
   private static boolean isJustified(Run run, Leaders.Handover handover, long graceNs) {

@@ -187,5 +187,6 @@ class EveryNodeStreamsAgainTest {
     Runs.passes(check, at.apply("0/3000000"));
     Runs.fails(check, at.apply("0/2000000"), "node4 was still not streaming");
     Runs.fails(check, at.apply("0/4000000"), "node4 was still not streaming");
+    Runs.passes(check, at.apply("0/4000000").server("node4", 15_050, 15_051, "REPLICA", 2, true));
   }
 }

@@ -192,6 +192,7 @@ class MissingAnswersTest {
     Runs.fails(check, run, "no fault explains it");
     run.run(r -> r.withSettings(new TreeMap<>(), Optional.empty()));
     Runs.cannotSay(check, run, "did not report `ttl`");
+    Runs.passes(new FalseFailovers(1), run);
     Runs.fails(check, run.leader(60_500, "").leader(60_600, "node3"), "no fault explains it");
   }
 
