@@ -138,16 +138,28 @@ public final class TestedSetup {
                     plan.path("nodes").size(),
                     replication(plan.path("replication")),
                     plan.at("/store/members").size(),
-                    store(plan.path("store")),
+                    stores().stream()
+                        .map(kind -> kind.orElse("store"))
+                        .collect(Collectors.joining(" or ")),
                     isCopy()
                         ? " (a copy of a Compose project, as its environment file describes it)"
                         : ""))
         .orElse(NOT_RECORDED);
   }
 
-  /** Only a store of another kind than the default one has its timers recorded apart. */
-  private static String store(JsonNode store) {
-    return store.has("timers") ? store.path("kind").asString("").toLowerCase(Locale.ROOT) : "store";
+  /**
+   * The kinds of store that were tested, in lower case; empty for the default kind, which is the
+   * only one without timers of its own in the record.
+   */
+  public List<Optional<String>> stores() {
+    return environments().stream()
+        .filter(plan -> plan.has("nodes"))
+        .map(plan ->
+            Optional.of(plan.path("store"))
+                .filter(store -> store.has("timers"))
+                .map(store -> store.path("kind").asString("").toLowerCase(Locale.ROOT)))
+        .distinct()
+        .toList();
   }
 
   /** Whether synchronous replication was quorum-based. */

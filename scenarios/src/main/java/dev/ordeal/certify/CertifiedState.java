@@ -5,9 +5,11 @@ import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.Tested;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.trials.OrdealVersion;
+import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds files, versions and settings that have changed since certification. */
 public final class CertifiedState {
+  private static final String STORE = "the kind of store";
+
   private CertifiedState() {}
 
   /**
@@ -98,11 +102,20 @@ public final class CertifiedState {
     certified.put("world", tested.world());
     tested.agentTimingSeconds().forEach((name, value) -> certified.put(name, value + " s"));
     certified.putAll(tested.versions());
+    // A certificate without a recorded environment is older than the choice of a store.
+    certified.put(
+        STORE,
+        new TestedSetup(certification)
+            .stores().stream()
+                .map(kind -> kind.orElse(StoreKind.DEFAULT.product()))
+                .reduce((one, other) -> one + " | " + other)
+                .orElse(StoreKind.DEFAULT.product()));
     var now = new TreeMap<String, String>();
     now.put("agent", recent.agent());
     now.put("world", recent.world());
     recent.agentTiming().forEach((name, value) -> now.put(name, value + " s"));
     now.putAll(recent.versions());
+    now.put(STORE, StoreChoice.of(recent).kind().product());
     return certified.entrySet().stream()
         .filter(entry -> TestMachine.isComparable(entry.getKey(), now))
         // Ordeal is the test tool, not part of what was certified.

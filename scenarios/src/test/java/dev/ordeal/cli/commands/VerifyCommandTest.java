@@ -313,9 +313,11 @@ class VerifyCommandTest {
     Files.copy(run.resolve("run.json"), today.resolve("run.json"));
     change(today.resolve("run.json"), "\"reference agent\"", "\"another agent\"");
     change(today.resolve("run.json"), "\"ttl\" : ", "\"ttl\" : 1");
+    change(today.resolve("run.json"), "\"world\" : ", "\"store\" : \"consul\", \"world\" : ");
     Called called = verify(page, "--run", today.toString());
     assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(called.output())
+        .contains("the kind of store is now consul, but the certificate states etcd")
         .contains("agent is now another agent, but the certificate states reference agent")
         .contains("out of date  ttl is now 1");
   }
