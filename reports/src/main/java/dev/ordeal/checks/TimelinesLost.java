@@ -81,7 +81,7 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
     }
     if (unknown > 0) {
       findings.gap(
-          "The timeline or the writer's final rows are unknown for %d acknowledged writes"
+          "It is unknown whether %d acknowledged writes survived: their timeline was not recorded, or the rows could not be read at the end"
               .formatted(unknown));
     }
     run.evidence().run().nodes().stream()

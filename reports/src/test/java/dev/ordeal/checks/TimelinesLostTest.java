@@ -78,7 +78,7 @@ class TimelinesLostTest {
 
   @Test
   void without_final_rows_or_enough_writes_the_check_is_inconclusive() {
-    Runs.cannotSay(NONE, Runs.withoutRows(), "rows are unknown");
+    Runs.cannotSay(NONE, Runs.withoutRows(), "the rows could not be read");
     Runs.cannotSay(
         NONE,
         new EvidenceBuilder()

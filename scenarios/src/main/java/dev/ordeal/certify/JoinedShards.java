@@ -37,7 +37,7 @@ public record JoinedShards(List<Path> folders, CertificationState.Content conten
           .differenceFrom(plan)
           .ifPresent(difference -> {
             throw new UnreadableEvidence(
-                "%s:1:1: cannot merge this shard with %s: %s"
+                "%s:1:1: cannot merge this shard with %s: %s; all shards need the same command, files and release"
                     .formatted(folder, folders.getFirst(), difference));
           });
       List<StoredTrial> trials = new ArrayList<>();

@@ -39,7 +39,12 @@ class DocumentsTest {
   /** Look like names from Ordeal's code, but are not. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
-          "AutoClose", "DynamicTest", "Original", "TestFactory", "dev.ordeal.version.postgresql");
+          "AutoClose",
+          "DynamicTest",
+          "GetInterfaceIP",
+          "Original",
+          "TestFactory",
+          "dev.ordeal.version.postgresql");
 
   @Test
   void every_link_leads_to_a_file_and_a_heading() throws IOException {

@@ -31,6 +31,9 @@ class EveryWordTest {
 
   private static final Path CONSUL = RESOURCES.resolve("every-word-consul.yaml");
 
+  private static final Path ZOOKEEPER_COPY = RESOURCES.resolve("every-word-copy-zookeeper.yaml");
+  private static final Path CONSUL_COPY = RESOURCES.resolve("every-word-copy-consul.yaml");
+
   @Test
   void every_word_of_scenarios_is_valid() {
     var problems = new Problems();
@@ -40,7 +43,8 @@ class EveryWordTest {
 
   @Test
   void every_word_of_environments_is_valid() {
-    for (Path file : List.of(ENVIRONMENT, COPY, DIRECT, ZOOKEEPER, CONSUL)) {
+    for (Path file :
+        List.of(ENVIRONMENT, COPY, DIRECT, ZOOKEEPER, CONSUL, ZOOKEEPER_COPY, CONSUL_COPY)) {
       var problems = new Problems();
       assertThat(EnvironmentReader.read(file, problems)).isPresent();
       assertThat(problems.inOrder()).isEmpty();
@@ -58,7 +62,7 @@ class EveryWordTest {
   void no_word_of_environments_is_missing() throws IOException {
     WordTables tables = tables(ENVIRONMENT, EnvironmentReader.schema());
     List<String> missing = new ArrayList<>(tables.missing());
-    for (Path other : List.of(COPY, DIRECT, ZOOKEEPER, CONSUL)) {
+    for (Path other : List.of(COPY, DIRECT, ZOOKEEPER, CONSUL, ZOOKEEPER_COPY, CONSUL_COPY)) {
       missing.retainAll(tables(other, EnvironmentReader.schema()).missing());
     }
     assertThat(missing).isEmpty();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -105,11 +106,12 @@ record ClientSecurity(ZKClientConfig config, List<AuthInfo> authentication, List
 
   /** The JAAS configuration for {@code user:password}. */
   private static final class DigestLogin extends Configuration {
-    private final Map<String, String> options;
+    private final Map<String, String> options = new TreeMap<>();
 
     DigestLogin(String credential) {
       String[] parts = credential.split(":", 2);
-      options = Map.of("username", parts[0], "password", parts[1]);
+      options.put("username", parts[0]);
+      options.put("password", parts[1]);
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class ExploredStore {
     InputErrors.addAll(problems, errors);
     if (choice.filter(StoreChoice::hasProductTimers).isPresent()) {
       errors.add(
-          "%s: the promises of generated schedules assume Ordeal's timers; use `%s`"
+          "%s: `:default` cannot be explored, because the bounds of generated schedules assume the short timeouts that Ordeal gives the store; use `%s`"
               .formatted(StoreChoice.OPTION, choice.get().kind().product()));
       return Optional.empty();
     }

@@ -100,7 +100,8 @@ public final class ComposeCommand {
       return new Answer(process.exitValue(), text(out), text(err));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ComposeFailed("interrupted while waiting for Compose");
+      throw new ComposeFailed(
+          "interrupted while waiting for Docker Compose; run the command again");
     } finally {
       Files.delete(out);
       Files.delete(err);

@@ -58,7 +58,10 @@ final class HaproxyConditions {
       case ".elif", ".else", ".endif" -> continueBlock(line);
       case ".alert" -> {
         if (isActive()) {
-          problems.add(line.position(), "HAProxy stops at this `.alert`: " + line.text(1), "");
+          problems.add(
+              line.position(),
+              "HAProxy stops at this `.alert`: " + line.text(1),
+              "it would refuse to start; correct the condition that leads here");
         }
       }
       case ".diag", ".notice", ".warning" -> {}

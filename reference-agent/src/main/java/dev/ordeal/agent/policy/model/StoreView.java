@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The cluster's keys in the store, all read at one instant.
@@ -72,7 +73,7 @@ public record StoreView(
           Map.of());
 
   public StoreView {
-    unreadable = Set.copyOf(unreadable);
+    unreadable = Collections.unmodifiableSet(new TreeSet<>(unreadable));
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     failsafe = Collections.unmodifiableMap(new LinkedHashMap<>(failsafe));
   }

@@ -74,7 +74,9 @@ final class ConfigurationReloadTest {
     pgCtlExitsWith(1);
     assertThatThrownBy(() -> reload.configure(workMemory("8MB"), false))
         .isInstanceOf(PortFailure.Unavailable.class)
-        .hasMessage("could not send SIGHUP to PostgreSQL to reload its configuration");
+        .hasMessage(
+            "could not send SIGHUP to PostgreSQL to reload its configuration; check that the agent"
+                + " runs as the owner of the server");
     pgCtlExitsWith(0);
     reload.configure(workMemory("8MB"), false);
     assertThat(signals()).containsExactly("HUP", "HUP");
