@@ -105,6 +105,14 @@ final class EtcdDcsIT implements EtcdContract {
     }
 
     @Override
+    public void awaitRejoin(NodeName member) {
+      Duration limit = Duration.ofSeconds(30);
+      until(
+          limit,
+          () -> store.member(member).exec("etcd", limit, "etcdctl", "endpoint", "health").ok());
+    }
+
+    @Override
     public void freeze(NodeName member) {
       store.member(member).pause();
     }

@@ -37,6 +37,7 @@ public interface OutageContract extends StoreFixture {
         place.kill(away);
         callsAreAnswered(place);
         place.start(away);
+        place.awaitRejoin(away);
         place.until(Duration.ofSeconds(10), () -> answers(place.another()));
       }
     });

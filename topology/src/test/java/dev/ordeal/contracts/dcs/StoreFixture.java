@@ -63,6 +63,9 @@ public interface StoreFixture {
     /** Starts it again after a {@link #kill}. */
     void start(NodeName member);
 
+    /** Waits until a started member counts towards the majority, unless {@link #start} does. */
+    default void awaitRejoin(NodeName member) {}
+
     /** SIGSTOP; its port does not respond. */
     void freeze(NodeName member);
 
