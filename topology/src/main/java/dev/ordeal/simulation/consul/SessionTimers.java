@@ -21,7 +21,7 @@ final class SessionTimers {
     this.server = server;
   }
 
-  /** Starts the timer of a session anew. */
+  /** Restarts the timer of a session. */
   void reset(String id, Session session) {
     long nanos = session.timeToLive().toNanos() * TTL_MULTIPLIER;
     long expiry = server.now() + nanos;
