@@ -5,7 +5,6 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Finds the times in which a node's state is unknown because the requests of its sensors timed out.
@@ -20,10 +19,10 @@ public final class Timeouts {
 
   /**
    * Whether the server of {@code node} left its sensor without any answer or refusal for longer
-   * than {@code maxNs} within the span, after the last fault on it.
+   * than {@code maxNs} within the span, while it was under no fault.
    */
   public static boolean hideServer(Run run, Span span, long maxNs) {
-    return afterFaults(run, span).filter(rest -> isSilent(run, rest, maxNs)).isPresent();
+    return betweenFaults(run, span).stream().anyMatch(part -> isSilent(run, part, maxNs));
   }
 
   private static boolean isSilent(Run run, Span span, long maxNs) {
@@ -63,10 +62,10 @@ public final class Timeouts {
       boolean isStandby =
           is(probes, first - 1, CommitResult.READ_ONLY) && is(probes, end, CommitResult.READ_ONLY);
       if (end > first && !isStandby) {
-        Optional.of(new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs()))
-            .flatMap(span -> afterFaults(run, span))
-            .filter(span -> isSilent(run, span, maxNs))
-            .ifPresent(found::add);
+        var silence = new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs());
+        betweenFaults(run, silence).stream()
+            .filter(part -> isSilent(run, part, maxNs))
+            .forEach(found::add);
       }
       first = end + 1;
     }
@@ -77,15 +76,21 @@ public final class Timeouts {
     return 0 <= index && index < probes.size() && probes.get(index).result() == result;
   }
 
-  /** The part of {@code span} that no fault on its node explains; empty if there is none. */
-  private static Optional<Span> afterFaults(Run run, Span span) {
-    long from =
-        run.faults().stream()
-            .filter(fault -> fault.askedNs() <= span.toNs() && fault.concerns(span.node()))
-            .mapToLong(fault -> fault.healedNs().map(at -> at + BOOT_NS).orElse(Long.MAX_VALUE))
-            .reduce(span.fromNs(), Math::max);
-    return from < span.toNs()
-        ? Optional.of(new Span(span.node(), from, span.toNs()))
-        : Optional.empty();
+  /** The parts of {@code span} that no fault on its node explains, in order. */
+  private static List<Span> betweenFaults(Run run, Span span) {
+    List<Span> parts = new ArrayList<>();
+    long from = span.fromNs();
+    for (FaultSpan fault : run.faults()) {
+      if (fault.askedNs() <= span.toNs() && fault.concerns(span.node())) {
+        if (from < fault.askedNs()) {
+          parts.add(new Span(span.node(), from, fault.askedNs()));
+        }
+        from = Math.max(from, fault.healedNs().map(at -> at + BOOT_NS).orElse(Long.MAX_VALUE));
+      }
+    }
+    if (from < span.toNs()) {
+      parts.add(new Span(span.node(), from, span.toNs()));
+    }
+    return parts;
   }
 }

@@ -178,6 +178,18 @@ class MissingAnswersTest {
   }
 
   @Test
+  void a_fault_explains_no_silence_before_it() {
+    var one = new LeadersAtOnce(1);
+
+    Runs.cannotSay(
+        one,
+        silentNode().fault(7_500, 8_500, 1, "power-off", "node3"),
+        "node3 did not answer",
+        "7.500 s");
+    Runs.passes(one, silentNode().fault(3_200, 8_500, 1, "power-off", "node3"));
+  }
+
+  @Test
   void without_the_agents_times_a_late_failover_after_a_fault_is_inconclusive() {
     var check = new FalseFailovers(0);
     var run =
