@@ -16,6 +16,11 @@ env:
 jobs:
   verify:
     runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      # The library takes more than an hour on each store, so the full tier has one job for each.
+      matrix:
+        store: ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["etcd"]' || '["etcd", "zookeeper", "consul"]') }}
     timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 40 || 240 }}
     steps:
       - uses: actions/checkout@v5
@@ -32,13 +37,19 @@ jobs:
         if: env.FULL != 'true'
         run: mvn --batch-mode verify
       - name: Full tier
-        if: env.FULL == 'true'
-        run: mvn --batch-mode verify -Pfull
+        if: env.FULL == 'true' && matrix.store == 'etcd'
+        run: mvn --batch-mode verify -Pfull -Dordeal.stores=etcd
+      - name: Library on another store
+        if: matrix.store != 'etcd'
+        run: >-
+          mvn --batch-mode verify -Pfull -Dfast -Dordeal.stores=${{ matrix.store }}
+          -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false
+          -Dit.test=LibraryIT -Dfailsafe.failIfNoSpecifiedTests=false
       - name: Keep the results and run folders
         if: always()
         uses: actions/upload-artifact@v6
         with:
-          name: results
+          name: results-${{ matrix.store }}
           path: |
             target/allure-results
             target/runs
