@@ -24,14 +24,17 @@ class StoreProjectsIT {
   private static final String ETCD = "etcd3:\n  hosts: dcs:2379";
   private static final String TOKEN = "test-token-of-patroni";
 
-  /** The leader keeps its key unless the cut reaches all of its traffic to the store. */
+  /**
+   * The leader keeps its key unless the cut reaches all of its traffic to the store. That includes
+   * Consul's gossip with the replicas, through which it would refute the servers' suspicion.
+   */
   private static final String SCENARIO =
       """
       scenario: the leader loses the store, and then the store loses a member
       environment: three-nodes
       workload: { writes: 20/s }
       steps:
-        - cut: { between: leader, and: every-dcs-member, by: silence }
+        - cut: { between: leader, and: [every-dcs-member, every-replica], services: dcs, by: silence }
         - { expect: { leader: another-node }, within: %s }
         - heal: the-cut
         - { expect: { writes: flowing }, within: 20s }
