@@ -16,19 +16,23 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Generated schedules on Consul. */
-final class ConsulSchedulesTest {
-  private static final ScheduleGenerator THREE_NODES =
-      new ScheduleGenerator(List.of("three-nodes"), StoreKind.CONSUL);
+/** Generated schedules on ZooKeeper and Consul. */
+final class StoreSchedulesTest {
+  private static ScheduleGenerator threeNodes(StoreKind store) {
+    return new ScheduleGenerator(List.of("three-nodes"), store);
+  }
 
   @ParameterizedTest
   @CsvSource({
-    "KEEPS_THE_SESSION_BEHAVIOR_RELEASE, writes-out, 2",
-    "COUNTS_ON_FOUR_TIMES_THE_SESSION_TTL, writes-misrouted, 39",
-    "EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX, leaders-at-once, 70"
+    "ZOOKEEPER, TRUSTS_A_ZOOKEEPER_MEMBER_ALONE, leaders-at-once, 923",
+    "ZOOKEEPER, OPENS_A_NEW_SESSION_FOR_A_NEW_CONNECTION, every-node-streams-again, 9",
+    "CONSUL, KEEPS_THE_SESSION_BEHAVIOR_RELEASE, writes-out, 2",
+    "CONSUL, COUNTS_ON_FOUR_TIMES_THE_SESSION_TTL, writes-misrouted, 39",
+    "CONSUL, EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX, leaders-at-once, 70"
   })
-  void a_stored_seed_finds_a_planted_mistake(Misbehaviour planted, String promise, long seed) {
-    SeedRun found = SeedRun.of(THREE_NODES.generate(seed), seed, Set.of(planted));
+  void a_stored_seed_finds_a_planted_mistake(
+      StoreKind store, Misbehaviour planted, String promise, long seed) {
+    SeedRun found = SeedRun.of(threeNodes(store).generate(seed), seed, Set.of(planted));
 
     assertThat(found.run().broken()).extracting(Verdict::promise).contains(promise);
     assertThat(ScheduleRun.of(found.draft(), seed, Set.of()).broken())
@@ -47,13 +51,14 @@ final class ConsulSchedulesTest {
     assertThat(simpler.scenario().plan().store().members()).isEqualTo(StoreKind.CONSUL.members(3));
   }
 
-  @Test
-  void a_seed_gives_the_same_evidence_again() {
-    DraftScenario draft = THREE_NODES.generate(29).draft();
+  @ParameterizedTest
+  @CsvSource({"ZOOKEEPER, 9", "CONSUL, 29"})
+  void a_seed_gives_the_same_evidence_again(StoreKind store, long seed) {
+    DraftScenario draft = threeNodes(store).generate(seed).draft();
 
-    assertThat(ScheduleRun.of(draft, 29, Set.of()).events())
+    assertThat(ScheduleRun.of(draft, seed, Set.of()).events())
         .isNotEmpty()
-        .isEqualTo(ScheduleRun.of(draft, 29, Set.of()).events());
+        .isEqualTo(ScheduleRun.of(draft, seed, Set.of()).events());
   }
 
   /** An election takes Consul about three seconds, too long for the shipped leases. */
@@ -66,7 +71,7 @@ final class ConsulSchedulesTest {
 
     List<DraftScenario> drafts = onOneServer(new ScheduleGenerator(List.of(file.toString())));
 
-    assertThat(onOneServer(THREE_NODES)).isEmpty();
+    assertThat(onOneServer(threeNodes(StoreKind.CONSUL))).isEmpty();
     assertThat(drafts)
         .hasSizeGreaterThan(5)
         .flatExtracting(DraftScenario::steps)
