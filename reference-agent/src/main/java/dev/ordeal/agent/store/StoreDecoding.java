@@ -80,7 +80,19 @@ final class StoreDecoding {
         value(entries, "failsafe").flatMap(Json::object).map(StoreDecoding::texts).orElse(Map.of()),
         renewal,
         statusSeen,
-        UnreadableKeys.in(entries, values));
+        UnreadableKeys.in(entries, values),
+        bootstrapping(entries));
+  }
+
+  /**
+   * The agent writes {@code initializer} together with {@code initialize}. One of another revision
+   * is left over: Patroni does not know that key.
+   */
+  private static Optional<String> bootstrapping(Map<String, Entry> entries) {
+    boolean isClaimed =
+        value(entries, "initialize").filter(String::isEmpty).isPresent()
+            && revision(entries, "initialize") == revision(entries, "initializer");
+    return value(entries, "initializer").filter(_ -> isClaimed);
   }
 
   /**

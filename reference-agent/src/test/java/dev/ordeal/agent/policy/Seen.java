@@ -65,6 +65,7 @@ public final class Seen {
   private final SortedMap<String, Member> members = new TreeMap<>();
   private Optional<ManualFailover> failover = Optional.empty();
   private Optional<String> initialize = Optional.of("71");
+  private Optional<String> bootstrapping = Optional.empty();
   private Optional<List<HistoryLine>> history = Optional.empty();
   private long released;
   private Optional<Moment> statusSeen = Optional.empty();
@@ -353,6 +354,11 @@ public final class Seen {
     return this;
   }
 
+  public Seen bootstrapClaimedBy(String name) {
+    bootstrapping = Optional.of(name);
+    return initialize("");
+  }
+
   public Seen initialize(String value) {
     initialize = Optional.of(value);
     return this;
@@ -614,7 +620,8 @@ public final class Seen {
             failsafe,
             renewal,
             statusSeen,
-            unreadable);
+            unreadable,
+            bootstrapping);
     Server server =
         new Server(
             state,

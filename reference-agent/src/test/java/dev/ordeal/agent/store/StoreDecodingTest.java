@@ -45,6 +45,21 @@ class StoreDecodingTest {
     assertThat(sync(json).exists()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', 9, node1", "'', 12,", "71, 9,"})
+  void a_bootstrap_is_claimed_by_the_initializer_of_the_same_revision(
+      String initialize, long revision, String expected) {
+    var entries =
+        Map.of(
+            "initialize", new KeyValueStore.Entry(initialize, revision, LeaseId.NONE),
+            "initializer", new KeyValueStore.Entry("node1", 9, LeaseId.NONE));
+
+    StoreView view =
+        StoreDecoding.view(entries, Optional.empty(), Optional.empty(), new DecodedValueCache());
+
+    assertThat(view.bootstrapping()).isEqualTo(Optional.ofNullable(expected));
+  }
+
   private static StoreView view(UnreadableKey key, String json) {
     var entry = new KeyValueStore.Entry(json.replace('\'', '"'), 9, LeaseId.NONE);
     return StoreDecoding.view(

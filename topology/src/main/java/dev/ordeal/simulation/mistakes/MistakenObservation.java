@@ -77,7 +77,8 @@ final class MistakenObservation {
             original.failsafe(),
             original.renewal(),
             original.statusSeen(),
-            original.unreadable())
+            original.unreadable(),
+            original.bootstrapping())
         : original;
   }
 

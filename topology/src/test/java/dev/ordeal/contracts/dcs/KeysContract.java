@@ -117,7 +117,9 @@ public interface KeysContract extends StoreFixture {
       assertThat(dcs.createInitialize("node1", "")).isTrue();
       assertThat(place.another().createInitialize("node2", "")).isFalse();
       assertThat(dcs.read().initialize()).contains("");
+      assertThat(dcs.read().bootstrapping()).contains("node1");
       dcs.writeInitialize("71");
+      assertThat(dcs.read().bootstrapping()).isEmpty();
       assertThat(place.another().read().initialize()).contains("71");
       dcs.deleteInitialize("node1");
       dcs.deleteInitialize("node1");

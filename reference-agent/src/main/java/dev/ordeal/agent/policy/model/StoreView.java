@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param failsafe API addresses by name, the leader's included; empty while the mode is off
  * @param renewal the last one that a leader has recorded
  * @param statusSeen when this agent first saw this revision of {@code status}
+ * @param bootstrapping the member that has claimed an unfinished bootstrap, if that is recorded
  */
 public record StoreView(
     Optional<LeaderKey> leader,
@@ -37,7 +38,8 @@ public record StoreView(
     Map<String, String> failsafe,
     Optional<RecordedRenewal> renewal,
     Optional<Moment> statusSeen,
-    Set<UnreadableKey> unreadable) {
+    Set<UnreadableKey> unreadable,
+    Optional<String> bootstrapping) {
 
   /**
    * The key {@code config}.
@@ -78,7 +80,7 @@ public record StoreView(
     failsafe = Collections.unmodifiableMap(new LinkedHashMap<>(failsafe));
   }
 
-  /** A view without a recorded renewal or an unreadable key. */
+  /** A view without a recorded renewal, an unreadable key or a recorded bootstrap. */
   public StoreView(
       Optional<LeaderKey> leader,
       SortedMap<String, Member> members,
@@ -103,7 +105,8 @@ public record StoreView(
         failsafe,
         Optional.empty(),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 
   /** A view with nothing but a remembered configuration. */
@@ -138,7 +141,8 @@ public record StoreView(
             failsafe,
             renewal,
             statusSeen,
-            unreadable);
+            unreadable,
+            bootstrapping);
   }
 
   /** The cluster's system identifier, if {@code initialize} holds one. */

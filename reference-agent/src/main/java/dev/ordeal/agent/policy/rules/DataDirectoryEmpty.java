@@ -38,7 +38,12 @@ final class DataDirectoryEmpty extends Rule {
     if (leader.isPresent()) {
       return copy(seen, leader.get());
     }
-    return seen.store().initialize().isPresent() ? waiting(seen) : make(seen);
+    return seen.store().initialize().isPresent() && !hasClaimed(seen) ? waiting(seen) : make(seen);
+  }
+
+  /** The claim may have come from a request that timed out, or from before a restart. */
+  private static boolean hasClaimed(Observation seen) {
+    return seen.store().bootstrapping().filter(seen.me()::equals).isPresent();
   }
 
   private static boolean isUnfinished(Observation seen) {
@@ -94,14 +99,14 @@ final class DataDirectoryEmpty extends Rule {
     return seen.settings()
         .standbyCluster()
         .flatMap(remote ->
-            decide(
-                "trying to bootstrap a new standby leader",
-                new Action.CreateInitialize(""),
-                new Action.BootstrapFromRemote(remote)))
-        .or(() ->
-            decide(
-                "trying to bootstrap a new cluster",
-                new Action.CreateInitialize(""),
-                new Action.Bootstrap()));
+            bootstrap(seen, "a new standby leader", new Action.BootstrapFromRemote(remote)))
+        .or(() -> bootstrap(seen, "a new cluster", new Action.Bootstrap()));
+  }
+
+  private Optional<Decision> bootstrap(Observation seen, String what, Action job) {
+    String reason = "trying to bootstrap " + what;
+    return hasClaimed(seen)
+        ? decide(reason, job)
+        : decide(reason, new Action.CreateInitialize(""), job);
   }
 }

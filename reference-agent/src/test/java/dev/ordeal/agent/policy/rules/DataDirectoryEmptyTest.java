@@ -49,6 +49,13 @@ class DataDirectoryEmptyTest {
         seen.wants(false, false, true), new Action.CreateInitialize(""), new Action.Bootstrap());
   }
 
+  @Test
+  void only_the_node_that_claimed_the_bootstrap_continues_it() {
+    Seen seen = Seen.replica().emptyData().noLeader().wants(false, false, true);
+    decides(seen.bootstrapClaimedBy(seen.now().me()), new Action.Bootstrap());
+    decides(seen.bootstrapClaimedBy("another"));
+  }
+
   /** Otherwise the bootstrap would fail after its claim, which excludes all other members. */
   @Test
   void a_node_without_a_lease_does_not_claim_the_bootstrap() {
