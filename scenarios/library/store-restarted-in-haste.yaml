@@ -23,3 +23,8 @@ expected:
     because: >-
       Whether each retry of Patroni meets a member that is up is a matter of chance; now and then all
       of them fail within retry_timeout, and it demotes itself.
+  any-on-zookeeper:
+    may-break: writes-out
+    because: >-
+      A member of ZooKeeper can need longer to start than the pause before the next one goes down.
+      The majority is then lost, and the primary has to step down.
