@@ -55,6 +55,9 @@ public abstract class RaftCluster<C, M extends RaftMember<C, ?, M>> implements S
 
   @Override
   public final void start(NodeName member) {
+    if (servers.get(indexOf(member)) != null) {
+      return;
+    }
     Host host = network.host(member.value());
     host.switchOn();
     OsProcess process = new OsProcess(host, plan.kind().product());

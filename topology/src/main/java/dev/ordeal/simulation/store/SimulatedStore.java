@@ -29,7 +29,7 @@ public interface SimulatedStore {
     };
   }
 
-  /** Starts a member that is not running; it serves after the delay {@code storeStart}. */
+  /** Starts a member unless it is running; it serves after the delay {@code storeStart}. */
   void start(NodeName member);
 
   /** Kills a member; its host stays up. */

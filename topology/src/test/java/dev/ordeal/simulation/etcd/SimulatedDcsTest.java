@@ -123,6 +123,16 @@ final class SimulatedDcsTest implements EtcdContract {
     on(body::run);
   }
 
+  /** Two overlapping faults on one member both start it when they are healed. */
+  @Test
+  void starting_a_running_member_does_not_create_a_second_server() {
+    on(place -> {
+      List<EtcdServer> before = place.etcd().running();
+      MEMBERS.forEach(place::start);
+      assertThat(place.etcd().running()).hasSize(3).isEqualTo(before);
+    });
+  }
+
   @Test
   void a_leader_that_is_cut_off_steps_down_and_the_others_go_on() {
     on(place -> {
