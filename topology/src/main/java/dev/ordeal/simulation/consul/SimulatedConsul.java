@@ -57,7 +57,7 @@ public final class SimulatedConsul extends RaftCluster<Command, ConsulServer> {
         /* preVote= */ false,
         /* votesOnlyWithoutLeader= */ true,
         /* announcesCommits= */ false,
-        /* silentDuringFsync= */ false);
+        RaftSettings.SlowDiskEffect.NEW_ENTRIES);
   }
 
   @Override

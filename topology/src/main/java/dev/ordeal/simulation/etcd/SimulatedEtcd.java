@@ -49,7 +49,7 @@ public final class SimulatedEtcd extends RaftCluster<EntryCommand, EtcdServer> {
         plan.preVote(),
         /* votesOnlyWithoutLeader= */ false,
         /* announcesCommits= */ false,
-        /* silentDuringFsync= */ true);
+        RaftSettings.SlowDiskEffect.ALL_MESSAGES);
   }
 
   @Override

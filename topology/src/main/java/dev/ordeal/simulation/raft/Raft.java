@@ -405,7 +405,8 @@ final class Raft<C> {
               }));
     } else {
       // Entries that were repeated may still wait for their fsync.
-      answer.accept(settings.silentDuringFsync() ? matched : Math.min(matched, durable));
+      boolean isSentAfterFsync = settings.slowDisk() == RaftSettings.SlowDiskEffect.ALL_MESSAGES;
+      answer.accept(isSentAfterFsync ? matched : Math.min(matched, durable));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.LinkState;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.raft.RaftSettings.SlowDiskEffect;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,7 +131,7 @@ public abstract class RaftMember<C, R, M extends RaftMember<C, R, M>> implements
 
   /** Appends a command whose result nobody awaits. This member must be the leader. */
   public final void append(C command) {
-    raft.propose(command, 0);
+    append(command, 0);
   }
 
   /**
@@ -138,7 +139,25 @@ public abstract class RaftMember<C, R, M extends RaftMember<C, R, M>> implements
    * member must be the leader.
    */
   public final void append(C command, Consumer<R> answer) {
-    raft.propose(command, await(answer));
+    append(command, await(answer));
+  }
+
+  private void append(C command, long request) {
+    if (!slowDiskDelays(SlowDiskEffect.NEW_ENTRIES) || disk.writes.extraNanos() == 0) {
+      raft.propose(command, request);
+      return;
+    }
+    after(
+        disk.writes.untilWritten(now(), cluster.fsync()),
+        () -> {
+          if (isLeader()) {
+            raft.propose(command, request);
+          }
+        });
+  }
+
+  private boolean slowDiskDelays(SlowDiskEffect effect) {
+    return cluster.settings().slowDisk() == effect;
   }
 
   /**
@@ -281,7 +300,7 @@ public abstract class RaftMember<C, R, M extends RaftMember<C, R, M>> implements
   private final class Surroundings implements Raft.Owner<C> {
     @Override
     public void send(int to, Consumer<Raft<C>> arrival) {
-      long wait = cluster.settings().silentDuringFsync() ? disk.writes.untilSent(now()) : 0;
+      long wait = slowDiskDelays(SlowDiskEffect.ALL_MESSAGES) ? disk.writes.untilSent(now()) : 0;
       if (wait == 0) {
         RaftMember.this.send(to, other -> arrival.accept(base(other).raft));
       } else {

@@ -9,8 +9,7 @@ package dev.ordeal.simulation.raft;
  * @param votesOnlyWithoutLeader whether a member refuses to vote for another for as long as it
  *     knows a leader, and not only for an election timeout after it has heard from it
  * @param announcesCommits whether a leader reports a commit at once, not with its next message
- * @param silentDuringFsync whether a member with a slow disk holds back all messages of the log,
- *     heartbeats included, until its fsync ends
+ * @param slowDisk what a slow disk delays, besides the member's own writes
  */
 public record RaftSettings(
     long heartbeat,
@@ -20,4 +19,14 @@ public record RaftSettings(
     boolean preVote,
     boolean votesOnlyWithoutLeader,
     boolean announcesCommits,
-    boolean silentDuringFsync) {}
+    SlowDiskEffect slowDisk) {
+  /** What has to wait for a slow fsync. */
+  public enum SlowDiskEffect {
+    /** A leader commits with the disks of its followers. */
+    NOTHING,
+    /** A leader writes an entry before it replicates it, but goes on sending heartbeats. */
+    NEW_ENTRIES,
+    /** All messages of the log, heartbeats included. */
+    ALL_MESSAGES
+  }
+}

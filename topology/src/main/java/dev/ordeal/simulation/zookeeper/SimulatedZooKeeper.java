@@ -65,7 +65,7 @@ public final class SimulatedZooKeeper extends RaftCluster<Transaction, ZooKeeper
         /* preVote= */ true,
         /* votesOnlyWithoutLeader= */ false,
         /* announcesCommits= */ true,
-        /* silentDuringFsync= */ false);
+        RaftSettings.SlowDiskEffect.NOTHING);
   }
 
   @Override

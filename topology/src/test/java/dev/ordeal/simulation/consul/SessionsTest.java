@@ -136,6 +136,22 @@ final class SessionsTest {
   }
 
   @Test
+  void a_leader_with_a_slow_disk_stays_and_delays_every_write() {
+    ConsulFixture.run(place -> {
+      NodeName leader = place.leader();
+      ConsulApi api = place.api(leader);
+      Duration fsync = Duration.ofMillis(600);
+      place.consul().slowDisk(leader, fsync.toNanos());
+      var start = place.world().monotonic();
+
+      session(api, 5);
+
+      assertThat(place.world().monotonic().since(start)).isGreaterThan(fsync);
+      assertThat(place.leader()).isEqualTo(leader);
+    });
+  }
+
+  @Test
   void a_renewal_is_acknowledged_while_the_end_of_its_session_is_being_committed() {
     ConsulFixture.run(place -> {
       ConsulApi api = place.api(place.leader());
@@ -146,7 +162,8 @@ final class SessionsTest {
 
       place.world().sleep(Duration.ofMillis(2100));
       assertThat(api.renewSession(session, LIMIT)).isTrue();
-      place.world().sleep(Duration.ofMillis(400));
+      // The leader writes first, then its followers.
+      place.world().sleep(Duration.ofMillis(700));
       assertThat(api.renewSession(session, LIMIT)).isFalse();
     });
   }
