@@ -14,3 +14,10 @@ promises:
   leaders-at-once: { at-most: 1 }
   writes-misrouted: { at-most: 0 }
   leader-changes: { at-most: 0 }
+expected:
+  reference-on-consul:
+    breaks: writes-out
+    may-break: leader-changes
+    because: >-
+      Consul's leader goes on sending heartbeats, so it is not replaced, and every write waits for
+      its disk. The primary cannot record its renewals and steps down until the disk recovers.

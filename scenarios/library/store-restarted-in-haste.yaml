@@ -28,3 +28,8 @@ expected:
     because: >-
       A member of ZooKeeper can need longer to start than the pause before the next one goes down.
       The majority is then lost, and the primary has to step down.
+  any-on-consul:
+    may-break: writes-out
+    because: >-
+      Consul needs seconds to replace its leader, and the next member goes down meanwhile. The
+      primary may have to step down.
