@@ -15,14 +15,14 @@ steps:
     within: 20s
   - expect: { streaming: 1 }
     within: 20s
-  # Until the standby is listed in the key `sync`.
-  - after: 3s
+  # Until the standby is listed in the key `sync`; Patroni needs up to two cycles and 2 s more.
+  - after: 6s
     kill: { server: leader }
   - expect: { leader: another-node }
     within: 20s
   - expect: { streaming: 1 }
     within: 20s
-  - after: 3s
+  - after: 6s
     kill: { server: leader }
   - expect: { leader: another-node }
     within: 20s
@@ -30,13 +30,13 @@ steps:
   - expect: { streaming: 2 }
     within: 30s
   - reconfigure: { synchronous_mode: quorum }
-  - after: 4s
+  - after: 6s
     kill: { server: leader }
   - expect: { leader: another-node }
     within: 20s
   - expect: { streaming: 2 }
     within: 20s
-  - after: 3s
+  - after: 6s
     kill: { server: leader }
   - expect: { leader: another-node }
     within: 20s
