@@ -25,3 +25,10 @@ expected:
       Patroni 4.1.5 plans its next cycle by the wall clock: it sleeps until the expiry of its own
       key wakes it. For some tenths of a second its server takes writes without the key, and either
       node may take it then. If the old leader does, its writes may have come after that.
+  patroni-on-consul:
+    breaks: story
+    may-break: [writes-out, leaders-at-once, writes-misrouted, acknowledged-writes-lost, every-node-streams-again]
+    inconclusive: [writes-misrouted, acknowledged-writes-lost, every-node-streams-again]
+    because: >-
+      Patroni 4.1.5 plans its next cycle by the wall clock, and on Consul the expiry of its key does
+      not wake it. Its server stays primary without the key, so the replicas do not take over.

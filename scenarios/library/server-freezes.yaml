@@ -22,3 +22,8 @@ expected:
     because: >-
       Patroni cannot stop a frozen server. When the server resumes, it accepts writes at the same
       time as the new leader until Patroni has stopped it.
+  patroni-on-zookeeper:
+    breaks: [story, writes-out]
+    because: >-
+      Patroni's cycle hangs on the frozen server, while a thread of its ZooKeeper client keeps the
+      session alive. The leader key never expires.

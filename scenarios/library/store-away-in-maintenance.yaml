@@ -20,3 +20,9 @@ promises:
   writes-misrouted: { at-most: 0 }
   acknowledged-writes-lost: { exactly: 0 }
   leader-changes: { at-most: 0 }
+expected:
+  patroni-on-consul:
+    may-break: [writes-out, leader-changes]
+    because: >-
+      After a restart, Consul can answer Patroni's default reads from a log that it is still
+      replaying. Patroni then sees an earlier leader and no maintenance mode, and demotes its primary.

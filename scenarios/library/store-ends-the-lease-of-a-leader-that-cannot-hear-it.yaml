@@ -27,3 +27,8 @@ expected:
     because: >-
       Patroni takes a free key as soon as it sees it, without waiting for the old leader's lease
       time to pass.
+  patroni-on-zookeeper:
+    may-break: leaders-at-once
+    because: >-
+      The same, but the old leader may have given up on ZooKeeper and stepped down before the
+      promotion.

@@ -18,3 +18,8 @@ promises:
   availability: { at-least: 90% }
   acknowledged-writes-lost: { exactly: 0 }
   false-failovers: { at-most: 0 }
+expected:
+  patroni-on-consul:
+    may-break: [writes-out, availability]
+    because: >-
+      Consul can take longer to elect a leader than Patroni's retry_timeout of 3 s.

@@ -14,7 +14,9 @@ steps:
     within: 20s
   - expect: { streaming: 2 }
     within: 20s
-  - restart-server: every-replica
+  # Patroni refuses a restart until the cycle after its former primary has started.
+  - after: 2s
+    restart-server: every-replica
   - expect: { streaming: 2 }
     within: 20s
   - reinitialize: every-replica
@@ -29,7 +31,9 @@ steps:
     within: 20s
   - expect: { streaming: 2 }
     within: 20s
-  - restart-server: every-replica
+  # Patroni refuses a restart until the cycle after its former primary has started.
+  - after: 2s
+    restart-server: every-replica
   - expect: { streaming: 2 }
     within: 20s
   - reinitialize: every-replica
