@@ -2,6 +2,7 @@ package dev.ordeal.agent.main;
 
 import dev.ordeal.agent.configuration.DcsSection;
 import dev.ordeal.agent.configuration.LocalConfiguration;
+import dev.ordeal.agent.configuration.TlsFiles;
 import dev.ordeal.agent.configuration.consul.ConsulSection;
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
@@ -10,10 +11,12 @@ import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.etcd.EtcdAccess;
 import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.agent.store.StoreAccess;
+import dev.ordeal.agent.tls.ClientTls;
 import dev.ordeal.agent.zookeeper.ZooKeeperAccess;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Creates the client of the configured store; the libraries of the others are never loaded. */
@@ -28,7 +31,12 @@ final class StoreClients {
     return switch (node.dcs()) {
       case EtcdSection section ->
           new Chosen<>(
-              new EtcdAccess(world, Wiring.etcd(section), tasks, node.namespace(), node.scope()),
+              new EtcdAccess(
+                  world,
+                  Wiring.etcd(withReadableFiles(section)),
+                  tasks,
+                  node.namespace(),
+                  node.scope()),
               fresh -> Wiring.etcd((EtcdSection) fresh));
       case ConsulSection section ->
           new Chosen<>(
@@ -41,6 +49,25 @@ final class StoreClients {
               ZooKeeperSection.class::cast);
       default -> throw new IllegalStateException("no client for " + node.dcs().kind().names());
     };
+  }
+
+  /** The client library would fail at the first call, with an unchecked exception. */
+  private static EtcdSection withReadableFiles(EtcdSection section) throws IOException {
+    TlsFiles files = section.tls();
+    if (section.https()
+        || section.endpoints().stream().anyMatch(each -> "https".equals(each.getScheme()))) {
+      try {
+        ClientTls.of(
+            files.certificate(), files.key(), Optional.empty(), files.authorities(), false);
+      } catch (IOException e) {
+        throw new IOException(
+            "could not load the TLS files of section etcd3: "
+                + e.getMessage()
+                + "; check their paths, permissions and format",
+            e);
+      }
+    }
+    return section;
   }
 
   /**

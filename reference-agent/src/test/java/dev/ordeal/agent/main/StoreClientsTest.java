@@ -1,6 +1,7 @@
 package dev.ordeal.agent.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.ConfigurationReader;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +76,24 @@ final class StoreClientsTest {
     String loaded = Files.readString(classes);
     assertThat(LIBRARIES.stream().filter(each -> loaded.contains("] " + each)))
         .containsExactly(library);
+  }
+
+  @Test
+  void a_tls_file_of_etcd_that_cannot_be_read_gets_one_line_at_the_start() throws BadConfiguration {
+    Path missing = folder.resolve("missing.pem");
+    String section =
+        "etcd3: {hosts: '127.0.0.1:1', protocol: https, cert: '%s'}".formatted(missing);
+    var node =
+        ConfigurationReader.read(
+            Optional.empty(), Map.of(ConfigurationReader.VARIABLE, Reader.NODE + section));
+    RealWorld world = RealWorld.of(1);
+
+    assertThatThrownBy(() -> StoreClients.connect(world, node, world.group("agent"), new KeptLog()))
+        .isInstanceOf(IOException.class)
+        .hasMessage(
+            "could not load the TLS files of section etcd3: %s; check their paths, permissions and"
+                + " format",
+            missing);
   }
 
   /** Arguments: the section of the store, and the file for the message. */
