@@ -20,7 +20,10 @@ final class Categories {
         category("held unexpectedly", failed, "[a-z-]+: held, expected"),
         category("split-brain", failed, "leaders-at-once: broken"),
         category("lost write", failed, "(acknowledged-writes-lost|timelines-lost): broken"),
-        category("misrouted", failed, "(writes-misrouted|reads-misrouted|reads-balanced): broken"),
+        category(
+            "misrouted",
+            failed,
+            "(writes-misrouted|reads-misrouted|reads-balanced|reads-distributed): broken"),
         category(
             "inconsistent read",
             failed,
@@ -28,7 +31,12 @@ final class Categories {
         category(
             "late",
             failed,
-            "(writes-out|every-node-streams-again|old-sessions-closed|availability|story): broken"),
+            "(writes-out|every-node-streams-again|old-sessions-closed|clients-served-again|availability|story):"
+                + " broken"),
+        category(
+            "unprotected",
+            failed,
+            "(unauthorized-clients-refused|traffic-filtered|proxy-isolated): broken"),
         category("false failover", failed, "(false-failovers|leader-changes): broken"),
         category("inconclusive", List.of("broken"), "[a-z-]+: inconclusive, expected"),
         category(AllureText.BROKEN_AS_EXPECTED, skipped, "[a-z-]+: broken"),

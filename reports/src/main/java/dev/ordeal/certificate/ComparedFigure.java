@@ -11,8 +11,14 @@ public final class ComparedFigure {
   /** Empty if the value is unknown, or the check compares no single figure. */
   public static Optional<Figure> of(Verdict verdict) {
     return switch (verdict.promise()) {
-      case "reads-balanced", "registers-linearizable" -> Optional.empty();
+      case "reads-balanced",
+          "reads-distributed",
+          "registers-linearizable",
+          "traffic-filtered",
+          "unauthorized-clients-refused" ->
+          Optional.empty();
       case "acknowledged-writes-lost" -> named(verdict, "writes lost");
+      case "clients-served-again" -> named(verdict, "last served again");
       case "old-sessions-closed" -> named(verdict, "slowest closing");
       default -> verdict.figures().stream().findFirst().filter(Figure::hasValue);
     };

@@ -13,7 +13,7 @@ import java.util.Optional;
  * Causes are a fault or restart of the old leader, its server, agent or links; an operation on the
  * cluster; and faults that leave the store without an unaffected majority, where both ends of a
  * link count as affected. A cause counts until the ttl plus one loop wait after it was healed.
- * Faults of replicas and of a minority of the store are no cause.
+ * Faults of replicas and of a minority of the store are no cause, nor is a new certificate.
  *
  * <p>Inconclusive if the leader key was not watched, or if it cannot be read and a node may have
  * led unnoticed. Also if the ttl is unknown and only a healed fault could explain a change.
@@ -35,7 +35,7 @@ public record FalseFailovers(long atMost) implements Check {
 
   /** The operations that concern the whole cluster. */
   private static final List<String> OPERATIONS =
-      List.of("switchover", "failover", "maintenance", "reconfigure");
+      List.of("switchover", "failover", "maintenance", "reconfigure", "revoke-access");
 
   @Override
   public Verdict judge(Run run) {
@@ -86,6 +86,7 @@ public record FalseFailovers(long atMost) implements Check {
     List<FaultSpan> inForce =
         run.faults().stream()
             .filter(f -> f.inForce(handover.from().toNs(), handover.to().fromNs(), graceNs))
+            .filter(f -> !f.fault().equals("rotate-certificate"))
             .toList();
     List<String> members = run.evidence().run().storeMembers();
     long unaffected =

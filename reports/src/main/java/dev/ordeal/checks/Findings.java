@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.world.DurationText;
 import java.util.ArrayList;
@@ -131,6 +132,16 @@ final class Findings {
   void needAtLeast(long floor, long found, String what) {
     if (found < floor) {
       gap("Only %d %s; at least %d are needed for a verdict".formatted(found, what, floor));
+    }
+  }
+
+  /** Notes a gap unless one of the inspections was made after the environment had settled. */
+  void needFinal(List<? extends Event> inspections) {
+    if (!inspections.isEmpty()
+        && inspections.stream().allMatch(each -> each.atNs() < run.settledNs())) {
+      gap(
+          "The inspection was not repeated after the steps, because the environment did not"
+              + " settle");
     }
   }
 

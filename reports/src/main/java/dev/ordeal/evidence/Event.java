@@ -3,6 +3,8 @@ package dev.ordeal.evidence;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * An observation or action during a run, one line of {@code events.jsonl}. Events contain only
@@ -219,6 +221,87 @@ public sealed interface Event {
       twice = List.copyOf(twice);
     }
   }
+
+  /**
+   * A connection that tests access control or a traffic filter.
+   *
+   * @param purpose {@link #ACCESS} or {@link #FILTER}
+   * @param attempt who tried what: {@code a client without a certificate at the REST API}
+   * @param legitimate whether the member is meant to accept it
+   * @param words the error; empty if there was none
+   */
+  record ConnectionTest(
+      long atNs,
+      String purpose,
+      String member,
+      String attempt,
+      boolean legitimate,
+      Admission result,
+      String words)
+      implements Event {
+    public static final String ACCESS = "access";
+    public static final String FILTER = "filter";
+
+    /** The attempt of the connection that exceeds a limit for each address. */
+    public static String attemptBeyond(int limit) {
+      return "connection number %d of one address".formatted(limit + 1);
+    }
+  }
+
+  /**
+   * The running HAProxy process, as the kernel reports it.
+   *
+   * @param isRoot whether any of its user IDs is 0
+   * @param capabilities the bits of its permitted set
+   */
+  record ProxyProcess(
+      long atNs,
+      String proxy,
+      boolean isRoot,
+      long capabilities,
+      boolean noNewPrivileges,
+      boolean chroot,
+      boolean readOnlyRoot,
+      int threads)
+      implements Event {}
+
+  /**
+   * The counters of a frontend or backend since the proxy started, or was reset for this run.
+   *
+   * @param counters by their names in HAProxy's statistics, such as {@code qmax}
+   */
+  record ProxyTotals(long atNs, String proxy, String section, SortedMap<String, Long> counters)
+      implements Event {
+    public ProxyTotals {
+      counters = new TreeMap<>(counters);
+    }
+  }
+
+  /** The proxy sees {@code session} come from {@code address}. */
+  record ClientAddress(long atNs, String session, String address) implements Event {}
+
+  /**
+   * A count of the idle clients: before the load starts, those that have a session; at the end,
+   * those that were served after all faults had been healed.
+   */
+  record IdleClients(long atNs, int clients, int served) implements Event {}
+
+  /**
+   * An idle client lost its session. It was served again at {@code atNs}, or the run ended then.
+   *
+   * @param failedNs when it gave up the session
+   * @param logins its attempts to open another one
+   * @param error of its last failure, as in {@link ClientOperation}
+   */
+  record ClientInterrupted(
+      long atNs,
+      int client,
+      long lastServedNs,
+      long failedNs,
+      boolean servedAgain,
+      int logins,
+      String error)
+      implements Event {}
 
   /** A remark for readers of the evidence. */
   record Note(long atNs, String words) implements Event {}

@@ -25,6 +25,15 @@ public final class PromiseMeaning {
       case "leader-changes" -> "all changes of leader";
       case "every-node-streams-again" ->
           "time from healing the last fault until all replicas streamed from the leader";
+      case "reads-distributed" ->
+          "whether new connections reached the replicas as the algorithm requires";
+      case "clients-served-again" ->
+          "time from a fault until each idle client had a working session again";
+      case "unauthorized-clients-refused" ->
+          "test connections without TLS, without a certificate, and with another cluster's account";
+      case "traffic-filtered" ->
+          "test connections that the proxy must refuse, and others that it must pass";
+      case "proxy-isolated" -> "the privileges and the file system of the running proxy";
       case "story" -> "whether every step completed and the environment recovered afterwards";
       default -> "";
     };
@@ -47,6 +56,11 @@ public final class PromiseMeaning {
       case "false-failovers" -> "the leader changed although no fault explains it";
       case "leader-changes" -> "the leader changed too often or too rarely";
       case "every-node-streams-again" -> "a replica did not resume streaming in time";
+      case "reads-distributed" -> "the proxy did not follow the balancing algorithm";
+      case "clients-served-again" -> "idle clients had no working session for too long";
+      case "unauthorized-clients-refused" -> "a member served an unauthorized client";
+      case "traffic-filtered" -> "the proxy passed or refused the wrong connections";
+      case "proxy-isolated" -> "the proxy was not isolated";
       case "story" -> "a step failed or the environment did not recover";
       default -> "";
     };

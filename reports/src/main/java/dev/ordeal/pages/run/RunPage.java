@@ -85,6 +85,7 @@ public final class RunPage {
     html.append(OutageBlock.html(outage, limit));
     html.append(PageFrame.resource(RunPage.class, "timeline.html"));
     promises();
+    html.append(ProxyTable.html(evidence));
     about(repeat);
     return PageFrame.of(
         headline(why) + ": " + evidence.run().scenario(),
