@@ -104,7 +104,7 @@ RUN groupadd --gid 999 postgres \
     && echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf \
     && apt-get -q update \
     && DEBIAN_FRONTEND=noninteractive apt-get -qy -o Dpkg::Options::=--force-confold install \
-        "postgresql-${POSTGRESQL}" libfaketime \
+        "postgresql-${POSTGRESQL}" pgbouncer libfaketime \
         python3 python3-psycopg2 python3-etcd python3-dnspython python3-urllib3 python3-yaml \
         python3-click python3-prettytable python3-dateutil python3-psutil python3-ydiff \
         python3-consul python3-six \
@@ -118,7 +118,8 @@ RUN groupadd --gid 999 postgres \
     && ln -s "$(dpkg -L libfaketime | grep '/libfaketime.so.1$')" /usr/lib/ordeal/libfaketime.so \
     && install -d -o postgres -g postgres -m 0700 /var/lib/postgresql /var/lib/postgresql/data \
     && install -d -o postgres -g postgres /var/lib/ordeal /run/ordeal \
-    && dpkg-query -W -f 'postgresql=${Version}\n' "postgresql-${POSTGRESQL}" >>/etc/ordeal/versions
+    && dpkg-query -W -f 'postgresql=${Version}\n' "postgresql-${POSTGRESQL}" >>/etc/ordeal/versions \
+    && dpkg-query -W -f 'pgbouncer=${Version}\n' pgbouncer >>/etc/ordeal/versions
 ENV PATH=/usr/lib/postgresql/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin \
     PGDATA=/var/lib/postgresql/data/pgdata \
     PATRONICTL_CONFIG_FILE=/run/ordeal/patroni
@@ -149,7 +150,7 @@ RUN chown postgres:postgres /etc/ordeal/passwords \
     && setpriv --reuid postgres --regid postgres --init-groups /usr/local/lib/ordeal/make-template
 
 COPY --from=slow-fsync /libslowfsync.so /usr/lib/ordeal/libslowfsync.so
-COPY postgres/node postgres/start-agent postgres/agent-pid postgres/server-pid /usr/local/bin/
+COPY postgres/node postgres/start-agent postgres/start-pooler postgres/agent-pid postgres/server-pid /usr/local/bin/
 
 # /usr/local/bin/agent is the agent to run. An image with another agent starts with `FROM postgres AS
 # …`, copies the agent in and changes this link.

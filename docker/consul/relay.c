@@ -250,7 +250,10 @@ static void keep_joining(void)
         sleep(1);
         int agent = connected(htonl(INADDR_LOOPBACK), HTTP_PORT, CONNECT_LIMIT, -1);
         if (agent >= 0) {
-            dprintf(agent, "PUT /v1/agent/join/127.0.1.%d HTTP/1.0\r\n\r\n", peer);
+            /* With ACLs, ORDEAL_CONSUL_TOKEN is a token that the agent accepts without asking a server. */
+            const char *token = getenv("ORDEAL_CONSUL_TOKEN");
+            dprintf(agent, "PUT /v1/agent/join/127.0.1.%d HTTP/1.0\r\nX-Consul-Token: %s\r\n\r\n", peer,
+                    token == NULL ? "" : token);
             close(agent);
         }
     }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What docker/setup and docker/store-image share for building images.
+# What docker/setup, docker/store-image and docker/version-image share for building images.
 
 # file_of IMAGE PATH: prints a file from an image without starting a container.
 file_of() {
@@ -25,4 +25,31 @@ label_versions() {
     done <<<"$versions"
     ./build --quiet --tag "$image" "${labels[@]}" "$@" - <<<"FROM $unlabelled"
     docker rmi --no-prune "$unlabelled"
+}
+
+is_current() { [[ $(docker image inspect --format '{{index .Config.Labels "dev.ordeal.inputs"}}' "$1" 2>/dev/null) == "$2" ]]; }
+
+# build IMAGE 'PARENT…' 'DOCKERFILE FILE…' [OPTION…]: builds an image if it is missing or out of date.
+build() {
+    local image=$1 unlabelled=${1%:*}:stage-$$ parents files wanted
+    read -ra parents <<<"$2"
+    read -ra files <<<"$3"
+    shift 3
+    if [[ ${parents[0]} == ordeal/base:local ]] && ! docker image inspect "${parents[@]}" >/dev/null 2>&1; then ./setup; fi
+    # By their layers: docker/setup relabels all its images when one of them changes.
+    wanted=$({ docker image inspect --format '{{.RootFS.Layers}}' "${parents[@]}" && echo "$*" && cat "${files[@]}"; } | hash_of)
+    ! is_current "$image" "$wanted" || return 0
+    exec 9<"${files[0]}"
+    ./take-turns "building the image $image" <&9
+    if ! is_current "$image" "$wanted"; then
+        echo "building $image"
+        set -- --network host --force-rm --file "${files[0]}" "$@"
+        if [[ ${files[0]} == */Dockerfile ]]; then
+            archive "${files[@]}" | ./build --tag "$unlabelled" "$@" -
+            label_versions "$unlabelled" "$image" --label "dev.ordeal.inputs=$wanted"
+        else
+            archive "${files[@]}" | ./build --tag "$image" --label "dev.ordeal.inputs=$wanted" "$@" -
+        fi
+    fi
+    exec 9<&-
 }
