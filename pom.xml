@@ -34,6 +34,7 @@
     <ascii-table.version>1.12.1</ascii-table.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <bouncycastle.version>1.83</bouncycastle.version>
     <common-protos.version>2.64.1</common-protos.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-lang3.version>3.20.0</commons-lang3.version>
@@ -119,6 +120,7 @@
       <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>${common-protos.version}</version></dependency>
       <dependency><groupId>io.perfmark</groupId><artifactId>perfmark-api</artifactId><version>${perfmark.version}</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${errorprone-annotations.version}</version></dependency>
       <!-- Testcontainers asks for slf4j 1.7, under which a 2.x binding is silently ignored. -->
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

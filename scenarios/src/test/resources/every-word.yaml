@@ -27,6 +27,17 @@ environment:
     idle-timeout: 30m
     retries: 3
     redispatch: off
+    count: 1
+    threads: 2
+    isolation: on
+    maximum-connections: 3000
+    server-connections: 1000
+    proxy-protocol: on
+    postgresql-only: on
+    connections-per-client: 90
+  pooler: { mode: transaction, size: 10, restart-on-role-change: on } # session
+  security: { client-certificates: on, access-control: on, token-lifetime: 1min }
+  versions: { postgresql: 16, etcd: 3.6, patroni: 4.0.7 }
   agent:
     kind: patroni # reference
     ttl: 20s
@@ -114,6 +125,9 @@ steps:
   - delete-keys: status
   - delete-keys: sync
   - delete-keys: failsafe
+  - expire-certificate: { member: leader, in: 5s }
+  - rotate-certificate: every-node
+  - revoke-access: leader
   - heal: everything
   - after: 1s..2s
     switchover: { to: any-replica }
@@ -159,6 +173,10 @@ promises:
   false-failovers: { at-most: 0 }
   leader-changes: { at-most: 1 }
   every-node-streams-again: { within: 60s }
+  reads-distributed: { by: source } # round-robin, least-connections
+  unauthorized-clients-refused: {}
+  traffic-filtered: { connections-per-client: 90 }
+  proxy-isolated: {}
 expected:
   patroni:
     breaks: [writes-out, story]

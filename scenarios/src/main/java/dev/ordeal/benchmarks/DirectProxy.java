@@ -34,7 +34,8 @@ final class DirectProxy {
     AddressPlan addresses = environment.containers().addresses();
     NodeName proxy = plan.proxyNames().getFirst();
     String configuration =
-        HaproxyConfiguration.of(Home.haproxyTemplate(), plan, plan.route().proxies().getFirst());
+        HaproxyConfiguration.of(
+            Home.haproxyTemplate(), plan, plan.route().proxies().getFirst(), addresses.toxiproxy());
     environment
         .containers()
         .member(proxy)

@@ -16,8 +16,8 @@ public final class ObjectiveChecks {
   private static final String SCENARIO =
       """
       scenario: the promises of a certificate
-      environment: three-nodes
-      workload: { writes: 100/s, reads: 100/s, registers: 50/s, long-sessions: 10 }
+      environment: { based-on: three-nodes, security: on, proxy: { proxy-protocol: on } }
+      workload: { writes: 100/s, reads: 100/s, registers: 50/s, long-sessions: 10, idle-clients: 1 }
       steps:
         - kill: leader
       promises:
@@ -32,6 +32,11 @@ public final class ObjectiveChecks {
             .map(promise ->
                 "  " + (promise.name() + ": " + promise.terms()).replaceAll("\\s+", " ") + "\n")
             .collect(Collectors.joining());
+    return read(lines);
+  }
+
+  /** The same for the indented lines of the key {@code promises}. */
+  static Optional<Scenario> read(String lines) {
     return ScenarioReader.read(
         "certificate", SCENARIO + lines, EnvironmentLibrary.shipped(), new Problems());
   }

@@ -61,6 +61,7 @@ public final class ScenarioEngine {
     UnjudgedPromises.in(scenario.plan()).ifPresent(unjudged -> run.note(unjudged.note()));
     ScenarioRunner runner;
     try {
+      scenario.workload().idle().ifPresent(idle -> run.environment().requireSessions(idle.count()));
       preparation.prepare(run.environment());
       // Ports exist only once the environment runs.
       runner = new ScenarioRunner(run, scenario, preparation.isClusterWarm(), logs);

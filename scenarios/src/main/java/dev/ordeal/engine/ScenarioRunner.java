@@ -3,6 +3,7 @@ package dev.ordeal.engine;
 import dev.ordeal.analysis.ArchiveFedStandbys;
 import dev.ordeal.engine.RunInterruption.Aborted;
 import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.Inspection;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
@@ -27,6 +28,7 @@ import java.util.random.RandomGenerator;
  */
 final class ScenarioRunner {
   private static final Duration SENSORS_READY_LIMIT = Duration.ofSeconds(10);
+  private static final Duration IDLE_LOGINS_LIMIT = Duration.ofMinutes(5);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** On a cluster that is warm already, clients only have to connect. */
@@ -41,6 +43,7 @@ final class ScenarioRunner {
   private final Workload workload;
   private final Sensors sensors;
   private final StepRunner steps;
+  private boolean hasSettled;
 
   /**
    * @param run on an environment that is ready
@@ -91,6 +94,9 @@ final class ScenarioRunner {
     if (!isClusterWarm) {
       awaitSensors();
     }
+    inspect();
+    workload.startIdleClients();
+    awaitIdleClients("to log in", 0, IDLE_LOGINS_LIMIT);
     Moment loadStarted = run.world().monotonic();
     workload.start(scenario.plan().nodes());
     // Opening all client sessions at once briefly takes CPU time from the sensors.
@@ -109,7 +115,44 @@ final class ScenarioRunner {
       steps.operations().endMaintenance();
     }
     enter(Phase.SETTLE);
-    settle();
+    long healedNs = recorder.nowNs();
+    hasSettled = settle();
+    if (hasSettled) {
+      awaitIdleClients("to be served again", healedNs, scenario.settle());
+    }
+  }
+
+  private void inspect() {
+    try (var _ = Waiting.begin(run.world(), "the members to be inspected")) {
+      Inspections.of(scenario).forEach(each -> environment.inspect(each, recorder));
+    }
+  }
+
+  /**
+   * Records how many idle clients were served since an instant, when all were or the time is up.
+   *
+   * @param limit in addition to their interval
+   */
+  private void awaitIdleClients(String goal, long sinceNs, Duration limit) {
+    scenario
+        .workload()
+        .idle()
+        .ifPresent(idle -> {
+          try (var waiting = Waiting.begin(run.world(), "the idle clients " + goal)) {
+            run.interruption()
+                .await(
+                    () -> {
+                      int served = workload.idleClientsServedSince(sinceNs);
+                      waiting.detail(served + " of " + idle.count());
+                      return served == idle.count();
+                    },
+                    POLL_INTERVAL,
+                    limit.plus(idle.interval()));
+          }
+          recorder.record(
+              new Event.IdleClients(
+                  recorder.nowNs(), idle.count(), workload.idleClientsServedSince(sinceNs)));
+        });
   }
 
   private Duration restOfShortWarmUp(Moment loadStarted) {
@@ -147,8 +190,8 @@ final class ScenarioRunner {
     }
   }
 
-  /** The implicit last step of every scenario. */
-  private void settle() {
+  /** The implicit last step of every scenario; whether it was met. */
+  private boolean settle() {
     int index = scenario.steps().size();
     recorder.record(
         new Event.StepStarted(
@@ -160,6 +203,7 @@ final class ScenarioRunner {
     if (!result.isMet()) {
       logs.ifPresent(environment::collectStates);
     }
+    return result.isMet();
   }
 
   private void close(String abortReason) {
@@ -190,8 +234,12 @@ final class ScenarioRunner {
       enter(Phase.COLLECT);
       workload.stop();
       if (abortReason.isEmpty()) {
+        environment.inspect(new Inspection.ProxyCounters(), recorder);
         var leader = steps.resolver().awaitLeader();
         RowCollector.collect(run, leader, workload.writers());
+        if (hasSettled) {
+          inspect();
+        }
       }
       return abortReason;
     } catch (Aborted interruptionRequest) {

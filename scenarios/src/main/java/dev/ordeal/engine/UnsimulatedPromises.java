@@ -20,12 +20,20 @@ import java.util.stream.Collectors;
 final class UnsimulatedPromises {
   private static final Map<String, Set<Effect>> DEPENDENCIES =
       Map.of(
-          "writes-out", Set.of(Effect.WRITES),
-          "writes-misrouted", Set.of(Effect.WRITES),
-          "old-sessions-closed", Set.of(Effect.WRITES),
-          "availability", Set.of(Effect.WRITES, Effect.READS),
-          "reads-misrouted", Set.of(Effect.READS),
-          "reads-balanced", Set.of(Effect.READS, Effect.SHARES));
+          "writes-out",
+          Set.of(Effect.WRITES),
+          "writes-misrouted",
+          Set.of(Effect.WRITES),
+          "old-sessions-closed",
+          Set.of(Effect.WRITES),
+          "availability",
+          Set.of(Effect.WRITES, Effect.READS),
+          "reads-misrouted",
+          Set.of(Effect.READS),
+          "reads-balanced",
+          Set.of(Effect.READS, Effect.SHARES),
+          "reads-distributed",
+          Set.of(Effect.READS, Effect.SHARES));
 
   private final List<Unsimulated> directives;
 

@@ -45,7 +45,7 @@ final class AccessText {
                     login -> login.password() + (isCopy ? "" : " in " + secretsFile())))));
     lines.add("");
     String container = access.name() + "-" + plan.nodes().getFirst();
-    (isCopy ? psqlCommandOfCopy(access, plan) : psqlCommand(access)).ifPresent(lines::add);
+    (isCopy ? psqlCommandOfCopy(access, plan) : psqlCommand(access, plan)).ifPresent(lines::add);
     lines.add("Containers are named " + container + " and so on" + (isCopy ? "." : ":"));
     if (!isCopy) {
       lines.add("  docker exec -it " + container + " patronictl list");
@@ -78,17 +78,25 @@ final class AccessText {
     return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** A psql command for the first client endpoint, ready to be copied. */
-  private static Optional<String> psqlCommand(Access access) {
-    return access.endpoints().stream()
-        .map(Endpoint::address)
-        .filter(address -> address.matches("[0-9.]+:\\d+"))
+  /** A psql command that connects for writes as the clients do, ready to be copied. */
+  private static Optional<String> psqlCommand(Access access, EnvironmentPlan plan) {
+    List<String> addresses =
+        access.endpoints().stream()
+            .map(Endpoint::address)
+            .filter(address -> address.matches("[0-9.]+:\\d+"))
+            .limit(plan.writeLinks().size())
+            .toList();
+    String hosts =
+        addresses.stream()
+            .map(address -> address.replaceFirst(":.*", ""))
+            .collect(Collectors.joining(","));
+    String attributes =
+        plan.route() instanceof ClientRoute.Direct ? " PGTARGETSESSIONATTRS=read-write" : "";
+    return addresses.stream()
         .findFirst()
-        .map(address -> {
-          int colon = address.lastIndexOf(':');
-          return "  PGPASSWORD=$(sed -n s/^ORDEAL=//p %s) psql -h %s -p %s -U ordeal ordeal"
-              .formatted(secretsFile(), address.substring(0, colon), address.substring(colon + 1));
-        });
+        .map(first ->
+            "  PGPASSWORD=$(sed -n s/^ORDEAL=//p %s)%s psql -h %s -p %s -U ordeal ordeal"
+                .formatted(secretsFile(), attributes, hosts, first.replaceFirst(".*:", "")));
   }
 
   /** The file with the passwords, relative to the working directory if it is below it. */

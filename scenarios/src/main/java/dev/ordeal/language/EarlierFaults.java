@@ -45,7 +45,8 @@ final class EarlierFaults {
     return read.map(Step::action)
         .filter(
             action -> action instanceof StepAction.Injection injection && injection.type() == type)
-        .map(action -> plain(Targets.of(action).getFirst()))
+        .flatMap(action -> Targets.of(action).stream().findFirst())
+        .map(this::plain)
         .orElse(List.of());
   }
 

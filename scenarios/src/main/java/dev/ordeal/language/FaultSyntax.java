@@ -1,8 +1,10 @@
 package dev.ordeal.language;
 
+import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.DeleteKeys;
+import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.fault.FillDisk;
@@ -12,7 +14,9 @@ import dev.ordeal.environment.fault.PowerOff;
 import dev.ordeal.environment.fault.PromoteServer;
 import dev.ordeal.environment.fault.Reset;
 import dev.ordeal.environment.fault.Restart;
+import dev.ordeal.environment.fault.RevokeAccess;
 import dev.ordeal.environment.fault.RevokeLease;
+import dev.ordeal.environment.fault.RotateCertificate;
 import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
@@ -77,6 +81,11 @@ final class FaultSyntax {
               ""),
           "The time between two pieces.");
 
+  private static final Field<Duration> EXPIRES_IN =
+      Field.required("in", Scalars.DURATION, "The time until it expires, rounded up to a second.");
+  private static final Field<Target> MEMBER =
+      Field.required("member", TargetSyntax.TARGET, "The node, store member or proxy.");
+
   private FaultSyntax() {}
 
   /** The verb of a step that injects the fault. */
@@ -128,10 +137,28 @@ final class FaultSyntax {
       case SKEW -> onNodes(type, (node, values) -> new Skew(node, values.need(OFFSET)), OFFSET);
       case PROMOTE_SERVER -> onNodes(type, PromoteServer::new);
       case REVOKE_LEASE -> onNodes(type, RevokeLease::new);
+      case EXPIRE_CERTIFICATE ->
+          Form.of("`" + type.yamlName() + "`", MEMBER, EXPIRES_IN)
+              .partly()
+              .map(values ->
+                  onMembers(
+                      type,
+                      values.need(MEMBER),
+                      member -> new ExpireCertificate(member, values.need(EXPIRES_IN))));
+      case ROTATE_CERTIFICATE ->
+          TargetSyntax.TARGET.map(target -> onMembers(type, target, RotateCertificate::new));
+      case REVOKE_ACCESS ->
+          Scalars.oneOf("a key", List.of(DeleteKeys.Keys.LEADER))
+              .map(_ -> new StepAction.OnKeys(type, new RevokeAccess()));
       case DELETE_KEYS ->
           Scalars.oneOf("keys", DeleteKeys.Keys.class)
               .map(keys -> new StepAction.OnKeys(type, new DeleteKeys(keys)));
     };
+  }
+
+  private static StepAction onMembers(
+      FaultType type, Target target, Function<Component, Fault> fault) {
+    return new StepAction.OnComponents(type, StepAction.Part.WHOLE, target, fault);
   }
 
   /** A fault written with its target alone. */

@@ -3,16 +3,21 @@ package dev.ordeal.language;
 import dev.ordeal.checks.AcknowledgedWritesLost;
 import dev.ordeal.checks.Availability;
 import dev.ordeal.checks.Check;
+import dev.ordeal.checks.ClientsServedAgain;
 import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.FalseFailovers;
 import dev.ordeal.checks.LeaderChanges;
 import dev.ordeal.checks.LeadersAtOnce;
 import dev.ordeal.checks.OldSessionsClosed;
+import dev.ordeal.checks.ProxyIsolated;
 import dev.ordeal.checks.ReadsBalanced;
+import dev.ordeal.checks.ReadsDistributed;
 import dev.ordeal.checks.ReadsMisrouted;
 import dev.ordeal.checks.RegistersLinearizable;
 import dev.ordeal.checks.ReplicaReadsNeverGoBack;
 import dev.ordeal.checks.TimelinesLost;
+import dev.ordeal.checks.TrafficFiltered;
+import dev.ordeal.checks.UnauthorizedClientsRefused;
 import dev.ordeal.checks.WritesMisrouted;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.yaml.Field;
@@ -54,6 +59,17 @@ final class PromiseSyntax {
       Field.required("within", Scalars.PERCENT, "The largest deviation from equal shares.");
   private static final Field<Double> AT_LEAST_SHARE =
       Field.required("at-least", Scalars.PERCENT, "The minimum percentage.");
+  private static final Field<ReadsDistributed.Algorithm> BY =
+      Field.required(
+          "by",
+          Scalars.oneOf("a balance algorithm", ReadsDistributed.Algorithm.class),
+          "The algorithm.");
+  private static final Field<Integer> CONNECTIONS_PER_CLIENT =
+      Field.optional(
+          "connections-per-client",
+          Scalars.count(1, 100),
+          "Also tests that one address gets this many connections, and no more.");
+
   static final List<Field<Check>> ALL =
       List.of(
           promise(
@@ -133,7 +149,32 @@ final class PromiseSyntax {
               "every-node-streams-again",
               values -> new EveryNodeStreamsAgain(values.need(WITHIN)),
               "How soon after healing all replicas stream from the leader.",
-              WITHIN));
+              WITHIN),
+          promise(
+              "reads-distributed",
+              values -> new ReadsDistributed(values.need(BY)),
+              "New connections reach the replicas as the algorithm requires, also while they fail"
+                  + " and return.",
+              BY),
+          promise(
+              "clients-served-again",
+              values -> new ClientsServedAgain(values.need(WITHIN)),
+              "How soon after a fault every idle client has a working session again.",
+              WITHIN),
+          promise(
+              "unauthorized-clients-refused",
+              _ -> new UnauthorizedClientsRefused(),
+              "Members refuse clients without TLS or a certificate, and another cluster's"
+                  + " account."),
+          promise(
+              "traffic-filtered",
+              values -> new TrafficFiltered(values.get(CONNECTIONS_PER_CLIENT)),
+              "The proxy passes PostgreSQL's protocol and refuses others.",
+              CONNECTIONS_PER_CLIENT),
+          promise(
+              "proxy-isolated",
+              _ -> new ProxyIsolated(),
+              "The proxy runs in a chroot on a read-only root, without privileges."));
 
   static final Form FORM = new Form("`promises`", List.copyOf(ALL));
 

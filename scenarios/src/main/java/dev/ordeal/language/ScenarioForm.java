@@ -49,6 +49,15 @@ final class ScenarioForm {
           "beside-nodes",
           Scalars.SWITCH,
           "Whether one more client per node writes directly to it, bypassing the proxy.");
+  static final Field<Integer> IDLE_CLIENTS =
+      Field.optional(
+          "idle-clients",
+          Scalars.count(1, 100_000),
+          "Clients that keep a session through the primary port and rarely use it.");
+  static final Field<Duration> IDLE_INTERVAL =
+      Field.optional(
+          "idle-interval", Scalars.DURATION, "The time between two queries of an idle client.");
+  static final Duration USUAL_IDLE_INTERVAL = Duration.ofSeconds(10);
   static final Form WORKLOAD_FORM =
       Form.of(
           "`workload`",
@@ -61,7 +70,9 @@ final class ScenarioForm {
           LONG_SESSIONS,
           STATEMENT_LIMIT,
           RECONNECT,
-          BESIDE_NODES);
+          BESIDE_NODES,
+          IDLE_CLIENTS,
+          IDLE_INTERVAL);
 
   static final Field<List<Located<String>>> BREAKS =
       promises("breaks", "Promises that are broken.");

@@ -204,7 +204,13 @@ public final class ScenarioReader {
         values.get(LONG_SESSIONS, 0),
         values.get(STATEMENT_LIMIT, Duration.ofSeconds(2)),
         values.get(RECONNECT, WorkloadPlan.Reconnect.ONE_BY_ONE),
-        values.get(BESIDE_NODES, false));
+        values.get(BESIDE_NODES, false),
+        values
+            .get(ScenarioForm.IDLE_CLIENTS)
+            .map(count ->
+                new WorkloadPlan.IdleClients(
+                    count,
+                    values.get(ScenarioForm.IDLE_INTERVAL, ScenarioForm.USUAL_IDLE_INTERVAL))));
   }
 
   /** The checks in the order of the file, which is also the order of display. */

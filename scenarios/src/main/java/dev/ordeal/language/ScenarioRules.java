@@ -42,6 +42,9 @@ final class ScenarioRules {
         .forEach((agent, expectation) -> expected(file, agent, expectation, problems));
     if (plan.isPresent()) {
       sessions(file, plan.get(), problems);
+      file.get(WORKLOAD)
+          .ifPresent(workload -> IdleClientRules.check(workload, steps, plan.get(), problems));
+      file.get(PROMISES).ifPresent(promises -> FeatureRules.check(promises, plan.get(), problems));
       for (var off : file.get(SENSORS_OFF, List.of())) {
         SensorOffRule.check(off.value(), off.position(), plan.get(), problems);
       }
@@ -125,6 +128,13 @@ final class ScenarioRules {
         READS,
         "reads: 100/s",
         UnjudgedPromises.OF_READS.toArray(String[]::new));
+    needs(
+        file,
+        promises,
+        problems,
+        ScenarioForm.IDLE_CLIENTS,
+        "idle-clients: 100",
+        "clients-served-again");
     needs(file, promises, problems, REGISTERS, "registers: 50/s", "registers-linearizable");
     needs(file, promises, problems, LONG_SESSIONS, "long-sessions: 10", "old-sessions-closed");
   }

@@ -45,6 +45,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
     plan.ifPresent(found -> {
       GuardianRule.check(step.action(), written.key("guardian"), found, problems);
       CopyRule.check(step.action(), step.position(), found, problems);
+      FeatureRules.check(step.action(), step.position(), found, problems);
       LinkRules.check(step.action(), written, found, before, problems);
       OperationRules.check(step, written, found, problems);
     });

@@ -18,7 +18,8 @@ public record UnjudgedPromises(List<String> names, String reason, String hint) {
   private static final String ANOTHER = "choose another scenario or environment";
 
   /** The promises that need reads. */
-  static final List<String> OF_READS = List.of(MISROUTED, BALANCED, "replica-reads-never-go-back");
+  static final List<String> OF_READS =
+      List.of(MISROUTED, BALANCED, "replica-reads-never-go-back", "reads-distributed");
 
   public UnjudgedPromises {
     names = List.copyOf(names);

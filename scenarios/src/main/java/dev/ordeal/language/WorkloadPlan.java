@@ -1,6 +1,7 @@
 package dev.ordeal.language;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The client load; a rate of 0 disables that kind of operation.
@@ -13,6 +14,7 @@ import java.time.Duration;
  * @param statementLimit how long a client waits for an answer
  * @param reconnect how the clients of a port log in after an outage
  * @param besideNodes whether one more client per node writes directly to that node's server
+ * @param idle clients that keep a session through the primary port and rarely use it
  */
 public record WorkloadPlan(
     double writesPerSecond,
@@ -24,7 +26,37 @@ public record WorkloadPlan(
     int longSessions,
     Duration statementLimit,
     Reconnect reconnect,
-    boolean besideNodes) {
+    boolean besideNodes,
+    Optional<IdleClients> idle) {
+  /**
+   * @deprecated use the canonical constructor, which takes idle clients
+   */
+  @Deprecated
+  public WorkloadPlan(
+      double writesPerSecond,
+      int writers,
+      double readsPerSecond,
+      int readers,
+      double registersPerSecond,
+      int registers,
+      int longSessions,
+      Duration statementLimit,
+      Reconnect reconnect,
+      boolean besideNodes) {
+    this(
+        writesPerSecond,
+        writers,
+        readsPerSecond,
+        readers,
+        registersPerSecond,
+        registers,
+        longSessions,
+        statementLimit,
+        reconnect,
+        besideNodes,
+        Optional.empty());
+  }
+
   /** A plan with clients that log in one after another. */
   public WorkloadPlan(
       double writesPerSecond,
@@ -46,8 +78,14 @@ public record WorkloadPlan(
         longSessions,
         statementLimit,
         Reconnect.ONE_BY_ONE,
-        besideNodes);
+        besideNodes,
+        Optional.empty());
   }
+
+  /**
+   * @param interval between two queries of one client
+   */
+  public record IdleClients(int count, Duration interval) {}
 
   /** How clients log in after an outage. */
   public enum Reconnect {

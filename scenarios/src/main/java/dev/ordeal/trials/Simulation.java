@@ -6,8 +6,6 @@ import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.Step;
-import dev.ordeal.language.StepAction;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.SimulatedEnvironment;
 import dev.ordeal.simulation.delays.DelaysFile;
@@ -50,16 +48,8 @@ public final class Simulation {
           "use the agent `reference`, or run the scenario in containers");
       return false;
     }
-    Optional<Step> replacement =
-        scenario.steps().stream()
-            .filter(step -> step.action() instanceof StepAction.ReplaceAgent)
-            .findFirst();
-    replacement.ifPresent(step ->
-        problems.add(
-            step.position(),
-            "`replace-agent` cannot be simulated",
-            "run the scenario in containers"));
-    return replacement.isEmpty() && new SimulationBudget(scenario).fits(problems);
+    return UnsimulatedFeatures.permit(scenario, problems)
+        && new SimulationBudget(scenario).fits(problems);
   }
 
   private static boolean beginsWithReferenceAgents(AgentPlan agent) {

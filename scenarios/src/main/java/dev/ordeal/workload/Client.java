@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Client {
   private static final Duration IDLE = Duration.ofHours(1);
-  private final Logins logins;
+  private final Logins.OfClient logins;
   private final Entry entry;
   private final Duration limit;
   private final OperationLog log;
@@ -50,7 +50,7 @@ final class Client {
    * @param idle called after each operation
    */
   Client(
-      Logins logins,
+      Logins.OfClient logins,
       Entry entry,
       Duration limit,
       OperationLog log,
@@ -120,7 +120,9 @@ final class Client {
     drop();
     startSession();
     try {
-      session = logins.openAtOnce(entry, limit);
+      Session open = logins.openAtOnce(entry, limit);
+      session = open;
+      open.clientAddress().ifPresent(address -> log.opened(sessionName, address));
       openedNs = log.nowNs();
     } catch (SessionFailure | RuntimeException refused) {
       // The next operation opens a session again and records the result.
@@ -157,6 +159,7 @@ final class Client {
         open = logins.open(entry, limit);
         openedNs = log.nowNs();
         session = open;
+        open.clientAddress().ifPresent(address -> log.opened(sessionName, address));
       }
       operation = log.sent(operation);
       sent = true;
@@ -184,7 +187,7 @@ final class Client {
         outcome,
         new Answer(node, Optional.empty(), Optional.empty()),
         Optional.of(error));
-    logins.lost();
+    logins.pool().lost();
     drop();
     if (outcome == ClientOutcome.INDEFINITE) {
       identity = names.identity().get();

@@ -53,19 +53,36 @@ final class Logins {
     turns.put(new Turn(world.monotonic()));
   }
 
-  /**
-   * Waits for its turn, for {@link #TURN_LIMIT} at most, and opens a session.
-   *
-   * @param limit for the login itself
-   */
-  Session open(Entry entry, Duration limit) throws SessionFailure {
+  /** The logins of one client of the pool. */
+  OfClient ofClient(int number) {
+    return new OfClient(this, sessions.ofClient(number));
+  }
+
+  /** A client's sessions may come from an address of its own. */
+  record OfClient(Logins pool, Sessions sessions) {
+    /**
+     * Waits for its turn, for {@link #TURN_LIMIT} at most, and opens a session.
+     *
+     * @param limit for the login itself
+     */
+    Session open(Entry entry, Duration limit) throws SessionFailure {
+      return pool.open(sessions, entry, limit);
+    }
+
+    /** Opens a session without waiting for a turn, for clients that all reconnect at once. */
+    Session openAtOnce(Entry entry, Duration limit) throws SessionFailure {
+      return sessions.open(entry, limit);
+    }
+  }
+
+  private Session open(Sessions own, Entry entry, Duration limit) throws SessionFailure {
     Optional<Turn> turn = turns.take(TURN_LIMIT);
-    turn.map(own -> own.from().since(world.monotonic()))
+    turn.map(taken -> taken.from().since(world.monotonic()))
         .filter(Duration::isPositive)
         .ifPresent(world::sleep);
     Duration pause = PAUSE_AFTER_FAILURE;
     try {
-      Session session = sessions.open(entry, limit);
+      Session session = own.open(entry, limit);
       pause = Duration.ZERO;
       opened();
       return session;
@@ -90,10 +107,5 @@ final class Logins {
       nextRecovery = now.plus(BETWEEN_RECOVERIES);
       onRecovery.run();
     }
-  }
-
-  /** Opens a session without waiting for a turn, for clients that all reconnect at once. */
-  Session openAtOnce(Entry entry, Duration limit) throws SessionFailure {
-    return sessions.open(entry, limit);
   }
 }

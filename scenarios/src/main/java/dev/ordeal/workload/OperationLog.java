@@ -64,6 +64,11 @@ final class OperationLog {
     return operation;
   }
 
+  /** Records the address from which a session comes. */
+  void opened(String session, String address) {
+    recorder.record(new Event.ClientAddress(nowNs(), session, address));
+  }
+
   /** Notes that the operation is sent now, through an open session. */
   Pending sent(Pending begun) {
     var operation =

@@ -60,6 +60,7 @@ public final class Workload {
   private final List<Task> loopTasks = new ArrayList<>();
   private final List<LongSessionClient> longSessions = new ArrayList<>();
   private final ClientRoster writers;
+  private final Optional<IdleClients> idle;
 
   public Workload(World world, Recorder recorder, Sessions sessions, WorkloadPlan plan) {
     this.world = world;
@@ -69,6 +70,17 @@ public final class Workload {
     this.log = new OperationLog(recorder);
     this.group = world.group("workload");
     this.writers = new ClientRoster("w", Math.max(1, plan.writers()));
+    this.idle = plan.idle().map(_ -> new IdleClients(world, recorder, sessions, plan));
+  }
+
+  /** Starts the idle clients, if the plan has any; their logins take a while. */
+  public void startIdleClients() {
+    idle.ifPresent(clients -> clients.start(group));
+  }
+
+  /** How many idle clients have been served since an instant, and have not failed after that. */
+  public int idleClientsServedSince(long sinceNs) {
+    return idle.map(clients -> clients.servedSince(sinceNs)).orElse(0);
   }
 
   /** Starts every client. The plan may ask for a client beside each of {@code nodes}. */
@@ -141,6 +153,7 @@ public final class Workload {
    * recorded as indefinite.
    */
   public void stop() {
+    idle.ifPresent(IdleClients::stop);
     loops.forEach(OpenLoop::stop);
     longSessions.forEach(LongSessionClient::endOfRun);
     Moment deadline = world.monotonic().plus(plan.statementLimit()).plus(Duration.ofSeconds(1));
@@ -177,7 +190,7 @@ public final class Workload {
         extra,
         plan.statementLimit(),
         scarce,
-        idle -> {
+        onIdle -> {
           int index = created.getAndIncrement();
           Mailbox<Client.Command> inbox = world.mailbox();
           var names =
@@ -185,14 +198,14 @@ public final class Workload {
                   roster.identitiesOf(index), () -> "s" + sessionNumbers.incrementAndGet());
           var client =
               new Client(
-                  logins,
+                  logins.ofClient(index),
                   entry,
                   plan.statementLimit(),
                   log,
                   names,
                   staggered(operationsPerSession, index, regulars),
                   inbox,
-                  idle);
+                  onIdle);
           all.add(client);
           boolean isRegular = index < regulars;
           if (scarce && isRegular && world.monotonic().isBefore(endOfFirstLogins)) {

@@ -17,7 +17,8 @@ class DirectProxyTest {
       EnvironmentReader.read("test", "test.yaml", "nodes: 3", new Problems()).orElseThrow();
   private final AddressPlan addresses = new AddressPlan(Subnet.all().getFirst(), plan);
   private final String usual =
-      HaproxyConfiguration.of(Home.haproxyTemplate(), plan, plan.route().proxies().getFirst());
+      HaproxyConfiguration.of(
+          Home.haproxyTemplate(), plan, plan.route().proxies().getFirst(), addresses.toxiproxy());
   private final String direct = DirectProxy.of(usual, plan, addresses);
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
@@ -68,10 +69,17 @@ final class SimulatedLibraryTest {
             // Only the reference agent is simulated, so scenarios that replace the agent are left
             // out.
             .filter(file -> SimulatedRun.read(file).plan().agent().later().isEmpty())
+            .filter(file -> !file.startsWith("library/production") || isSimulated(file))
+            .filter(file -> !file.endsWith("canaries/unprotected.yaml"))
             .forEach(files::add);
       }
     }
     return files;
+  }
+
+  /** Most features of that folder need containers. */
+  private static boolean isSimulated(Path file) {
+    return Simulation.takes(SimulatedRun.read(file), new Problems());
   }
 
   private static List<DynamicTest> tests(List<Path> files, StoreKind store) {

@@ -19,11 +19,13 @@ class EveryWordTest {
   static final Path RESOURCES =
       Path.of(System.getProperty("ordeal.home"), "scenarios/src/test/resources");
   static final Path SCENARIO = RESOURCES.resolve("every-word.yaml");
+  private static final Path IDLE = RESOURCES.resolve("every-word-idle.yaml");
   static final Path ENVIRONMENT = RESOURCES.resolve("every-word-environment.yaml");
 
   /** An environment is built by Ordeal or a copy, which takes other words. */
   static final Path COPY = RESOURCES.resolve("every-word-copy.yaml");
 
+  private static final Path PRODUCTION = RESOURCES.resolve("every-word-production.yaml");
   private static final Path DIRECT = RESOURCES.resolve("every-word-direct.yaml");
 
   /** Each kind of store has timers of its own. */
@@ -38,13 +40,22 @@ class EveryWordTest {
   void every_word_of_scenarios_is_valid() {
     var problems = new Problems();
     assertThat(ScenarioReader.read(SCENARIO, problems)).isPresent();
+    assertThat(ScenarioReader.read(IDLE, problems)).isPresent();
     assertThat(problems.inOrder()).isEmpty();
   }
 
   @Test
   void every_word_of_environments_is_valid() {
     for (Path file :
-        List.of(ENVIRONMENT, COPY, DIRECT, ZOOKEEPER, CONSUL, ZOOKEEPER_COPY, CONSUL_COPY)) {
+        List.of(
+            ENVIRONMENT,
+            COPY,
+            DIRECT,
+            PRODUCTION,
+            ZOOKEEPER,
+            CONSUL,
+            ZOOKEEPER_COPY,
+            CONSUL_COPY)) {
       var problems = new Problems();
       assertThat(EnvironmentReader.read(file, problems)).isPresent();
       assertThat(problems.inOrder()).isEmpty();
@@ -54,7 +65,8 @@ class EveryWordTest {
   @Test
   void no_word_of_scenarios_is_missing() throws IOException {
     WordTables tables = tables(SCENARIO, ScenarioReader.schema());
-    assertThat(tables.missing()).isEmpty();
+    assertThat(tables.missing())
+        .doesNotContainAnyElementsOf(tables(IDLE, ScenarioReader.schema()).missing());
     assertThat(tables.size()).isGreaterThan(40);
   }
 
@@ -62,7 +74,8 @@ class EveryWordTest {
   void no_word_of_environments_is_missing() throws IOException {
     WordTables tables = tables(ENVIRONMENT, EnvironmentReader.schema());
     List<String> missing = new ArrayList<>(tables.missing());
-    for (Path other : List.of(COPY, DIRECT, ZOOKEEPER, CONSUL, ZOOKEEPER_COPY, CONSUL_COPY)) {
+    for (Path other :
+        List.of(COPY, DIRECT, PRODUCTION, ZOOKEEPER, CONSUL, ZOOKEEPER_COPY, CONSUL_COPY)) {
       missing.retainAll(tables(other, EnvironmentReader.schema()).missing());
     }
     assertThat(missing).isEmpty();

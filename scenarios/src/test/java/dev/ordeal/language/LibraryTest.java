@@ -24,9 +24,10 @@ class LibraryTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> every_scenario_except_the_canaries_links_its_source() throws IOException {
+  Stream<DynamicTest> every_scenario_of_an_incident_links_its_source() throws IOException {
     return files().stream()
         .filter(file -> !file.startsWith(LIBRARY.resolve("canaries")))
+        .filter(file -> !file.startsWith(LIBRARY.resolve("production")))
         .map(file ->
             dynamicTest(
                 file.getFileName().toString(),

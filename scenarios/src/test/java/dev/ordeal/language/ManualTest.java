@@ -39,19 +39,24 @@ class ManualTest {
   private static final Path COPIES = HOME.resolve("topology/OWN-ENVIRONMENT.md");
   private static final Path STORES = HOME.resolve("topology/STORES.md");
 
+  private static final Path PRODUCTION = HOME.resolve("topology/PRODUCTION.md");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
   private static final Pattern CODE = Pattern.compile("(?ms)^```yaml\n.*?^```$|`[^`\n]+`");
   private static final Pattern PROMISE = Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (`[^|]+`) \\|");
   private static final Pattern TOP_LEVEL_KEY = Pattern.compile("(?m)^(?=[a-z-]+:)");
 
+  private static final String SECURED = "environment: { based-on: three-nodes, security: on }\n";
+
   /** What every promise needs to see something. */
   private static final String ALL_CLIENTS =
-      "workload: { writes: 100/s, reads: 50/s, registers: 20/s, long-sessions: 3 }\n";
+      "workload: { writes: 100/s, reads: 50/s, registers: 20/s, long-sessions: 3, idle-clients: 9"
+          + " }\n"
+          + SECURED;
 
   @TestFactory
   Stream<DynamicTest> every_example_can_be_read() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (Path page : List.of(SCENARIOS, ENVIRONMENTS, COPIES, STORES)) {
+    for (Path page : List.of(SCENARIOS, ENVIRONMENTS, COPIES, STORES, PRODUCTION)) {
       String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
@@ -125,6 +130,7 @@ class ManualTest {
     Set<String> missing = missing(EnvironmentReader.schema(), ENVIRONMENTS);
     missing.retainAll(missing(EnvironmentReader.schema(), COPIES));
     missing.retainAll(missing(EnvironmentReader.schema(), STORES));
+    missing.retainAll(missing(EnvironmentReader.schema(), PRODUCTION));
     assertThat(missing).isEmpty();
   }
 
@@ -156,7 +162,7 @@ class ManualTest {
     if (example.startsWith("scenario:")) {
       return example;
     }
-    String keys = example.startsWith("- ") ? "steps:\n" + example : example;
+    String keys = example.startsWith("- ") ? SECURED + "steps:\n" + example : example;
     Set<String> given = topLevel(keys).map(ManualTest::key).collect(Collectors.toSet());
     String first =
         EXAMPLE.matcher(Files.readString(SCENARIOS)).results().findFirst().orElseThrow().group(1);

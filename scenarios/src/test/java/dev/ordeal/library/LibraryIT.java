@@ -30,7 +30,8 @@ import org.junit.jupiter.api.TestInstance;
  *
  * <p>{@code ordeal.library} selects them: {@code gate}, the default; {@code all}, as in the full
  * tier; or a regular expression to find in their paths. {@code ordeal.stores} lists the stores on
- * which they run, separated by commas (default: all).
+ * which they run, separated by commas (default: all). With {@code ordeal.security=true}, every
+ * environment has {@code security: on}.
  */
 @Tag("container")
 @Tag("alone")
@@ -40,13 +41,18 @@ class LibraryIT {
   private static final long SEED = Long.getLong("ordeal.seed", 1);
 
   private static final String SELECTION = System.getProperty("ordeal.library", "gate");
-  private static final Path LIBRARY = HOME.resolve("scenarios/library");
+  private static final Path LIBRARY =
+      Boolean.getBoolean("ordeal.security")
+          ? SecuredLibrary.copy(HOME)
+          : HOME.resolve("scenarios/library");
 
-  /** Switchover, failover, guardian and a mixed cluster; {@code OwnProjectIT} runs a crash. */
+  /**
+   * Switchover, secured failover, guardian and a mixed cluster; {@code OwnProjectIT} runs a crash.
+   */
   private static final Set<String> GATE =
       Set.of(
           "switchover-under-load.yaml",
-          "primary-loses-power.yaml",
+          "secured-primary-loses-power.yaml",
           "agent-freezes.yaml",
           "mixed-synchronous-then-quorum.yaml");
 
@@ -96,7 +102,11 @@ class LibraryIT {
                 ? tests.inFolder(LIBRARY, suits.and(file -> isSelected(file, gate)))
                 : tests
                     .onStore(store)
-                    .inFolder(LIBRARY, suits.and(file -> isSelected(file, gateOnOthers))));
+                    .inFolder(
+                        LIBRARY,
+                        suits
+                            .and(LibraryIT::isForEachStore)
+                            .and(file -> isSelected(file, gateOnOthers))));
   }
 
   private static boolean isSelected(Path file, Set<String> gate) {
@@ -113,8 +123,18 @@ class LibraryIT {
    */
   private static boolean isForEachAgent(Path file) {
     return file.getParent().equals(LIBRARY)
+        || isOfProduction(file)
         || name(file).startsWith("mixed-")
         || name(file).equals("two-writers.yaml");
+  }
+
+  /** Proxies, poolers and clients do not depend on the store. */
+  private static boolean isForEachStore(Path file) {
+    return !isOfProduction(file) || name(file).matches("(secured|account|certificate).*");
+  }
+
+  private static boolean isOfProduction(Path file) {
+    return file.getParent().endsWith("production");
   }
 
   /** Prints the figures of each run on one line of the build's output. */

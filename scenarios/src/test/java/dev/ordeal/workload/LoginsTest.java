@@ -68,7 +68,7 @@ class LoginsTest {
 
   private static void tryLogin(Logins logins) {
     try {
-      logins.open(new Sessions.Entry.Primary(), LIMIT).close();
+      logins.ofClient(0).open(new Sessions.Entry.Primary(), LIMIT).close();
     } catch (SessionFailure refused) {
       // The client handles the failure.
     }

@@ -1,11 +1,16 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.audit.AccessAudit;
+import dev.ordeal.containers.audit.FilterAudit;
+import dev.ordeal.containers.audit.ProcessAudit;
 import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
 import dev.ordeal.containers.engine.AgentUse;
 import dev.ordeal.containers.engine.AgentUses;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
+import dev.ordeal.containers.engine.FileDescriptors;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.containers.engine.Parallel;
@@ -18,15 +23,20 @@ import dev.ordeal.containers.faults.Processes;
 import dev.ordeal.containers.probes.RuntimeSocket;
 import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
 import dev.ordeal.containers.runtime.Logins;
+import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.Inspection;
 import dev.ordeal.environment.ObservedStart;
 import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
@@ -79,6 +89,15 @@ public final class ContainerEnvironment
     // Fails before anything is created if a user's file is not available.
     plan.route().proxies().forEach(proxy -> ImportedHaproxyConfiguration.of(plan, proxy));
     MemberReach.require(plan.images().toxiproxy());
+    plan.route().proxies().stream()
+        .map(proxy -> proxy.options().maximumConnections())
+        .filter(connections -> connections > ProxyOptions.USUAL.maximumConnections())
+        .findFirst()
+        .ifPresent(connections ->
+            FileDescriptors.requireInContainers(
+                plan.images().haproxy(),
+                connections,
+                "the proxy's " + connections + " `maximum-connections`"));
     buildImages();
     super.start();
   }
@@ -89,8 +108,10 @@ public final class ContainerEnvironment
         plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet());
     ReferenceImage.buildIfNeeded(agents, images);
     StoreImages.buildIfNeeded(plan.store().kind(), images);
-    EnvironmentContainers.storeLaunch(plan)
-        .derivedImages(agents.stream().sorted().map(images::node).toList())
+    var members = new MemberImages(plan);
+    members.derived(agents).forEach(StoreImages::buildIfNeeded);
+    EnvironmentContainers.storeLaunch(plan, Optional.empty())
+        .derivedImages(agents.stream().sorted().map(members::node).toList())
         .forEach(StoreImages::buildIfNeeded);
   }
 
@@ -98,7 +119,12 @@ public final class ContainerEnvironment
   protected EnvironmentContainers createContainerSet(ContainerEngine engine) {
     // Fails if an image is missing.
     versions();
-    return new EnvironmentContainers(engine, plan, ContainerNames.unique(plan.name()));
+    Optional<Secrets> secrets =
+        plan.security()
+            .tls()
+            .map(tls ->
+                new Secrets(plan, tls, PatroniConfiguration.prefix(plan), world.wallClock()));
+    return new EnvironmentContainers(engine, plan, secrets, ContainerNames.unique(plan.name()));
   }
 
   @Override
@@ -124,7 +150,14 @@ public final class ContainerEnvironment
       resetOthers(wait);
     } else {
       plan.route().proxies().forEach(proxy -> awaitImportedFile(proxy, wait));
+      containers().secrets().ifPresent(store()::connectAs);
     }
+    containers()
+        .secrets()
+        .ifPresent(secrets ->
+            wait.until(
+                () -> store().createAccounts(secrets, CALL_LIMIT),
+                "timed out creating the store's accounts; see the logs of its members"));
     String key = PatroniConfiguration.prefix(plan) + "config";
     String value = JsonMapper.shared().writeValueAsString(PatroniConfiguration.dynamic(plan));
     wait.until(() -> store().put(key, value, CALL_LIMIT), STORE_NOT_WRITABLE);
@@ -161,6 +194,21 @@ public final class ContainerEnvironment
     for (String prefix : List.of(PatroniConfiguration.prefix(plan), "/ordeal/")) {
       wait.until(() -> store().deleteBelow(prefix, CALL_LIMIT).isPresent(), STORE_NOT_WRITABLE);
     }
+    // A revocation whose answer was lost has not been healed.
+    containers()
+        .secrets()
+        .map(Secrets::cluster)
+        .filter(account -> !account.isUnlimited())
+        .ifPresent(account ->
+            wait.until(
+                () ->
+                    store()
+                        .setWritable(
+                            account,
+                            account.prefix() + DeleteKeys.Keys.LEADER.path(),
+                            true,
+                            CALL_LIMIT),
+                STORE_NOT_WRITABLE));
     for (NodeName proxy : plan.proxyNames()) {
       var socket = new RuntimeSocket(containers().addresses().of(proxy));
       wait.until(
@@ -200,12 +248,39 @@ public final class ContainerEnvironment
   @Override
   public void prepareNextTrial() {
     super.prepareNextTrial();
+    plan.proxyNames()
+        .forEach(proxy ->
+            new RuntimeSocket(containers().addresses().of(proxy)).clearCounters(CALL_LIMIT));
     Login superuser = clients().logins().superuser().orElseThrow();
     probes()
         .cluster(CALL_LIMIT)
         .leader()
         .ifPresent(
             leader -> OldWal.remove(leader, plan.nodes(), containers().addresses(), superuser));
+  }
+
+  @Override
+  public void inspect(Inspection inspection, Recorder recorder) {
+    Addresses addresses = containers().addresses();
+    switch (inspection) {
+      case Inspection.AccessControl _ ->
+          containers()
+              .secrets()
+              .ifPresent(secrets ->
+                  new AccessAudit(
+                          plan,
+                          addresses,
+                          secrets,
+                          PatroniConfiguration.prefix(plan),
+                          clients().logins().workload())
+                      .run(recorder));
+      case Inspection.Filters filters ->
+          new FilterAudit(plan, addresses).run(filters.connectionsPerClient(), recorder);
+      case Inspection.ProxyProcesses _ ->
+          plan.proxyNames()
+              .forEach(proxy -> ProcessAudit.run(containers().member(proxy), recorder));
+      case Inspection.ProxyCounters _ -> super.inspect(inspection, recorder);
+    }
   }
 
   @Override
@@ -241,13 +316,19 @@ public final class ContainerEnvironment
   @Override
   public SortedMap<String, String> versions() {
     Images images = plan.images();
+    var members = new MemberImages(plan);
     List<String> names =
-        new ArrayList<>(
-            List.of(images.toxiproxy(), images.store(plan.store().kind()), images.haproxy()));
-    plan.agent().kinds().forEach(kind -> names.add(images.node(kind)));
+        new ArrayList<>(List.of(images.toxiproxy(), members.store(), images.haproxy()));
+    plan.nodes().stream()
+        .map(plan.agent()::imageOf)
+        .distinct()
+        .forEach(kind -> names.add(members.node(kind)));
     ContainerEngine engine = ContainerEngine.connect();
     SortedMap<String, String> versions = new TreeMap<>();
     names.forEach(image -> versions.putAll(engine.versions(image)));
+    if (plan.pooler().isEmpty()) {
+      versions.remove("pgbouncer");
+    }
     return versions;
   }
 

@@ -46,16 +46,14 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
     OwnNetwork network = OwnNetwork.create(engine, id, labels);
     DataVolume volume = DataVolume.create(engine, id, MEGABYTES, labels);
     MemberContainer toxiproxy =
-        new MemberContainerPlan(
+        MemberContainerPlan.bare(
                 new NodeName("toxiproxy"),
                 images.toxiproxy(),
                 network.subnet().container(2),
-                Map.of(),
-                Map.of("ORDEAL_LINK_RANGE", network.subnet().linkRange()),
-                List.of(),
-                Map.of(),
-                Map.of(VOLUME, volume.name()),
-                true)
+                Map.of())
+            .withVariables(Map.of("ORDEAL_LINK_RANGE", network.subnet().linkRange()))
+            .withVolumes(Map.of(VOLUME, volume.name()))
+            .with(MemberContainerPlan.Privileges.NETWORK_ADMIN)
             .on(engine, network, id);
     MemberContainer store = idle("store", images.store(StoreKind.DEFAULT), 3, engine, network, id);
     MemberContainer node = idle("node", images.postgres(), 4, engine, network, id);
@@ -119,16 +117,9 @@ public record EngineAbility(String name, Optional<String> obstacle, String witho
   private static MemberContainer idle(
       String name, String image, int host, ContainerEngine engine, OwnNetwork network, String id) {
     MemberContainer idle =
-        new MemberContainerPlan(
-                new NodeName(name),
-                image,
-                network.subnet().container(host),
-                Map.of(),
-                Map.of(),
-                List.of("60"),
-                Map.of(),
-                Map.of(),
-                false)
+        MemberContainerPlan.bare(
+                new NodeName(name), image, network.subnet().container(host), Map.of())
+            .withCommand(List.of("60"))
             .on(engine, network, id);
     idle.container().withCreateContainerCmdModifier(EngineAbility::sleep);
     return idle;

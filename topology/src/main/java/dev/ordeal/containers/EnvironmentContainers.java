@@ -5,13 +5,16 @@ import dev.ordeal.containers.configuration.HaproxyConfiguration;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
+import dev.ordeal.containers.configuration.PoolerConfiguration;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
+import dev.ordeal.containers.engine.MemberContainerPlan.Privileges;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.runtime.ContainerSet;
+import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The containers of one environment with their network and volumes. */
 public final class EnvironmentContainers implements ContainerSet {
@@ -33,26 +37,32 @@ public final class EnvironmentContainers implements ContainerSet {
   private final Map<NodeName, DataVolume> volumes = new LinkedHashMap<>();
   private final Map<NodeName, MemberContainer> members = new LinkedHashMap<>();
   private final MemberContainer toxiproxy;
+  private final Optional<Secrets> secrets;
 
   /** Creates the network and the volumes; the containers are created when they start. */
-  EnvironmentContainers(ContainerEngine engine, EnvironmentPlan plan, String id) {
+  EnvironmentContainers(
+      ContainerEngine engine, EnvironmentPlan plan, Optional<Secrets> secrets, String id) {
+    this.secrets = secrets;
     Map<String, String> labels = ContainerEngine.labels(id);
     network = OwnNetwork.create(engine, id, labels);
-    addresses = new AddressPlan(network.subnet(), plan);
+    addresses =
+        new AddressPlan(network.subnet(), plan, secrets.map(each -> each.harness().context()));
     for (NodeName node : plan.nodes()) {
       String name = id + "-" + node;
       volumes.put(node, DataVolume.create(engine, name, plan.diskMegabytes(), labels));
     }
     toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
-    StoreLaunch store = storeLaunch(plan);
+    StoreLaunch store = storeLaunch(plan, secrets);
     for (NodeName member : plan.store().members()) {
-      members.put(member, store.member(storePlan(plan, member)).on(engine, network, id));
+      members.put(
+          member,
+          store.member(bare(member, new MemberImages(plan).store())).on(engine, network, id));
     }
     for (ProxyPlan proxy : plan.route().proxies()) {
       members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
     }
     for (NodeName node : plan.nodes()) {
-      members.put(node, store.node(nodePlan(plan, node)).on(engine, network, id));
+      members.put(node, store.node(nodePlan(plan, node, store)).on(engine, network, id));
     }
   }
 
@@ -61,16 +71,10 @@ public final class EnvironmentContainers implements ContainerSet {
     // A volume in memory is lost when no running container mounts it: this mount keeps it while its
     // node is down.
     volumes.forEach((node, volume) -> mounts.put(volumeFolder(node), volume.name()));
-    return new MemberContainerPlan(
-        TOXIPROXY,
-        images.toxiproxy(),
-        addresses.toxiproxy(),
-        Map.of(),
-        Map.of("ORDEAL_LINK_RANGE", addresses.subnet().linkRange()),
-        List.of(),
-        Map.of(),
-        mounts,
-        true);
+    return MemberContainerPlan.bare(TOXIPROXY, images.toxiproxy(), addresses.toxiproxy(), Map.of())
+        .withVariables(Map.of("ORDEAL_LINK_RANGE", addresses.subnet().linkRange()))
+        .withVolumes(mounts)
+        .with(Privileges.NETWORK_ADMIN);
   }
 
   /** Where the Toxiproxy container mounts the data volume of {@code node}. */
@@ -78,39 +82,39 @@ public final class EnvironmentContainers implements ContainerSet {
     return "/volumes/" + node;
   }
 
-  static StoreLaunch storeLaunch(EnvironmentPlan plan) {
-    return StoreLaunch.of(plan.store(), plan.nodes(), plan.images(), plan.security());
+  static StoreLaunch storeLaunch(EnvironmentPlan plan, Optional<Secrets> secrets) {
+    Images images =
+        plan.images().with(plan.store().kind().product(), new MemberImages(plan).store());
+    return StoreLaunch.of(plan.store(), plan.nodes(), images, secrets);
   }
 
-  private MemberContainerPlan storePlan(EnvironmentPlan plan, NodeName member) {
-    return MemberContainerPlan.bare(
-        member,
-        plan.images().store(plan.store().kind()),
-        addresses.of(member),
-        addresses.hostsOf(member));
+  /** A member with its addresses, and its certificates if it needs any. */
+  private MemberContainerPlan bare(NodeName member, String image) {
+    var plain =
+        MemberContainerPlan.bare(member, image, addresses.of(member), addresses.hostsOf(member));
+    return secrets.map(each -> each.addedTo(plain, addresses)).orElse(plain);
   }
 
   private MemberContainerPlan proxyPlan(EnvironmentPlan plan, ProxyPlan proxy) {
     String configuration =
         ImportedHaproxyConfiguration.of(plan, proxy)
             .map(ImportedHaproxyConfiguration::text)
-            .orElseGet(() -> HaproxyConfiguration.of(Home.haproxyTemplate(), plan, proxy));
-    return new MemberContainerPlan(
-        proxy.name(),
-        plan.images().haproxy(),
-        addresses.of(proxy.name()),
-        addresses.hostsOf(proxy.name()),
-        Map.of(),
-        List.of(),
-        Map.of("/etc/haproxy/haproxy.cfg", configuration),
-        Map.of(),
-        false);
+            .orElseGet(() ->
+                HaproxyConfiguration.of(
+                    Home.haproxyTemplate(), plan, proxy, addresses.toxiproxy()));
+    MemberContainerPlan usual =
+        bare(proxy.name(), plan.images().haproxy())
+            .withFile("/etc/haproxy/haproxy.cfg", configuration);
+    // Only root may enter a chroot; HAProxy changes its user afterwards.
+    return proxy.options().isolated() ? usual.with(Privileges.ISOLATED).withUser("root") : usual;
   }
 
-  private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node) {
+  private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node, StoreLaunch store) {
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put(
-        "PATRONI_CONFIGURATION", PatroniConfiguration.of(plan, node, addresses.subnet()));
+        "PATRONI_CONFIGURATION",
+        PatroniConfiguration.of(
+            plan, node, addresses.subnet(), secrets.map(store::agentLogin).orElse(Map.of())));
     if (plan.skewableClocks()) {
       environment.put("ORDEAL_SKEWABLE", "1");
     }
@@ -118,16 +122,20 @@ public final class EnvironmentContainers implements ContainerSet {
       environment.put("ORDEAL_AGENT", Scalars.word(plan.agent().kindOf(node)));
     }
     DataVolume volume = volumes.get(node);
-    return new MemberContainerPlan(
-        node,
-        plan.images().node(plan.agent().imageOf(node)),
-        addresses.of(node),
-        addresses.hostsOf(node),
-        environment,
-        List.of(),
-        Map.of(),
-        volume == null ? Map.of() : Map.of(DATA, volume.name()),
-        false);
+    MemberContainerPlan usual =
+        bare(node, new MemberImages(plan).node(plan.agent().imageOf(node)))
+            .withVariables(environment)
+            .withVolumes(volume == null ? Map.of() : Map.of(DATA, volume.name()));
+    return plan.pooler()
+        .map(pooler ->
+            usual.withFile(
+                PoolerConfiguration.FILE, PoolerConfiguration.of(pooler, plan.security())))
+        .orElse(usual);
+  }
+
+  @Override
+  public Optional<Secrets> secrets() {
+    return secrets;
   }
 
   @Override

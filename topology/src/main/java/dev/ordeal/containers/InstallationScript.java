@@ -2,6 +2,7 @@ package dev.ordeal.containers;
 
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Waiting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.Map;
  */
 record InstallationScript(String path) {
   private static final int LAST_LINES = 20;
+  private static final int BAD_INPUT = 2;
 
   /** Whether the installation has the script. */
   boolean exists() {
@@ -33,6 +35,7 @@ record InstallationScript(String path) {
    * Runs the script and waits for its end.
    *
    * @param what the product of the script, for messages
+   * @throws UnsupportedProject when it reports that a version is not available
    * @throws EnvironmentFailed when it fails, with the last lines of its output
    */
   void run(String what, List<String> arguments) {
@@ -46,6 +49,9 @@ record InstallationScript(String path) {
       }
       String lastLines = lastLines(output);
       Files.delete(output);
+      if (process.exitValue() == BAD_INPUT && lastLines.contains(" is not available ")) {
+        throw new UnsupportedProject(lastLines.lines().toList().getLast());
+      }
       if (process.exitValue() != 0) {
         throw new EnvironmentFailed(
             "could not build " + what + "; last lines of the output:\n" + lastLines);

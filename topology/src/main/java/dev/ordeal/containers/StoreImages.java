@@ -30,7 +30,7 @@ public final class StoreImages {
     if (images.hasCustom(kind)) {
       requireOwn(image);
     } else if (kind != StoreKind.DEFAULT) {
-      build(image, List.of(kind.product()));
+      build(SCRIPT, image, List.of(kind.product()));
     }
   }
 
@@ -42,7 +42,7 @@ public final class StoreImages {
   static void buildIfNeeded(DerivedImage image) {
     List<String> arguments = new ArrayList<>(List.of(image.recipe(), image.name()));
     arguments.addAll(image.parents());
-    build(image.name(), arguments);
+    build(new InstallationScript(image.script()), image.name(), arguments);
   }
 
   private static void requireOwn(String image) {
@@ -56,9 +56,10 @@ public final class StoreImages {
     }
   }
 
-  private static synchronized void build(String image, List<String> arguments) {
+  private static synchronized void build(
+      InstallationScript script, String image, List<String> arguments) {
     if (!BUILT.contains(image)) {
-      SCRIPT.run("the image " + image, arguments);
+      script.run("the image " + image, arguments);
       BUILT.add(image);
     }
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.environment;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Recorder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,16 @@ public interface Environment extends AutoCloseable {
   Sessions sessions();
 
   Probes probes();
+
+  /** Records the results of {@code inspection}; nothing if this environment does not support it. */
+  default void inspect(Inspection inspection, Recorder recorder) {}
+
+  /**
+   * Checks before the start that this many sessions can be open at once.
+   *
+   * @throws UnsupportedProject if a limit of the machine forbids it
+   */
+  default void requireSessions(int sessions) {}
 
   /** Every link of the environment, in a fixed order. */
   List<Link> links();

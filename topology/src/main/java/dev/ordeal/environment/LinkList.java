@@ -30,6 +30,12 @@ public final class LinkList {
       kind.clientAgent().ifPresent(ports -> links.addAll(ofClientAgents(nodes, store, ports)));
     }
     links.addAll(plan.route().links(nodes));
+    if (plan.pooler().isPresent()) {
+      for (NodeName proxy : plan.proxyNames()) {
+        Link.between(proxy.value(), nodes, List.of(ServicePorts.POSTGRESQL)).forEach(links::remove);
+        links.addAll(Link.between(proxy.value(), nodes, List.of(ServicePorts.PROXY_PRIMARY)));
+      }
+    }
     links.addAll(plan.route().writes(nodes));
     links.addAll(plan.route().reads(nodes));
     links.addAll(Link.between(Link.CLIENTS, nodes, List.of(ServicePorts.POSTGRESQL)));

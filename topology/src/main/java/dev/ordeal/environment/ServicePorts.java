@@ -20,6 +20,9 @@ public final class ServicePorts {
   /** HAProxy's page of statistics; only links between proxies carry it. */
   public static final int PROXY_STATISTICS = 7000;
 
+  /** PgBouncer in Ordeal's own nodes; its links have the purpose {@link #PROXY_PRIMARY}. */
+  public static final int POOLER = 6432;
+
   /** The ports of a node: PostgreSQL and its agent. */
   public static final List<Integer> OF_NODE = List.of(POSTGRESQL, REST);
 

@@ -14,6 +14,11 @@ public interface Session extends AutoCloseable {
    */
   Optional<String> servedBy();
 
+  /** The address that the proxy sees; empty if all clients share one. */
+  default Optional<String> clientAddress() {
+    return Optional.empty();
+  }
+
   /** Inserts {@code number} for {@code writer}. */
   Served append(String writer, long number, Duration limit) throws SessionFailure;
 

@@ -25,6 +25,19 @@ public interface Sessions {
     return false;
   }
 
+  /** The sessions of the client with this number, which may have an address of its own. */
+  default Sessions ofClient(int number) {
+    return this;
+  }
+
+  /**
+   * The sessions of thousands of clients. They reach a proxy at its own address: a second link
+   * would double the file descriptors and the work of Toxiproxy.
+   */
+  default Sessions ofIdleClients() {
+    return this;
+  }
+
   /** The endpoint to which a client connects. */
   sealed interface Entry {
     /** The word for {@code ClientOperation.path}. */

@@ -11,6 +11,7 @@ import dev.ordeal.environment.NoFaultTarget;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.DeleteKeys;
+import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
 import dev.ordeal.environment.fault.Kill;
@@ -19,7 +20,9 @@ import dev.ordeal.environment.fault.PowerOff;
 import dev.ordeal.environment.fault.PromoteServer;
 import dev.ordeal.environment.fault.Reset;
 import dev.ordeal.environment.fault.Restart;
+import dev.ordeal.environment.fault.RevokeAccess;
 import dev.ordeal.environment.fault.RevokeLease;
+import dev.ordeal.environment.fault.RotateCertificate;
 import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
@@ -72,6 +75,9 @@ final class SimulatedFaults implements Faults {
       case FillDisk fill -> fillDisk(cluster, fill);
       case SlowDisk slow -> slowDisk(cluster, slow);
       case Skew skew -> skew(cluster, skew);
+      case ExpireCertificate _, RotateCertificate _, RevokeAccess _ ->
+          throw new FaultUnavailable(
+              "the simulation has no certificates or accounts; run the scenario in containers");
     };
   }
 

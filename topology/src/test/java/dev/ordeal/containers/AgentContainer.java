@@ -55,16 +55,8 @@ public final class AgentContainer implements AutoCloseable {
     network = OwnNetwork.create(engine, id, labels);
     volume = DataVolume.create(engine, id + "-" + NAME, MEGABYTES, labels);
     node =
-        new MemberContainerPlan(
-                NAME,
-                images.reference(),
-                network.subnet().container(40),
-                Map.of(),
-                Map.of(),
-                List.of(),
-                Map.of(),
-                Map.of(DATA, volume.name()),
-                false)
+        MemberContainerPlan.bare(NAME, images.reference(), network.subnet().container(40), Map.of())
+            .withVolumes(Map.of(DATA, volume.name()))
             .on(engine, network, id);
     node.container()
         .withCreateContainerCmdModifier(create -> {

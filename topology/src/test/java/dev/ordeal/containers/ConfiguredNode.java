@@ -8,7 +8,6 @@ import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.plan.AgentPlan;
-import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
@@ -18,6 +17,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.testcontainers.utility.MountableFile;
@@ -64,7 +64,7 @@ final class ConfiguredNode implements AutoCloseable {
     List.of("etcd1", "etcd2", "etcd3").forEach(name -> hosts.put(name, storeAddress));
     var plan = new StorePlan(List.of(STORE), Duration.ofMillis(50), Duration.ofMillis(500), true);
     store =
-        StoreLaunch.of(plan, List.of(), images, ConnectionSecurity.NONE)
+        StoreLaunch.of(plan, List.of(), images, Optional.empty())
             .member(
                 MemberContainerPlan.bare(STORE, images.store(plan.kind()), storeAddress, Map.of()))
             .on(engine, network, id);
@@ -73,16 +73,9 @@ final class ConfiguredNode implements AutoCloseable {
     // Keeps the engine's default capabilities, because root creates folders and gives them to the
     // server's user.
     node =
-        new MemberContainerPlan(
-                NODE,
-                images.reference(),
-                nodeAddress,
-                hosts,
-                Map.of(),
-                List.of(),
-                Map.of(),
-                mounts,
-                true)
+        MemberContainerPlan.bare(NODE, images.reference(), nodeAddress, hosts)
+            .withVolumes(mounts)
+            .with(MemberContainerPlan.Privileges.NETWORK_ADMIN)
             .on(engine, network, id);
     node.container()
         .withCopyFileToContainer(MountableFile.forHostPath(configurations, 0755), FOLDER)

@@ -7,6 +7,7 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.Parallel;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,8 @@ class NoNetworkIsLeftIT {
   }
 
   private void startAndEnd(String id) {
-    EnvironmentContainers containers = new EnvironmentContainers(engine, Plans.named("left"), id);
+    EnvironmentContainers containers =
+        new EnvironmentContainers(engine, Plans.named("left"), Optional.empty(), id);
     Stopwatch watch = new Stopwatch();
     try {
       Parallel.forEach(containers.all(), member -> member.container().start());

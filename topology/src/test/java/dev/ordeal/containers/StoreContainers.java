@@ -7,7 +7,6 @@ import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.store.StoreLaunch;
-import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
@@ -16,6 +15,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The members of a store and nothing else, linked without Toxiproxy. */
@@ -30,7 +30,7 @@ public final class StoreContainers implements AutoCloseable {
   /** Creates and starts them; they may not have elected a leader yet. */
   public StoreContainers(StorePlan plan) {
     this.plan = plan;
-    launch = StoreLaunch.of(plan, List.of(), Images.configured(), ConnectionSecurity.NONE);
+    launch = StoreLaunch.of(plan, List.of(), Images.configured(), Optional.empty());
     StoreImages.buildIfNeeded(plan.kind(), Images.configured());
     launch.derivedImages(List.of()).forEach(StoreImages::buildIfNeeded);
     ContainerEngine engine = ContainerEngine.connect();

@@ -87,7 +87,8 @@ class ObservedStartTest {
                 false,
                 PLAN.compose(),
                 PLAN.images(),
-                PLAN.security()));
+                PLAN.security(),
+                PLAN.pooler()));
   }
 
   @ParameterizedTest

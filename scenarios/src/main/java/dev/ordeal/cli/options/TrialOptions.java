@@ -267,6 +267,7 @@ public final class TrialOptions {
         skipped++;
         return Optional.empty();
       }
+      unsupported.notes().forEach(problems::note);
     }
     TrialSet set =
         TrialSet.of(file, effective.get(), delaysOfSet)

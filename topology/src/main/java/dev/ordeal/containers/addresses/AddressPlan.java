@@ -2,12 +2,14 @@ package dev.ordeal.containers.addresses;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.LinkList;
+import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * The address of every member and of every (source, destination) pair that is linked. All ports of
@@ -24,9 +26,22 @@ public final class AddressPlan implements Addresses {
   private final Map<String, String> members = new LinkedHashMap<>();
   private final Map<Pair, String> pairs = new LinkedHashMap<>();
 
+  private final List<NodeName> nodes;
+  private final Optional<SSLContext> tls;
+
   private record Pair(String source, String destination) {}
 
+  /** For members that use no TLS. */
   public AddressPlan(Subnet subnet, EnvironmentPlan plan) {
+    this(subnet, plan, Optional.empty());
+  }
+
+  /**
+   * @param tls for connections to all members
+   */
+  public AddressPlan(Subnet subnet, EnvironmentPlan plan, Optional<SSLContext> tls) {
+    this.nodes = plan.nodes();
+    this.tls = tls;
     this.subnet = subnet;
     this.links = LinkList.of(plan);
     if (plan.route().members().size() > FIRST_STORE_MEMBER - FIRST_OF_ROUTE) {
@@ -68,10 +83,21 @@ public final class AddressPlan implements Addresses {
     return of(member.value());
   }
 
-  /** Members use the ports of their purposes. */
   @Override
   public Endpoint of(NodeName member, int purpose) {
-    return new Endpoint(of(member), purpose);
+    return new Endpoint(of(member), port(member, purpose));
+  }
+
+  /** Members use the ports of their purposes, except for a pooler in a node. */
+  private int port(NodeName member, int purpose) {
+    return purpose == ServicePorts.PROXY_PRIMARY && nodes.contains(member)
+        ? ServicePorts.POOLER
+        : purpose;
+  }
+
+  @Override
+  public Optional<SSLContext> tls(NodeName member, int purpose) {
+    return tls;
   }
 
   private String of(String member) {
@@ -97,7 +123,7 @@ public final class AddressPlan implements Addresses {
     if (address == null || !links.contains(link)) {
       throw new IllegalArgumentException("no " + link + " in this environment");
     }
-    return new Endpoint(address, link.port());
+    return new Endpoint(address, upstream(link).port());
   }
 
   /** The entries of {@code source}'s hosts file: each peer's name and the address of its link. */

@@ -89,7 +89,8 @@ public final class SurveyCopy implements AutoCloseable {
             false,
             Optional.of(compose),
             Images.configured(),
-            ConnectionSecurity.NONE);
+            ConnectionSecurity.NONE,
+            Optional.empty());
   }
 
   /**

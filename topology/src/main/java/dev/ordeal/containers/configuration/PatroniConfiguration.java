@@ -1,20 +1,25 @@
 package dev.ordeal.containers.configuration;
 
 import dev.ordeal.containers.addresses.Subnet;
+import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.environment.DynamicConfiguration;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.PoolerPlan;
 import dev.ordeal.names.NodeName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /**
- * The local configuration of one Patroni, passed in one environment variable. It has no users and
- * passwords: the image's start script reads them from a file.
+ * The local configuration of one Patroni, passed in one environment variable. It has no PostgreSQL
+ * users and passwords: the image's start script reads them from a file.
  */
 public final class PatroniConfiguration {
   private static final String DATA = "/var/lib/postgresql/data/pgdata";
@@ -31,20 +36,29 @@ public final class PatroniConfiguration {
     return "/service/" + scope(plan) + "/";
   }
 
-  /** The value of PATRONI_CONFIGURATION, as YAML. */
-  public static String of(EnvironmentPlan plan, NodeName node, Subnet subnet) {
+  /**
+   * The value of PATRONI_CONFIGURATION, as YAML.
+   *
+   * @param storeLogin further settings for the store's section
+   */
+  public static String of(
+      EnvironmentPlan plan, NodeName node, Subnet subnet, Map<String, Object> storeLogin) {
+    Optional<ConnectionSecurity.Tls> tls = plan.security().tls();
     Map<String, Object> root = new LinkedHashMap<>();
     root.put("scope", scope(plan));
     root.put("name", node.value());
-    root.put(
-        "restapi",
-        Map.of(
-            "listen",
-            "0.0.0.0:" + ServicePorts.REST,
-            "connect_address",
-            node + ":" + ServicePorts.REST));
-    root.putAll(plan.store().kind().agentConfiguration(plan.store().members()));
-    root.put("postgresql", postgresql(node, subnet));
+    root.put("restapi", restApi(node, tls));
+    plan.store()
+        .kind()
+        .agentConfiguration(plan.store().members())
+        .forEach((name, hosts) -> {
+          Map<String, Object> section = new TreeMap<>(hosts);
+          section.putAll(storeLogin);
+          tls.ifPresent(_ -> section.putAll(files("cacert", "cert", "key")));
+          root.put(name, section);
+        });
+    tls.ifPresent(_ -> root.put("ctl", files("cacert", "certfile", "keyfile")));
+    root.put("postgresql", postgresql(plan, node, subnet));
     Map<String, Object> tags = new LinkedHashMap<>();
     plan.agent()
         .tagsOf(node)
@@ -76,7 +90,32 @@ public final class PatroniConfiguration {
     return DynamicConfiguration.of(plan, parameters);
   }
 
-  private static Map<String, Object> postgresql(NodeName node, Subnet subnet) {
+  private static Map<String, Object> restApi(NodeName node, Optional<ConnectionSecurity.Tls> tls) {
+    Map<String, Object> api = new TreeMap<>();
+    api.put("listen", "0.0.0.0:" + ServicePorts.REST);
+    api.put("connect_address", node + ":" + ServicePorts.REST);
+    tls.ifPresent(settings -> {
+      api.putAll(files("cafile", "certfile", "keyfile"));
+      api.put("verify_client", settings.clientCertificates() ? "required" : "none");
+    });
+    return api;
+  }
+
+  /** The member's TLS files, under the names that a section gives them. */
+  private static Map<String, Object> files(String authority, String certificate, String key) {
+    return new TreeMap<>(
+        Map.of(
+            authority,
+            Secrets.AUTHORITY_FILE,
+            certificate,
+            Secrets.MEMBER_FILE,
+            key,
+            Secrets.MEMBER_FILE));
+  }
+
+  private static Map<String, Object> postgresql(
+      EnvironmentPlan plan, NodeName node, Subnet subnet) {
+    boolean hasTls = plan.security().tls().isPresent();
     Map<String, Object> postgresql = new LinkedHashMap<>();
     postgresql.put("listen", "0.0.0.0:" + ServicePorts.POSTGRESQL);
     postgresql.put("connect_address", node + ":" + ServicePorts.POSTGRESQL);
@@ -84,16 +123,32 @@ public final class PatroniConfiguration {
     postgresql.put("bin_dir", "/usr/lib/postgresql/bin");
     postgresql.put("pgpass", "/var/lib/postgresql/pgpass");
     // The log must show which replica began to stream, and when: it is part of the evidence.
-    postgresql.put(
-        "parameters", Map.of("unix_socket_directories", "/tmp", "log_replication_commands", "on"));
+    Map<String, Object> parameters =
+        new TreeMap<>(Map.of("unix_socket_directories", "/tmp", "log_replication_commands", "on"));
+    postgresql.put("parameters", parameters);
+    String host = hasTls ? "hostssl" : "host";
     postgresql.put(
         "pg_hba",
         List.of(
             "local all all scram-sha-256",
-            "host all all 127.0.0.1/32 scram-sha-256",
-            "host replication replicator 127.0.0.1/32 scram-sha-256",
-            "host all all " + subnet.cidr() + " scram-sha-256",
-            "host replication replicator " + subnet.cidr() + " scram-sha-256"));
+            host + " all all 127.0.0.1/32 scram-sha-256",
+            host + " replication replicator 127.0.0.1/32 scram-sha-256",
+            host + " all all " + subnet.cidr() + " scram-sha-256",
+            host + " replication replicator " + subnet.cidr() + " scram-sha-256"));
+    if (hasTls) {
+      parameters.put("ssl", "on");
+      parameters.putAll(files("ssl_ca_file", "ssl_cert_file", "ssl_key_file"));
+      Map<String, Object> users = new TreeMap<>();
+      for (String user : List.of("superuser", "replication", "rewind")) {
+        users.put(
+            user,
+            new TreeMap<>(Map.of("sslmode", "verify-full", "sslrootcert", Secrets.AUTHORITY_FILE)));
+      }
+      postgresql.put("authentication", users);
+    }
+    if (plan.pooler().filter(PoolerPlan::restartsOnRoleChange).isPresent()) {
+      postgresql.put("callbacks", Map.of("on_role_change", "/usr/local/bin/start-pooler"));
+    }
     return postgresql;
   }
 }

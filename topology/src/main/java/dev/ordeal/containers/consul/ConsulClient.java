@@ -5,9 +5,15 @@ import dev.ordeal.containers.inspection.RunningPatroni;
 import dev.ordeal.containers.probes.HttpService;
 import dev.ordeal.containers.probes.HttpService.Response;
 import dev.ordeal.containers.probes.StoreProbes.Entry;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
 import dev.ordeal.containers.probes.StoreProbes.Version;
+import dev.ordeal.containers.security.Secrets;
+import dev.ordeal.containers.security.StoreAccount;
+import dev.ordeal.containers.store.AccessDenied;
 import dev.ordeal.containers.store.KeyWatch;
 import dev.ordeal.containers.store.MemberClient;
+import dev.ordeal.containers.store.Metrics;
+import dev.ordeal.names.Role;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
@@ -46,6 +52,24 @@ final class ConsulClient implements MemberClient {
   public void connectLike(RunningPatroni.Store agents) {
     headers = agents.token().map(token -> Map.of("X-Consul-Token", token)).orElse(Map.of());
     agents.tls().map(ClientTls::context).ifPresent(tls -> api = api.withTls(tls));
+  }
+
+  @Override
+  public void createAccounts(Secrets secrets, Duration limit) throws IOException {
+    new ConsulAccounts(api, headers, limit).create(secrets);
+  }
+
+  @Override
+  public void setWritable(StoreAccount account, String key, boolean writable, Duration limit)
+      throws IOException {
+    new ConsulAccounts(api, headers, limit)
+        .setReadOnly(account, Optional.of(key).filter(_ -> !writable));
+  }
+
+  @Override
+  public Fsyncs fsyncs() throws IOException {
+    Response metrics = api.get("/v1/agent/metrics?format=prometheus", headers, Metrics.LIMIT);
+    return ConsulContainers.fsyncsIn(new Metrics(metrics.body()));
   }
 
   @Override
@@ -148,7 +172,10 @@ final class ConsulClient implements MemberClient {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  private static Response requireSuccess(Response response) throws IOException {
+  static Response requireSuccess(Response response) throws IOException {
+    if (response.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+      throw new AccessDenied("Consul answered with status 403: " + response.body().strip());
+    }
     if (response.status() != HttpURLConnection.HTTP_OK) {
       throw new IOException(
           "Consul answered with status " + response.status() + ": " + response.body().strip());
@@ -156,7 +183,7 @@ final class ConsulClient implements MemberClient {
     return response;
   }
 
-  private static <T> T parse(Response response, Function<JsonNode, T> reader) throws IOException {
+  static <T> T parse(Response response, Function<JsonNode, T> reader) throws IOException {
     try {
       return reader.apply(JsonMapper.shared().readTree(requireSuccess(response).body()));
     } catch (JacksonException | IllegalArgumentException e) {

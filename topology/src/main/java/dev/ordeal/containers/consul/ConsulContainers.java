@@ -1,17 +1,18 @@
 package dev.ordeal.containers.consul;
 
 import dev.ordeal.containers.addresses.Addresses;
-import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.probes.HttpService;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
+import dev.ordeal.containers.sessions.FirstMessages;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.containers.store.MemberClient;
 import dev.ordeal.containers.store.Metrics;
-import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,9 @@ public final class ConsulContainers implements ContainerStore {
   /** The milliseconds for appending to the log, as the leader and as a follower. */
   private static final List<String> LOG_METRICS =
       List.of("consul_raft_leader_dispatchLog", "consul_raft_rpc_appendEntries_storeLogs");
+
+  private static final String RELOAD =
+      "for p in /proc/[0-9]*; do [ \"$(cat $p/comm)\" != consul ] || kill -HUP ${p#/proc/}; done";
 
   @Override
   public MemberClient client(EnvironmentPlan plan, Addresses addresses, NodeName member) {
@@ -40,15 +44,18 @@ public final class ConsulContainers implements ContainerStore {
   public Optional<byte[]> ping(EnvironmentPlan plan, int port) {
     return plan.compose().isPresent() && StoreKind.CONSUL.peerPorts().contains(port)
         ? Optional.empty()
-        : Optional.of(
-            "GET /v1/status/leader HTTP/1.0\r\nHost: ordeal\r\n\r\n"
-                .getBytes(StandardCharsets.US_ASCII));
+        : Optional.of(FirstMessages.httpGet("/v1/status/leader"));
+  }
+
+  /** The relay answers on the other ports. */
+  @Override
+  public boolean hasTlsOn(int port) {
+    return port == CLIENT_PORT;
   }
 
   @Override
-  public Fsyncs fsyncs(String address, ConnectionSecurity security) throws IOException {
-    var member = new HttpService(new Endpoint(address, CLIENT_PORT), security);
-    return fsyncsIn(Metrics.read(member, "/v1/agent/metrics?format=prometheus"));
+  public void reloadCertificate(MemberContainer member) {
+    member.exec(user(), Duration.ofSeconds(20), "sh", "-c", RELOAD);
   }
 
   /** A metric exists only after its first sample. */

@@ -1,8 +1,10 @@
 package dev.ordeal.containers.consul;
 
 import dev.ordeal.containers.engine.MemberContainerPlan;
+import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.containers.store.DerivedImage;
 import dev.ordeal.containers.store.StoreLaunch;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
@@ -10,6 +12,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,10 +27,17 @@ import tools.jackson.databind.json.JsonMapper;
  * @param image the image with Consul, from which those of the containers are derived
  */
 public record ConsulLaunch(
-    List<NodeName> members, List<NodeName> nodes, StoreTimers.Consul timers, String image)
+    List<NodeName> members,
+    List<NodeName> nodes,
+    StoreTimers.Consul timers,
+    String image,
+    Optional<Secrets> secrets)
     implements StoreLaunch {
   private static final String FILE = "/etc/ordeal/consul.json";
   private static final int DISABLED = -1;
+
+  /** Of a client agent, on the loopback interface of its node. */
+  private static final int LOCAL_TLS_PORT = 8501;
 
   /** Consul counts connections by source address, which the relay makes the same for all. */
   private static final int MOST_CONNECTIONS = 2000;
@@ -37,6 +48,9 @@ public record ConsulLaunch(
     configuration.put("server", true);
     configuration.put("bootstrap_expect", members.size());
     configuration.put("client_addr", "0.0.0.0");
+    // The relay needs plain HTTP.
+    secrets.ifPresent(
+        _ -> configuration.put("addresses", Map.of("http", "127.0.0.1", "https", bare.address())));
     configuration.put("session_ttl_min", text(timers.sessionTtlMin()));
     // A failed server keeps its vote, as with the other stores.
     configuration.put("autopilot", Map.of("cleanup_dead_servers", false));
@@ -57,11 +71,11 @@ public record ConsulLaunch(
   }
 
   private DerivedImage memberImage() {
-    return new DerivedImage("consul-member", List.of(image));
+    return new DerivedImage("docker/store-image", "consul-member", List.of(image));
   }
 
   private DerivedImage nodeImage(String node) {
-    return new DerivedImage("consul-node", List.of(image, node));
+    return new DerivedImage("docker/store-image", "consul-node", List.of(image, node));
   }
 
   private MemberContainerPlan withRelay(
@@ -72,7 +86,9 @@ public record ConsulLaunch(
                 "ORDEAL_CONSUL_AGENTS",
                 agents().stream().map(NodeName::value).collect(Collectors.joining(" ")),
                 "ORDEAL_CONSUL_NUMBER",
-                Integer.toString(number(plan.name()))))
+                Integer.toString(number(plan.name())),
+                "ORDEAL_CONSUL_TOKEN",
+                secrets.map(Secrets::agentToken).orElse("")))
         .withFile(FILE, JsonMapper.shared().writeValueAsString(configuration));
   }
 
@@ -82,7 +98,13 @@ public record ConsulLaunch(
     // The servers refuse a known name with a new ID, as a node would have after its reset.
     configuration.put("node_id", new UUID(0, number(agent)).toString());
     configuration.put("bind_addr", address(agent));
-    configuration.put("ports", Map.of("dns", DISABLED, "serf_wan", DISABLED));
+    Map<String, Integer> ports = new TreeMap<>(Map.of("dns", DISABLED, "serf_wan", DISABLED));
+    configuration.put("ports", ports);
+    secrets.ifPresent(each -> {
+      boolean isServer = members.contains(agent);
+      ports.put("https", isServer ? StoreKind.CONSUL.clientPort() : LOCAL_TLS_PORT);
+      configuration.putAll(security(each, isServer));
+    });
     configuration.put(
         "retry_join",
         members.stream().filter(member -> !member.equals(agent)).map(this::address).toList());
@@ -105,6 +127,47 @@ public record ConsulLaunch(
     configuration.put("disable_update_check", true);
     configuration.put("log_level", "warn");
     return configuration;
+  }
+
+  private static Map<String, Object> security(Secrets secrets, boolean isServer) {
+    String token = (isServer ? secrets.administrator() : secrets.cluster()).login().password();
+    Map<String, String> tokens =
+        new TreeMap<>(Map.of("agent", token, "agent_master", secrets.agentToken()));
+    if (isServer) {
+      tokens.put("master", token);
+    }
+    return Map.of(
+        "ca_file",
+        Secrets.AUTHORITY_FILE,
+        "cert_file",
+        Secrets.MEMBER_FILE,
+        "key_file",
+        Secrets.MEMBER_FILE,
+        "verify_outgoing",
+        true,
+        "verify_server_hostname",
+        true,
+        "verify_incoming_rpc",
+        true,
+        "verify_incoming_https",
+        secrets.settings().clientCertificates(),
+        "encrypt",
+        secrets.gossipKey(),
+        "acl",
+        Map.of("enabled", true, "default_policy", "deny", "tokens", tokens));
+  }
+
+  @Override
+  public Map<String, Object> agentLogin(Secrets secrets) {
+    return Map.of(
+        "host",
+        "127.0.0.1:" + LOCAL_TLS_PORT,
+        "scheme",
+        "https",
+        "verify",
+        true,
+        "token",
+        secrets.cluster().login().password());
   }
 
   private List<NodeName> agents() {

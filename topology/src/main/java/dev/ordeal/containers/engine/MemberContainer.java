@@ -8,6 +8,7 @@ import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.RestartPolicy;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.Locale;
@@ -196,6 +197,20 @@ public final class MemberContainer {
   /** Writes a file into it, whether it runs or not. */
   public void write(String path, String text) {
     container.copyFileToContainer(Transferable.of(text), path);
+  }
+
+  /** Replaces a file in an existing folder; no process sees it half written. */
+  public void replace(String path, ContainerFile file) {
+    boolean runs = status().equals("running");
+    String written = runs ? path + ".new" : path;
+    file.copyTo(client(), id(), MemberContainerPlan.folderOf(path), written);
+    if (runs) {
+      ExecAnswer moved = exec("root", Duration.ofSeconds(20), "mv", "-f", written, path);
+      if (!moved.ok()) {
+        throw new EnvironmentFailed(
+            "could not replace %s in %s: %s".formatted(path, name, moved.describe()));
+      }
+    }
   }
 
   public ExecAnswer exec(String user, Duration limit, String... command) {

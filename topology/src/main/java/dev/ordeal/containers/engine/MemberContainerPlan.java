@@ -8,21 +8,20 @@ import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.VolumeOptions;
 import dev.ordeal.names.NodeName;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
  * How to create a container.
  *
  * @param hosts the entries of its hosts file, addresses by name
- * @param files contents by path, copied in before it starts
+ * @param files by path, copied in before it starts
  * @param volumes volume names by mount point
- * @param networkAdmin whether it may change routes and the packet filter of its own namespace
  * @param user empty for the user of the image
  */
 public record MemberContainerPlan(
@@ -32,10 +31,23 @@ public record MemberContainerPlan(
     Map<String, String> hosts,
     Map<String, String> environment,
     List<String> command,
-    Map<String, String> files,
+    Map<String, ContainerFile> files,
     Map<String, String> volumes,
-    boolean networkAdmin,
+    Privileges privileges,
     Optional<String> user) {
+  /** What the processes of a container may do. */
+  public enum Privileges {
+    /** They have no capability. */
+    NONE,
+    /** They may change routes and the packet filter of their own namespace. */
+    NETWORK_ADMIN,
+    /**
+     * They may only enter a chroot, change their user, and pass on signals after that. The root
+     * file system is read-only; the folder of each file is a volume.
+     */
+    ISOLATED
+  }
+
   /**
    * By default a process that writes to a container's log blocks until the engine has read it, and
    * for ever when the engine has stopped reading (moby issues 31540 and 48890): server, agent and
@@ -53,45 +65,30 @@ public record MemberContainerPlan(
     volumes = new LinkedHashMap<>(volumes);
   }
 
-  /** A container that runs as the user of its image. */
-  public MemberContainerPlan(
-      NodeName name,
-      String image,
-      String address,
-      Map<String, String> hosts,
-      Map<String, String> environment,
-      List<String> command,
-      Map<String, String> files,
-      Map<String, String> volumes,
-      boolean networkAdmin) {
-    this(
-        name,
-        image,
-        address,
-        hosts,
-        environment,
-        command,
-        files,
-        volumes,
-        networkAdmin,
-        Optional.empty());
-  }
-
   /** A container that runs its image as it is. */
   public static MemberContainerPlan bare(
       NodeName name, String image, String address, Map<String, String> hosts) {
     return new MemberContainerPlan(
-        name, image, address, hosts, Map.of(), List.of(), Map.of(), Map.of(), false);
+        name,
+        image,
+        address,
+        hosts,
+        Map.of(),
+        List.of(),
+        Map.of(),
+        Map.of(),
+        Privileges.NONE,
+        Optional.empty());
   }
 
   public MemberContainerPlan withImage(String other) {
     return new MemberContainerPlan(
-        name, other, address, hosts, environment, command, files, volumes, networkAdmin, user);
+        name, other, address, hosts, environment, command, files, volumes, privileges, user);
   }
 
   public MemberContainerPlan withCommand(List<String> other) {
     return new MemberContainerPlan(
-        name, image, address, hosts, environment, other, files, volumes, networkAdmin, user);
+        name, image, address, hosts, environment, other, files, volumes, privileges, user);
   }
 
   public MemberContainerPlan withUser(String other) {
@@ -104,8 +101,18 @@ public record MemberContainerPlan(
         command,
         files,
         volumes,
-        networkAdmin,
+        privileges,
         Optional.of(other));
+  }
+
+  public MemberContainerPlan withVolumes(Map<String, String> other) {
+    return new MemberContainerPlan(
+        name, image, address, hosts, environment, command, files, other, privileges, user);
+  }
+
+  public MemberContainerPlan with(Privileges other) {
+    return new MemberContainerPlan(
+        name, image, address, hosts, environment, command, files, volumes, other, user);
   }
 
   /** The same container with further environment variables. */
@@ -113,21 +120,26 @@ public record MemberContainerPlan(
     Map<String, String> all = new LinkedHashMap<>(environment);
     all.putAll(further);
     return new MemberContainerPlan(
-        name, image, address, hosts, all, command, files, volumes, networkAdmin, user);
+        name, image, address, hosts, all, command, files, volumes, privileges, user);
+  }
+
+  /** The same container with a further file, which all users may read. */
+  public MemberContainerPlan withFile(String path, String text) {
+    return withFile(path, new ContainerFile(text));
   }
 
   /** The same container with a further file. */
-  public MemberContainerPlan withFile(String path, String text) {
-    Map<String, String> all = new LinkedHashMap<>(files);
-    all.put(path, text);
+  public MemberContainerPlan withFile(String path, ContainerFile file) {
+    Map<String, ContainerFile> all = new LinkedHashMap<>(files);
+    all.put(path, file);
     return new MemberContainerPlan(
-        name, image, address, hosts, environment, command, all, volumes, networkAdmin, user);
+        name, image, address, hosts, environment, command, all, volumes, privileges, user);
   }
 
   /** The container, not created yet. */
   public MemberContainer on(ContainerEngine engine, OwnNetwork network, String id) {
     GenericContainer<?> container =
-        new GenericContainer<>(DockerImageName.parse(image))
+        new WithFiles()
             .withNetwork(network)
             .withLabel(ContainerEngine.LABEL, id)
             .withEnv(environment)
@@ -138,26 +150,60 @@ public record MemberContainerPlan(
       container.withCommand(command.toArray(String[]::new));
     }
     hosts.forEach(container::withExtraHost);
-    files.forEach((path, text) -> container.withCopyToContainer(Transferable.of(text), path));
     return new MemberContainer(engine, network, name, container);
+  }
+
+  /**
+   * Testcontainers can neither choose the owner of a file nor copy it into a read-only container.
+   */
+  private final class WithFiles extends GenericContainer<WithFiles> {
+    WithFiles() {
+      super(DockerImageName.parse(image));
+    }
+
+    @Override
+    protected void containerIsCreated(String container) {
+      files.forEach((path, file) ->
+          file.copyTo(
+              getDockerClient(),
+              container,
+              privileges == Privileges.ISOLATED ? folderOf(path) : "/",
+              path));
+    }
+  }
+
+  static String folderOf(String path) {
+    return path.substring(0, path.lastIndexOf('/') + 1);
   }
 
   private void configure(CreateContainerCmd create, OwnNetwork network) {
     HostConfig host = create.getHostConfig();
     host = host == null ? HostConfig.newHostConfig() : host;
     host.withLogConfig(NON_BLOCKING_LOG);
-    host.withMounts(volumes.entrySet().stream().map(MemberContainerPlan::mount).toList());
-    if (networkAdmin) {
-      host.withCapAdd(Capability.NET_ADMIN);
-    } else {
-      host.withCapDrop(Capability.ALL);
+    List<Mount> mounts =
+        new ArrayList<>(volumes.entrySet().stream().map(MemberContainerPlan::mount).toList());
+    switch (privileges) {
+      case NONE -> host.withCapDrop(Capability.ALL);
+      case NETWORK_ADMIN -> host.withCapAdd(Capability.NET_ADMIN);
+      case ISOLATED -> {
+        host.withCapDrop(Capability.ALL)
+            .withCapAdd(
+                Capability.SYS_CHROOT, Capability.SETUID, Capability.SETGID, Capability.KILL)
+            .withSecurityOpts(List.of("no-new-privileges"))
+            .withReadonlyRootfs(true);
+        files.keySet().stream()
+            .map(MemberContainerPlan::folderOf)
+            .distinct()
+            .forEach(
+                folder -> mounts.add(new Mount().withType(MountType.VOLUME).withTarget(folder)));
+      }
     }
     user.ifPresent(create::withUser);
     create
         .withName(network.name() + "-" + name)
         .withHostName(name.value())
         .withIpv4Address(address)
-        .withHostConfig(host);
+        .withHostConfig(host.withMounts(mounts));
   }
 
   private static Mount mount(Map.Entry<String, String> volume) {

@@ -4,13 +4,20 @@ import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.inspection.ClientTls;
 import dev.ordeal.containers.inspection.Credentials;
 import dev.ordeal.containers.inspection.RunningPatroni;
+import dev.ordeal.containers.probes.HttpService;
 import dev.ordeal.containers.probes.ReachRules;
 import dev.ordeal.containers.probes.StoreProbes.Entry;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
 import dev.ordeal.containers.probes.StoreProbes.Version;
+import dev.ordeal.containers.security.Secrets;
+import dev.ordeal.containers.security.StoreAccount;
+import dev.ordeal.containers.store.AccessDenied;
 import dev.ordeal.containers.store.KeyWatch;
 import dev.ordeal.containers.store.MemberClient;
+import dev.ordeal.containers.store.Metrics;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.names.Role;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
@@ -66,6 +73,7 @@ final class EtcdClient implements MemberClient {
   private volatile String url;
   private volatile Optional<Credentials> login = Optional.empty();
   private volatile Optional<SslContext> tls = Optional.empty();
+  private volatile HttpService metrics;
   private @Nullable Client client;
 
   /** A call on a client that may still be opening its connection. */
@@ -76,6 +84,7 @@ final class EtcdClient implements MemberClient {
   EtcdClient(Endpoint endpoint, ConnectionSecurity security) {
     this.endpoint = endpoint;
     this.url = security.url(endpoint.toString());
+    this.metrics = new HttpService(endpoint, security);
   }
 
   @Override
@@ -85,7 +94,37 @@ final class EtcdClient implements MemberClient {
     if (tls.isPresent()) {
       url = "https://" + endpoint;
     }
+    agents.tls().ifPresent(each -> metrics = metrics.withTls(each.context()));
     close();
+  }
+
+  /** Where certificates are verified, the administrator's CN logs it in, and needs no token. */
+  @Override
+  public synchronized void connectAs(StoreAccount account, Secrets secrets) {
+    MemberClient.super.connectAs(account, secrets);
+    if (account.equals(secrets.administrator()) && secrets.settings().clientCertificates()) {
+      login = Optional.empty();
+    }
+  }
+
+  @Override
+  public void createAccounts(Secrets secrets, Duration limit) throws IOException {
+    try (Client own = connect(Optional.empty())) {
+      new EtcdAccounts(own.getAuthClient(), limit).create(secrets);
+    }
+  }
+
+  @Override
+  public void setWritable(StoreAccount account, String key, boolean writable, Duration limit)
+      throws IOException {
+    try (Client own = connect(login)) {
+      new EtcdAccounts(own.getAuthClient(), limit).setWritable(account, key, writable);
+    }
+  }
+
+  @Override
+  public Fsyncs fsyncs() throws IOException {
+    return EtcdContainers.fsyncsIn(Metrics.read(metrics, "/metrics"));
   }
 
   private static SslContext context(ClientTls tls) {
@@ -99,10 +138,10 @@ final class EtcdClient implements MemberClient {
   }
 
   /** A new client for this member alone, with a limit on every call but watches. */
-  private Client connect() {
+  private Client connect(Optional<Credentials> user) {
     ClientBuilder builder = Client.builder();
     tls.ifPresent(builder::sslContext);
-    login.ifPresent(each -> builder.user(bytes(each.user())).password(bytes(each.password())));
+    user.ifPresent(each -> builder.user(bytes(each.user())).password(bytes(each.password())));
     return builder
         .endpoints(url)
         .waitForReady(false)
@@ -190,7 +229,7 @@ final class EtcdClient implements MemberClient {
             response -> response.getEvents().forEach(event -> watch.offer(entry(event))),
             error -> ends.add(Optional.of(error)),
             () -> ends.add(Optional.empty()));
-    try (Client own = connect();
+    try (Client own = connect(login);
         var _ = own.getWatchClient().watch(bytes(key), options, listener)) {
       // jetcd would retry by itself, but with growing pauses.
       do {
@@ -226,7 +265,7 @@ final class EtcdClient implements MemberClient {
   private synchronized Client client() {
     Client kept = client;
     if (kept == null) {
-      kept = connect();
+      kept = connect(login);
       client = kept;
     }
     return kept;
@@ -245,7 +284,9 @@ final class EtcdClient implements MemberClient {
       return call.on(used).get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       drop(used);
-      throw new IOException(e);
+      throw EtcdAccounts.says(e, "permission denied")
+          ? new AccessDenied("permission denied")
+          : new IOException(e);
     } catch (TimeoutException e) {
       throw new IOException(e);
     } catch (InterruptedException e) {
@@ -254,7 +295,7 @@ final class EtcdClient implements MemberClient {
     }
   }
 
-  private static ByteSequence bytes(String text) {
+  static ByteSequence bytes(String text) {
     return ByteSequence.from(text, StandardCharsets.UTF_8);
   }
 

@@ -1,18 +1,15 @@
 package dev.ordeal.containers.etcd;
 
 import dev.ordeal.containers.addresses.Addresses;
-import dev.ordeal.containers.addresses.Endpoint;
-import dev.ordeal.containers.probes.HttpService;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
+import dev.ordeal.containers.sessions.FirstMessages;
 import dev.ordeal.containers.store.ContainerStore;
-import dev.ordeal.containers.store.ContainerStore.Fsyncs;
 import dev.ordeal.containers.store.MemberClient;
 import dev.ordeal.containers.store.Metrics;
-import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Inspects etcd in containers. */
@@ -32,14 +29,13 @@ public final class EtcdContainers implements ContainerStore {
 
   @Override
   public Optional<byte[]> ping(EnvironmentPlan plan, int port) {
-    return Optional.of(
-        "GET /version HTTP/1.0\r\nHost: ordeal\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    return Optional.of(FirstMessages.httpGet("/version"));
   }
 
+  /** It reads its certificate at every handshake. */
   @Override
-  public Fsyncs fsyncs(String address, ConnectionSecurity security) throws IOException {
-    var member = new HttpService(new Endpoint(address, CLIENT_PORT), security);
-    return fsyncsIn(Metrics.read(member, "/metrics"));
+  public boolean hasTlsOn(int port) {
+    return true;
   }
 
   static Fsyncs fsyncsIn(Metrics metrics) throws IOException {

@@ -7,6 +7,7 @@ import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.DeleteKeys;
+import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
 import dev.ordeal.environment.fault.Kill;
@@ -15,7 +16,9 @@ import dev.ordeal.environment.fault.PowerOff;
 import dev.ordeal.environment.fault.PromoteServer;
 import dev.ordeal.environment.fault.Reset;
 import dev.ordeal.environment.fault.Restart;
+import dev.ordeal.environment.fault.RevokeAccess;
 import dev.ordeal.environment.fault.RevokeLease;
+import dev.ordeal.environment.fault.RotateCertificate;
 import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
@@ -66,6 +69,9 @@ public final class ContainerFaults implements Faults {
       case PromoteServer promote -> ServerPromoting.apply(context, promote);
       case RevokeLease revoke -> LeaseRevoking.apply(context, revoke);
       case DeleteKeys delete -> KeyDeleting.apply(context, delete);
+      case ExpireCertificate expire -> CertificateReplacing.expire(context, expire);
+      case RotateCertificate rotate -> CertificateReplacing.rotate(context, rotate);
+      case RevokeAccess revoke -> AccessRevoking.apply(context, revoke);
     };
   }
 

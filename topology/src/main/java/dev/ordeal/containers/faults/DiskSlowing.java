@@ -61,8 +61,7 @@ final class DiskSlowing {
         }
 
         control = new ControlFile(member, store.user(), STORE_CONTROL);
-        String address = context.addresses().of(host);
-        check = new SlowFsyncs(() -> store.fsyncs(address, context.plan().security()), millis);
+        check = new SlowFsyncs(() -> context.store().fsyncs(host), millis);
       }
       default -> throw new FaultUnavailable(fault.component() + " has no disk that can be slowed");
     }

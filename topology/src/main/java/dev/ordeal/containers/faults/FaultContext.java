@@ -5,13 +5,17 @@ import dev.ordeal.containers.configuration.AgentKeys;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.links.Links;
 import dev.ordeal.containers.probes.StoreProbes;
+import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -24,6 +28,7 @@ import java.util.function.Function;
  * @param volumeFolder where the Toxiproxy container mounts a node's data volume; throws an
  *     IllegalArgumentException when the node has none
  * @param superuser empty if its login is unknown
+ * @param secrets empty unless Ordeal has generated certificates and accounts
  */
 public record FaultContext(
     EnvironmentPlan plan,
@@ -37,7 +42,8 @@ public record FaultContext(
     Function<NodeName, Processes> nodeProcesses,
     Function<NodeName, NetworkPlug> plug,
     Function<NodeName, String> volumeFolder,
-    Optional<Login> superuser) {
+    Optional<Login> superuser,
+    Optional<Secrets> secrets) {
   private static final AtomicInteger FAULTS = new AtomicInteger();
 
   /** A name that no other fault of this process has. */
@@ -69,6 +75,35 @@ public record FaultContext(
               + purpose
               + " in a Compose environment: that needs Ordeal's own images; choose another scenario"
               + " or environment");
+    }
+  }
+
+  Secrets requireSecrets() throws FaultUnavailable {
+    return secrets.orElseThrow(() ->
+        new FaultUnavailable(
+            "the environment has no certificates or accounts of Ordeal's; set `security: on`"));
+  }
+
+  /** An action that fails while a member is not ready. */
+  interface Attempt {
+    void run() throws IOException;
+  }
+
+  /**
+   * Repeats {@code attempt}, since faults are healed in parallel, and it may need another to end.
+   */
+  void repeatUntilDone(Duration limit, Attempt attempt) throws IOException {
+    Moment deadline = world.monotonic().plus(limit);
+    while (true) {
+      try {
+        attempt.run();
+        return;
+      } catch (IOException e) {
+        if (world.monotonic().isAfter(deadline)) {
+          throw e;
+        }
+        world.sleep(Duration.ofMillis(100));
+      }
     }
   }
 

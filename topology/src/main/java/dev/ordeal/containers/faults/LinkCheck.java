@@ -1,15 +1,17 @@
 package dev.ordeal.containers.faults;
 
+import dev.ordeal.containers.sessions.ClientAddresses;
+import dev.ordeal.containers.sessions.FirstMessages;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Cut;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -156,14 +158,25 @@ final class LinkCheck {
 
   /** A request that the server behind the link answers at once. */
   private static Optional<byte[]> ping(FaultContext context, Link link) {
+    EnvironmentPlan plan = context.plan();
     if (ServicePorts.carriesSql(link.port())) {
-      return Optional.of(startupMessage());
+      var request = new ByteArrayOutputStream();
+      if (ClientAddresses.areSentOn(plan, link)) {
+        request.writeBytes(FirstMessages.proxyHeader(ClientAddresses.of(0)));
+      }
+      request.writeBytes(FirstMessages.startup());
+      return Optional.of(request.toByteArray());
     }
     boolean isHttp =
         link.port() == ServicePorts.REST
             || link.port() == ServicePorts.PROXY_STATISTICS
             || ServicePorts.isOther(link.port());
-    return isHttp ? Optional.of(get("/patroni")) : store(context).ping(context.plan(), link.port());
+    boolean hasTls =
+        plan.security().tls().isPresent() && (isHttp || store(context).hasTlsOn(link.port()));
+    return (isHttp
+            ? Optional.of(FirstMessages.httpGet("/patroni"))
+            : store(context).ping(plan, link.port()))
+        .map(plain -> hasTls ? FirstMessages.tlsHello() : plain);
   }
 
   private static ContainerStore store(FaultContext context) {
@@ -175,25 +188,5 @@ final class LinkCheck {
     byte[] request = new byte[20];
     Arrays.fill(request, (byte) -1);
     return request;
-  }
-
-  private static byte[] get(String path) {
-    return ("GET " + path + " HTTP/1.0\r\nHost: ordeal\r\n\r\n")
-        .getBytes(StandardCharsets.US_ASCII);
-  }
-
-  /**
-   * The first message of PostgreSQL's protocol 3.0; the server answers with a request for
-   * authentication.
-   */
-  private static byte[] startupMessage() {
-    byte[] pairs =
-        "user\0ordeal\0database\0ordeal\0application_name\0ordeal probe\0\0"
-            .getBytes(StandardCharsets.US_ASCII);
-    return ByteBuffer.allocate(8 + pairs.length)
-        .putInt(8 + pairs.length)
-        .putInt(196_608)
-        .put(pairs)
-        .array();
   }
 }

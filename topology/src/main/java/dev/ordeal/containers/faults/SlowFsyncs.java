@@ -2,7 +2,7 @@ package dev.ordeal.containers.faults;
 
 import static dev.ordeal.environment.InjectedFault.effectIf;
 
-import dev.ordeal.containers.store.ContainerStore.Fsyncs;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
 import dev.ordeal.environment.InjectedFault;
 import java.io.IOException;
 import java.util.Optional;

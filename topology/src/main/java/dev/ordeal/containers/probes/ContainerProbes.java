@@ -12,10 +12,12 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.Recorder;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.World;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -115,6 +117,24 @@ public final class ContainerProbes implements Probes, AutoCloseable {
       sight.answered(Sensor.PROXY, proxy);
     }
     return view;
+  }
+
+  /** Records the counters of every proxy that reports any. */
+  public void recordProxyCounters(Recorder recorder) {
+    proxies.forEach((proxy, probe) -> {
+      try {
+        probe
+            .counters(FIRST_LIMIT)
+            .forEach((section, counters) ->
+                recorder.record(
+                    new Event.ProxyTotals(recorder.nowNs(), proxy.value(), section, counters)));
+      } catch (IOException e) {
+        recorder.record(
+            new Event.Note(
+                recorder.nowNs(),
+                "could not read the statistics of " + proxy + ": " + e.getMessage()));
+      }
+    });
   }
 
   @Override

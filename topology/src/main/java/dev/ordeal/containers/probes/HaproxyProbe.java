@@ -17,6 +17,7 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -143,6 +145,11 @@ public final class HaproxyProbe implements ProxyProbe {
       List<Server> servers = ProxyStatistics.servers(source.read(limit));
       return backends.stream().flatMap(backend -> lines(backend, servers).stream()).toList();
     });
+  }
+
+  @Override
+  public SortedMap<String, SortedMap<String, Long>> counters(Duration limit) throws IOException {
+    return ProxyStatistics.counters(source.read(limit));
   }
 
   /** One for each node, although several servers may lead to it. */

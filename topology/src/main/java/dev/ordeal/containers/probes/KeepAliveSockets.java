@@ -1,10 +1,9 @@
 package dev.ordeal.containers.probes;
 
+import dev.ordeal.containers.sessions.UnconnectedSockets;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.net.StandardSocketOptions;
-import javax.net.SocketFactory;
 import jdk.net.ExtendedSocketOptions;
 
 /**
@@ -12,7 +11,7 @@ import jdk.net.ExtendedSocketOptions;
  * or was restarted. A frozen container keeps them open, because its kernel answers. The JDBC driver
  * loads this class by its name.
  */
-public final class KeepAliveSockets extends SocketFactory {
+public final class KeepAliveSockets extends UnconnectedSockets {
   @Override
   public Socket createSocket() throws IOException {
     Socket socket = new Socket();
@@ -21,25 +20,5 @@ public final class KeepAliveSockets extends SocketFactory {
     socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1);
     socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
     return socket;
-  }
-
-  @Override
-  public Socket createSocket(String host, int port) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Socket createSocket(String host, int port, InetAddress local, int localPort) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Socket createSocket(InetAddress host, int port) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
-    throw new UnsupportedOperationException();
   }
 }

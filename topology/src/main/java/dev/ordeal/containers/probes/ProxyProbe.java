@@ -7,9 +7,12 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A way to find out where one proxy routes its clients. */
 @FunctionalInterface
@@ -39,4 +42,9 @@ public interface ProxyProbe {
   }
 
   ProxyView view(Duration limit);
+
+  /** The counters of each section for clients, by its name; none if the proxy has no statistics. */
+  default SortedMap<String, SortedMap<String, Long>> counters(Duration limit) throws IOException {
+    return new TreeMap<>();
+  }
 }

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Parses HAProxy's statistics, which the runtime socket and the statistics page return as CSV. */
 final class ProxyStatistics {
@@ -15,6 +17,24 @@ final class ProxyStatistics {
   private static final String UNCHECKED = "no check";
 
   private static final List<String> TOTALS = List.of("FRONTEND", "BACKEND");
+
+  private static final List<String> COUNTERS =
+      List.of(
+          "scur",
+          "smax",
+          "stot",
+          "qcur",
+          "qmax",
+          "ereq",
+          "econ",
+          "eresp",
+          "wretr",
+          "wredis",
+          "cli_abrt",
+          "srv_abrt",
+          "dcon",
+          "dses",
+          "dreq");
 
   private ProxyStatistics() {}
 
@@ -98,6 +118,29 @@ final class ProxyStatistics {
       }
     }
     return List.copyOf(servers);
+  }
+
+  /**
+   * The counters of the sections in TCP mode. Of a section that is both frontend and backend, the
+   * greater value counts.
+   */
+  static SortedMap<String, SortedMap<String, Long>> counters(String csv) {
+    SortedMap<String, SortedMap<String, Long>> sections = new TreeMap<>();
+    List<String> header = cells(csv.lines().findFirst().orElse("").replaceFirst("^# ", ""));
+    for (List<String> row : csv.lines().skip(1).map(ProxyStatistics::cells).toList()) {
+      if (TOTALS.contains(optional(row, header.indexOf("svname")))
+          && optional(row, header.indexOf("mode")).equals("tcp")) {
+        SortedMap<String, Long> counters =
+            sections.computeIfAbsent(row.getFirst(), _ -> new TreeMap<>());
+        for (String name : COUNTERS) {
+          String value = optional(row, header.indexOf(name));
+          if (value.matches("\\d{1,18}")) {
+            counters.merge(name, Long.valueOf(value), Math::max);
+          }
+        }
+      }
+    }
+    return sections;
   }
 
   /** The text of a failed check is quoted if it contains a comma. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.SortedMap;
 
 /** Queries HAProxy's runtime socket over TCP, at its container's own address. */
 public record RuntimeSocket(Endpoint endpoint) implements ProxyProbe {
@@ -20,6 +21,20 @@ public record RuntimeSocket(Endpoint endpoint) implements ProxyProbe {
   @Override
   public ProxyView view(Duration limit) {
     return ProxyStatistics.view(() -> ProxyStatistics.lines(statistics(limit)));
+  }
+
+  @Override
+  public SortedMap<String, SortedMap<String, Long>> counters(Duration limit) throws IOException {
+    return ProxyStatistics.counters(statistics(limit));
+  }
+
+  /** Replaces the content of a certificate file that the proxy has loaded. */
+  public void setCertificate(String file, String content, Duration limit) throws IOException {
+    send("set ssl cert " + file + " <<\n" + content, limit);
+    String answer = send("commit ssl cert " + file, limit);
+    if (!answer.contains("Success")) {
+      throw new IOException("HAProxy did not load the certificate: " + answer.strip());
+    }
   }
 
   String statistics(Duration limit) throws IOException {

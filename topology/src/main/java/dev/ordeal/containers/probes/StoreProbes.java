@@ -1,8 +1,11 @@
 package dev.ordeal.containers.probes;
 
 import dev.ordeal.containers.inspection.RunningPatroni;
+import dev.ordeal.containers.security.Secrets;
+import dev.ordeal.containers.security.StoreAccount;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -48,8 +51,27 @@ public interface StoreProbes extends AutoCloseable {
     }
   }
 
+  /** The total duration and number of a member's fsync calls since its start. */
+  record Fsyncs(double seconds, double calls) {}
+
   /** Connects as the agents of a copy do from now on, with their login and their TLS. */
   void connectLike(RunningPatroni.Store agents);
+
+  /** Connects as the administrator of {@code secrets} from now on. */
+  void connectAs(Secrets secrets);
+
+  /** Creates the accounts and switches access control on; false if no member confirms it. */
+  boolean createAccounts(Secrets secrets, Duration limit);
+
+  /** Gives or takes the right to change a key; false if no member confirms it. */
+  boolean setWritable(StoreAccount account, String key, boolean writable, Duration limit);
+
+  /**
+   * The time that {@code member} has spent in fsync.
+   *
+   * @throws IOException if it does not answer, or does not report that
+   */
+  Fsyncs fsyncs(NodeName member) throws IOException;
 
   /** Tries a linearizable write through {@code member}. */
   Reach putThrough(NodeName member, String key, String value, Duration limit);

@@ -2,6 +2,7 @@ package dev.ordeal.containers.runtime;
 
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.FileDescriptors;
 import dev.ordeal.containers.faults.FaultContext;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.faults.Processes;
@@ -15,6 +16,7 @@ import dev.ordeal.environment.Baseline;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Faults;
+import dev.ordeal.environment.Inspection;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ObservedStart;
 import dev.ordeal.environment.Operations;
@@ -24,6 +26,7 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -288,6 +291,18 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   @Override
   public final Probes probes() {
     return clients().probes();
+  }
+
+  @Override
+  public final void requireSessions(int sessions) {
+    FileDescriptors.require(plan.images().toxiproxy(), sessions, sessions + " idle clients");
+  }
+
+  @Override
+  public void inspect(Inspection inspection, Recorder recorder) {
+    if (inspection instanceof Inspection.ProxyCounters) {
+      clients().probes().recordProxyCounters(recorder);
+    }
   }
 
   @Override

@@ -2,8 +2,10 @@ package dev.ordeal.containers.runtime;
 
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.names.NodeName;
+import java.util.Optional;
 
 /** The containers of one environment, with their networks and volumes. */
 public interface ContainerSet {
@@ -13,6 +15,11 @@ public interface ContainerSet {
   Addresses addresses();
 
   MemberContainer toxiproxy();
+
+  /** Present if Ordeal has generated certificates and accounts for the members. */
+  default Optional<Secrets> secrets() {
+    return Optional.empty();
+  }
 
   /** The container of a node, a store member or a proxy. */
   MemberContainer member(NodeName name);

@@ -2,6 +2,7 @@ package dev.ordeal.containers.runtime;
 
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.probes.HttpService;
+import dev.ordeal.containers.sessions.ClientAddresses;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.environment.Access.Endpoint;
 import dev.ordeal.environment.Link;
@@ -50,10 +51,16 @@ record Endpoints(EnvironmentPlan plan, Addresses addresses) {
     String way =
         switch (plan.route()) {
           case ClientRoute.Direct _ -> "while " + link.destination() + " is a " + role;
-          case ClientRoute.Proxied _ -> "through the proxy";
-          case ClientRoute.Hops _ -> "through " + link.destination();
+          case ClientRoute.Proxied(var proxies) when proxies.size() == 1 -> "through the proxy";
+          case ClientRoute.Proxied _, ClientRoute.Hops _ -> "through " + link.destination();
         };
-    return new Endpoint(Link.CLIENTS, use + ", " + way, addresses.listen(link).toString());
+    // psql does not send the header of the PROXY protocol.
+    return ClientAddresses.areSentOn(plan, link)
+        ? new Endpoint(
+            Link.CLIENTS,
+            use + ", " + way + ", bypassing its link",
+            addresses.upstream(link).toString())
+        : new Endpoint(Link.CLIENTS, use + ", " + way, addresses.listen(link).toString());
   }
 
   private Optional<Endpoint> http(NodeName member, String service, int port) {

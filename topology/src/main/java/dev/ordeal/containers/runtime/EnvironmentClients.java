@@ -51,7 +51,8 @@ public record EnvironmentClients(
             environment::processes,
             environment::plug,
             environment::volumeFolder,
-            logins.superuser());
+            logins.superuser(),
+            environment.containers().secrets());
     var operations =
         new RestOperations(
             world,

@@ -7,9 +7,11 @@ import dev.ordeal.environment.Baseline;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.ObservedStart;
+import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.SteadyStart;
 import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.World;
@@ -68,7 +70,16 @@ final class SteadyStates {
   }
 
   private Lsn createTables(Addresses addresses, EnvironmentClients clients, Duration limit) {
-    Endpoint writes = addresses.listen(new Sessions.Entry.Primary().link(plan));
+    Endpoint writes =
+        plan.route() instanceof ClientRoute.Direct
+            ? addresses.of(
+                clients
+                    .probes()
+                    .cluster(limit)
+                    .leader()
+                    .orElseThrow(() -> new EnvironmentFailed("no node holds the leader key")),
+                ServicePorts.POSTGRESQL)
+            : addresses.listen(new Sessions.Entry.Primary().link(plan));
     try {
       return WorkloadTables.create(writes, clients.logins().workload(), limit);
     } catch (SQLException e) {

@@ -19,6 +19,7 @@ final class JdbcSession implements Session {
   private final Connection connection;
   private final WorkloadStatements sql;
   private final ServingNodes nodes;
+  private final Optional<String> clientAddress;
   private final Map<String, PreparedStatement> prepared = new HashMap<>();
   private volatile Optional<String> servedBy = Optional.empty();
 
@@ -27,7 +28,12 @@ final class JdbcSession implements Session {
 
   private record Answer(Optional<String> node, int timeline, long value) {}
 
-  JdbcSession(Connection connection, WorkloadStatements sql, ServingNodes nodes) {
+  JdbcSession(
+      Connection connection,
+      WorkloadStatements sql,
+      ServingNodes nodes,
+      Optional<String> clientAddress) {
+    this.clientAddress = clientAddress;
     this.connection = connection;
     this.sql = sql;
     this.nodes = nodes;
@@ -36,6 +42,11 @@ final class JdbcSession implements Session {
   @Override
   public Optional<String> servedBy() {
     return servedBy;
+  }
+
+  @Override
+  public Optional<String> clientAddress() {
+    return clientAddress;
   }
 
   @Override

@@ -31,6 +31,7 @@ public final class JdbcSessions implements Sessions {
   private final ServingNodes nodes;
   private final WorkloadStatements onPrimary;
   private final WorkloadStatements onReplicas;
+  private final Optional<String> readerAddress;
 
   /**
    * Sessions at one endpoint for each entry, served by nodes that have addresses of their own.
@@ -41,12 +42,18 @@ public final class JdbcSessions implements Sessions {
     this(
         entry -> new HostList(List.of(endpoints.apply(entry)), Target.ANY, login),
         new ServingNodes(addresses::memberAt, List.of(), _ -> Optional.empty()),
-        login);
+        login,
+        Optional.empty());
   }
 
-  private JdbcSessions(Function<Entry, HostList> hostsOf, ServingNodes nodes, Login login) {
+  private JdbcSessions(
+      Function<Entry, HostList> hostsOf,
+      ServingNodes nodes,
+      Login login,
+      Optional<String> readerAddress) {
     this.hostsOf = hostsOf;
     this.nodes = nodes;
+    this.readerAddress = readerAddress;
     String schema = login.properties().get(WorkloadTables.SCHEMA);
     String prefix = schema == null ? "" : schema + ".";
     onPrimary = new WorkloadStatements(prefix, true);
@@ -55,28 +62,60 @@ public final class JdbcSessions implements Sessions {
 
   /** Sessions through the clients' links. Those for a port that the route lacks are refused. */
   public static Sessions throughLinks(EnvironmentPlan plan, Addresses addresses, Login login) {
-    Sessions sessions =
-        new JdbcSessions(
-            entry ->
-                new HostList(
-                    entry.links(plan).stream().map(addresses::listen).toList(),
-                    target(plan, entry),
-                    onRoute(plan, entry, login)),
-            new ServingNodes(
-                addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login)),
-            login);
-    return new OfRoute(sessions, plan.takesReads(), plan.compose().isPresent());
+    var nodes =
+        new ServingNodes(
+            addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login));
+    return new Route(plan, addresses, login, nodes).sessions(0, addresses::listen);
   }
 
-  private record OfRoute(Sessions sessions, boolean takesReads, boolean areScarce)
-      implements Sessions {
+  private record Route(EnvironmentPlan plan, Addresses addresses, Login login, ServingNodes nodes) {
+    boolean hasClientAddresses() {
+      return plan.readLinks().stream().anyMatch(link -> ClientAddresses.areSentOn(plan, link));
+    }
+
+    Sessions sessions(int client, Function<Link, Endpoint> endpoints) {
+      Optional<String> address =
+          Optional.of(ClientAddresses.of(client)).filter(_ -> hasClientAddresses());
+      Function<Entry, HostList> hostsOf =
+          entry -> {
+            Login usual = onRoute(plan, entry, login);
+            return new HostList(
+                entry.links(plan).stream().map(endpoints).toList(),
+                target(plan, entry),
+                address
+                    .filter(_ -> entry instanceof Entry.Replicas)
+                    .map(own -> ClientAddresses.from(own, usual))
+                    .orElse(usual));
+          };
+      return new OfRoute(this, new JdbcSessions(hostsOf, nodes, login, address));
+    }
+  }
+
+  private record OfRoute(Route route, Sessions sessions) implements Sessions {
     @Override
     public Session open(Entry entry, Duration limit) throws SessionFailure {
-      if (entry instanceof Entry.Replicas && !takesReads) {
+      if (entry instanceof Entry.Replicas && !route.plan.takesReads()) {
         throw new SessionFailure(
             ClientOutcome.DEFINITE, "no-port", "the proxy has no port for reads", null);
       }
       return sessions.open(entry, limit);
+    }
+
+    @Override
+    public boolean areScarce() {
+      return route.plan.compose().isPresent();
+    }
+
+    @Override
+    public Sessions ofClient(int number) {
+      return route.hasClientAddresses() ? route.sessions(number, route.addresses::listen) : this;
+    }
+
+    @Override
+    public Sessions ofIdleClients() {
+      return route.plan.route() instanceof ClientRoute.Proxied
+          ? route.sessions(0, route.addresses::upstream)
+          : this;
     }
   }
 
@@ -103,7 +142,7 @@ public final class JdbcSessions implements Sessions {
    * parameter, and in transaction mode it may not know a statement that was prepared by name.
    */
   private static Login onRoute(EnvironmentPlan plan, Entry entry, Login login) {
-    if (plan.compose().isEmpty()) {
+    if (plan.compose().isEmpty() && plan.pooler().isEmpty()) {
       return login;
     }
     Map<String, String> properties = new HashMap<>(login.properties());
@@ -131,7 +170,10 @@ public final class JdbcSessions implements Sessions {
     HostList list = hosts.computeIfAbsent(entry, hostsOf);
     try {
       return new JdbcSession(
-          list.open(limit), entry instanceof Entry.Replicas ? onReplicas : onPrimary, nodes);
+          list.open(limit),
+          entry instanceof Entry.Replicas ? onReplicas : onPrimary,
+          nodes,
+          readerAddress.filter(_ -> entry instanceof Entry.Replicas));
     } catch (SQLTimeoutException e) {
       throw new SessionFailure(
           ClientErrors.ofOpening(),

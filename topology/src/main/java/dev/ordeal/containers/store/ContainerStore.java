@@ -2,14 +2,13 @@ package dev.ordeal.containers.store;
 
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.consul.ConsulContainers;
+import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.etcd.EtcdContainers;
 import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.containers.zookeeper.ZooKeeperContainers;
-import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -54,13 +53,9 @@ public interface ContainerStore {
     return true;
   }
 
-  /**
-   * Queries the member at {@code address} for the time that it has spent in fsync.
-   *
-   * @throws IOException if it does not answer, or does not report that
-   */
-  Fsyncs fsyncs(String address, ConnectionSecurity security) throws IOException;
+  /** Whether a member of an environment with TLS expects a handshake on {@code port}. */
+  boolean hasTlsOn(int port);
 
-  /** The total duration and number of a member's fsync calls since its start. */
-  record Fsyncs(double seconds, double calls) {}
+  /** Makes a running member load its certificate file again. */
+  default void reloadCertificate(MemberContainer member) {}
 }

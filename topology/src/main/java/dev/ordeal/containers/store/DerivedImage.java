@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * An image that {@code docker/store-image} builds from other images.
+ * An image that a script builds from other images.
  *
- * @param recipe the first argument of that script
+ * @param recipe the first argument of the script; the second is the image's name
+ * @param parents its further arguments: images, or a version
  */
-public record DerivedImage(String recipe, List<String> parents) {
+public record DerivedImage(String script, String recipe, List<String> parents) {
   private static final int TAG_LENGTH = 8;
 
   public DerivedImage {

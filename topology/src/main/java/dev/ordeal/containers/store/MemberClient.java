@@ -2,16 +2,20 @@ package dev.ordeal.containers.store;
 
 import dev.ordeal.containers.inspection.RunningPatroni;
 import dev.ordeal.containers.probes.ReachRules;
+import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.containers.probes.StoreProbes.Entry;
+import dev.ordeal.containers.security.Secrets;
+import dev.ordeal.containers.security.StoreAccount;
 import dev.ordeal.evidence.Reach;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The harness's client of one store member, at the member's own address. It is thread-safe. Keys
  * begin with a slash. A call that is refused, or not answered within its limit, throws an {@link
- * IOException}.
+ * IOException}; one that access control forbids, an {@link AccessDenied}.
  */
 public interface MemberClient extends AutoCloseable {
   /**
@@ -23,6 +27,29 @@ public interface MemberClient extends AutoCloseable {
 
   /** Connects as the agents of a copy do from now on. */
   void connectLike(RunningPatroni.Store agents);
+
+  /** Connects as {@code account} of an environment with {@code secrets} from now on. */
+  default void connectAs(StoreAccount account, Secrets secrets) {
+    connectLike(
+        new RunningPatroni.Store(
+            "",
+            List.of(),
+            Optional.of(account.login()),
+            Optional.of(secrets.clientOf(account)),
+            Optional.of(account.login().password())));
+  }
+
+  /** Creates the accounts of {@code secrets} and switches access control on; may be repeated. */
+  void createAccounts(Secrets secrets, Duration limit) throws IOException;
+
+  /**
+   * Gives or takes the right of a limited account to change {@code key}, which is below its prefix.
+   */
+  void setWritable(StoreAccount account, String key, boolean writable, Duration limit)
+      throws IOException;
+
+  /** The time that the member has spent in fsync. */
+  StoreProbes.Fsyncs fsyncs() throws IOException;
 
   /** Writes a key. */
   void put(String key, String value, Duration limit) throws IOException;

@@ -3,6 +3,8 @@ package dev.ordeal.containers.store;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.inspection.RunningPatroni;
 import dev.ordeal.containers.probes.StoreProbes;
+import dev.ordeal.containers.security.Secrets;
+import dev.ordeal.containers.security.StoreAccount;
 import dev.ordeal.containers.store.MemberClient.Role;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
@@ -30,6 +32,10 @@ final class MemberProbes implements StoreProbes {
     T on(MemberClient member, Duration limit) throws IOException;
   }
 
+  private interface Change {
+    void on(MemberClient member, Duration limit) throws IOException;
+  }
+
   private record Outcome<T>(int member, Optional<T> answer) {}
 
   MemberProbes(Map<NodeName, MemberClient> members) {
@@ -41,12 +47,22 @@ final class MemberProbes implements StoreProbes {
     members.values().forEach(member -> member.connectLike(agents));
   }
 
-  @Override
-  public Reach putThrough(NodeName member, String key, String value, Duration limit) {
+  private MemberClient client(NodeName member) {
     MemberClient client = members.get(member);
     if (client == null) {
       throw new IllegalArgumentException("no store member '" + member + "'");
     }
+    return client;
+  }
+
+  @Override
+  public Fsyncs fsyncs(NodeName member) throws IOException {
+    return client(member).fsyncs();
+  }
+
+  @Override
+  public Reach putThrough(NodeName member, String key, String value, Duration limit) {
+    MemberClient client = client(member);
     try {
       client.put(key, value, limit);
       return Reach.ANSWERED;
@@ -57,12 +73,31 @@ final class MemberProbes implements StoreProbes {
 
   @Override
   public boolean put(String key, String value, Duration limit) {
-    Call<Boolean> put =
+    return confirmed((member, left) -> member.put(key, value, left), limit);
+  }
+
+  @Override
+  public void connectAs(Secrets secrets) {
+    members.values().forEach(member -> member.connectAs(secrets.administrator(), secrets));
+  }
+
+  @Override
+  public boolean createAccounts(Secrets secrets, Duration limit) {
+    return confirmed((member, left) -> member.createAccounts(secrets, left), limit);
+  }
+
+  @Override
+  public boolean setWritable(StoreAccount account, String key, boolean writable, Duration limit) {
+    return confirmed((member, left) -> member.setWritable(account, key, writable, left), limit);
+  }
+
+  private boolean confirmed(Change change, Duration limit) {
+    Call<Boolean> call =
         (member, left) -> {
-          member.put(key, value, left);
+          change.on(member, left);
           return true;
         };
-    return throughAny(put, limit).isPresent();
+    return throughAny(call, limit).isPresent();
   }
 
   @Override
@@ -77,12 +112,7 @@ final class MemberProbes implements StoreProbes {
 
   @Override
   public void revoke(String lease, Duration limit) {
-    Call<Boolean> revoke =
-        (member, left) -> {
-          member.revoke(lease, left);
-          return true;
-        };
-    throughAny(revoke, limit);
+    confirmed((member, left) -> member.revoke(lease, left), limit);
   }
 
   @Override

@@ -15,20 +15,26 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.ExistsRequest;
+import org.apache.zookeeper.proto.GetACLRequest;
+import org.apache.zookeeper.proto.GetACLResponse;
 import org.apache.zookeeper.proto.GetChildrenRequest;
 import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetDataResponse;
+import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 
 /**
  * Operations on keys in ZooKeeper's tree of nodes, with the requests of version 3.4. Each ends at
  * the deadline of the connection.
+ *
+ * @param inheritsAcl whether a new node gets the ACL of its parent, instead of an open one
  */
-record Znodes(ZooKeeperConnection connection) {
+record Znodes(ZooKeeperConnection connection, boolean inheritsAcl) {
   private static final int ANY_VERSION = -1;
   private static final int PERSISTENT = 0;
 
@@ -48,18 +54,28 @@ record Znodes(ZooKeeperConnection connection) {
   }
 
   /** False if the node exists. */
-  private boolean create(String path, byte[] data) throws IOException {
-    var request = new CreateRequest(path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, PERSISTENT);
-    Reply reply = connection.call(OpCode.create, request);
-    if (reply.code() == Code.NONODE) {
+  boolean create(String path, byte[] data) throws IOException {
+    Reply parent = connection.call(OpCode.getACL, new GetACLRequest(parent(path)));
+    if (parent.code() == Code.NONODE) {
       create(parent(path), new byte[0]);
-      reply = connection.call(OpCode.create, request);
+      parent = connection.call(OpCode.getACL, new GetACLRequest(parent(path)));
     }
+    List<ACL> acl =
+        inheritsAcl ? parent.into(new GetACLResponse()).getAcl() : ZooDefs.Ids.OPEN_ACL_UNSAFE;
+    Reply reply = connection.call(OpCode.create, new CreateRequest(path, data, acl, PERSISTENT));
     if (reply.code() == Code.NODEEXISTS) {
       return false;
     }
     reply.require();
     return true;
+  }
+
+  /** Does nothing if the node does not exist. */
+  void setAcl(String path, List<ACL> acl) throws IOException {
+    Reply reply = connection.call(OpCode.setACL, new SetACLRequest(path, acl, ANY_VERSION));
+    if (reply.code() != Code.NONODE) {
+      reply.require();
+    }
   }
 
   /** Reads linearizably. */
@@ -176,7 +192,7 @@ record Znodes(ZooKeeperConnection connection) {
     return Code.OK;
   }
 
-  private static String parent(String path) {
+  static String parent(String path) {
     return path.substring(0, Math.max(1, path.lastIndexOf('/')));
   }
 }

@@ -4,8 +4,13 @@ import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.inspection.Credentials;
 import dev.ordeal.containers.inspection.RunningPatroni;
 import dev.ordeal.containers.probes.StoreProbes.Entry;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
+import dev.ordeal.containers.security.Secrets;
+import dev.ordeal.containers.security.StoreAccount;
 import dev.ordeal.containers.store.KeyWatch;
 import dev.ordeal.containers.store.MemberClient;
+import dev.ordeal.containers.store.Metrics;
+import dev.ordeal.names.Role;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -31,8 +36,14 @@ final class ZooKeeperClient implements MemberClient {
   private volatile Optional<Credentials> digest = Optional.empty();
   private volatile Optional<SSLSocketFactory> tls = Optional.empty();
 
+  private volatile boolean hasOwnAccounts;
+
   private interface Call<T> {
     T on(Znodes nodes) throws IOException;
+  }
+
+  private interface Change {
+    void on(Znodes nodes) throws IOException;
   }
 
   ZooKeeperClient(Endpoint endpoint) {
@@ -46,11 +57,39 @@ final class ZooKeeperClient implements MemberClient {
     close();
   }
 
+  /** The subject of the certificate is the account. */
+  @Override
+  public void connectAs(StoreAccount account, Secrets secrets) {
+    hasOwnAccounts = true;
+    tls = Optional.of(secrets.clientOf(account).context().getSocketFactory());
+    close();
+  }
+
+  @Override
+  public void createAccounts(Secrets secrets, Duration limit) throws IOException {
+    change(nodes -> new ZooKeeperAccounts(nodes).create(secrets), limit);
+  }
+
+  @Override
+  public void setWritable(StoreAccount account, String key, boolean writable, Duration limit)
+      throws IOException {
+    change(nodes -> new ZooKeeperAccounts(nodes).setWritable(account, key, writable), limit);
+  }
+
+  @Override
+  public Fsyncs fsyncs() throws IOException {
+    return ZooKeeperContainers.fsyncsIn(new Metrics(command("mntr", Metrics.LIMIT)));
+  }
+
   @Override
   public void put(String key, String value, Duration limit) throws IOException {
+    change(nodes -> nodes.put(key, value), limit);
+  }
+
+  private void change(Change change, Duration limit) throws IOException {
     call(
         nodes -> {
-          nodes.put(key, value);
+          change.on(nodes);
           return true;
         },
         limit);
@@ -99,7 +138,7 @@ final class ZooKeeperClient implements MemberClient {
   @Override
   public void follow(String key, KeyWatch watch) throws IOException {
     try (ZooKeeperConnection connection = startSession(WATCH_LIMIT)) {
-      var nodes = new Znodes(connection);
+      var nodes = new Znodes(connection, hasOwnAccounts);
       watch.resume(() -> nodes.get(key));
       while (!watch.isClosed()) {
         connection.limitTo(WATCH_LIMIT);
@@ -125,7 +164,7 @@ final class ZooKeeperClient implements MemberClient {
 
   private <T> T callAndKeep(Call<T> call, ZooKeeperConnection connection) throws IOException {
     try {
-      T answer = call.on(new Znodes(connection));
+      T answer = call.on(new Znodes(connection, hasOwnAccounts));
       idle.push(connection);
       return answer;
     } catch (IOException | RuntimeException e) {

@@ -2,6 +2,7 @@ package dev.ordeal.containers.zookeeper;
 
 import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.inspection.Credentials;
+import dev.ordeal.containers.store.AccessDenied;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -57,6 +58,9 @@ final class ZooKeeperConnection implements AutoCloseable {
   record Reply(Code code, long zxid, InputArchive body) {
     /** Fails unless the request succeeded. */
     Reply require() throws IOException {
+      if (code == Code.NOAUTH) {
+        throw new AccessDenied("ZooKeeper rejected the request: " + code);
+      }
       if (code != Code.OK) {
         throw new IOException("ZooKeeper rejected the request: " + code);
       }

@@ -1,11 +1,10 @@
 package dev.ordeal.containers.zookeeper;
 
 import dev.ordeal.containers.addresses.Addresses;
-import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.containers.store.MemberClient;
 import dev.ordeal.containers.store.Metrics;
-import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
@@ -45,11 +44,10 @@ public final class ZooKeeperContainers implements ContainerStore {
     return port != QUORUM_PORT;
   }
 
+  /** It watches its certificate file. */
   @Override
-  public Fsyncs fsyncs(String address, ConnectionSecurity security) throws IOException {
-    try (var client = new ZooKeeperClient(new Endpoint(address, CLIENT_PORT))) {
-      return fsyncsIn(new Metrics(client.command("mntr", Metrics.LIMIT)));
-    }
+  public boolean hasTlsOn(int port) {
+    return true;
   }
 
   static Fsyncs fsyncsIn(Metrics metrics) throws IOException {

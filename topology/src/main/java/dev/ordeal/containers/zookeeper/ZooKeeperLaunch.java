@@ -1,6 +1,8 @@
 package dev.ordeal.containers.zookeeper;
 
 import dev.ordeal.containers.engine.MemberContainerPlan;
+import dev.ordeal.containers.security.Secrets;
+import dev.ordeal.containers.security.StoreAccount;
 import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StoreTimers;
@@ -8,10 +10,12 @@ import dev.ordeal.names.NodeName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Starts ZooKeeper, configured by the variables that its official image reads too. */
-public record ZooKeeperLaunch(List<NodeName> members, StoreTimers.ZooKeeper timers)
+public record ZooKeeperLaunch(
+    List<NodeName> members, StoreTimers.ZooKeeper timers, Optional<Secrets> secrets)
     implements StoreLaunch {
   private static final StoreKind KIND = StoreKind.ZOOKEEPER;
 
@@ -32,16 +36,43 @@ public record ZooKeeperLaunch(List<NodeName> members, StoreTimers.ZooKeeper time
     variables.put(
         "ZOO_CFG_EXTRA",
         "minSessionTimeout=%s maxSessionTimeout=%s"
-            .formatted(
-                timers.minSessionTimeout().toMillis(), timers.maxSessionTimeout().toMillis()));
+                .formatted(
+                    timers.minSessionTimeout().toMillis(), timers.maxSessionTimeout().toMillis())
+            + secrets.map(ZooKeeperLaunch::tlsSettings).orElse(""));
+    secrets.ifPresent(each ->
+        variables.put(
+            "JVMFLAGS",
+            "-Dzookeeper.X509AuthenticationProvider.superUser=" + each.administrator().subject()));
     // The official image changes from root to this user, which needs capabilities.
     return bare.withVariables(variables).withUser("zookeeper");
   }
 
+  /** Host names are not verified: every peer connects from Toxiproxy's address. */
+  private static String tlsSettings(Secrets secrets) {
+    String ofEachSide =
+        " %1$s.keyStore.location=%2$s %1$s.trustStore.location=%3$s"
+            + " %1$s.hostnameVerification=false";
+    return " secureClientPort=%d sslQuorum=true ssl.clientAuth=%s"
+            .formatted(KIND.clientPort(), secrets.settings().clientCertificates() ? "need" : "want")
+        + " serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory"
+        + " client.certReload=true sslQuorumReloadCertFiles=true"
+        + ofEachSide.formatted("ssl", Secrets.MEMBER_FILE, Secrets.AUTHORITY_FILE)
+        + ofEachSide.formatted("ssl.quorum", Secrets.MEMBER_FILE, Secrets.AUTHORITY_FILE);
+  }
+
+  @Override
+  public Map<String, Object> agentLogin(Secrets secrets) {
+    StoreAccount account = secrets.cluster();
+    return account.isUnlimited()
+        ? Map.of("use_ssl", true)
+        : Map.of("use_ssl", true, "set_acls", Map.of(account.subject(), List.of("ALL")));
+  }
+
+  /** With TLS, no port takes clients without it. */
   private String server(NodeName member) {
     List<Integer> peers = KIND.peerPorts();
-    return "server.%s=%s:%s:%s;%s"
-        .formatted(id(member), member, peers.getFirst(), peers.getLast(), KIND.clientPort());
+    return "server.%s=%s:%s:%s".formatted(id(member), member, peers.getFirst(), peers.getLast())
+        + (secrets.isEmpty() ? ";" + KIND.clientPort() : "");
   }
 
   private int id(NodeName member) {

@@ -32,7 +32,8 @@ public sealed interface Fault {
   }
 
   /** Acts on a whole member or on one of its processes. */
-  sealed interface OnComponent extends Fault permits Kill, Stop, Restart, Pause, SlowDisk {
+  sealed interface OnComponent extends Fault
+      permits Kill, Stop, Restart, Pause, SlowDisk, ExpireCertificate, RotateCertificate {
     Component component();
 
     @Override
@@ -52,5 +53,5 @@ public sealed interface Fault {
   }
 
   /** Acts on keys in the store. */
-  sealed interface OnKeys extends Fault permits DeleteKeys {}
+  sealed interface OnKeys extends Fault permits DeleteKeys, RevokeAccess {}
 }

@@ -36,7 +36,16 @@ public enum FaultType {
       "delete-keys",
       "The cluster's keys are deleted from the store, as by `patronictl remove`.",
       "",
-      End.AGENTS);
+      End.AGENTS),
+  EXPIRE_CERTIFICATE(
+      "expire-certificate", "A member's certificate expires after `in`.", "", End.HEAL),
+  ROTATE_CERTIFICATE(
+      "rotate-certificate", "A member loads a new key and certificate.", "", End.ITSELF),
+  REVOKE_ACCESS(
+      "revoke-access",
+      "The cluster's store account loses the right to change a key.",
+      "",
+      End.HEAL);
 
   /** What ends a fault. */
   public enum End {
@@ -87,5 +96,10 @@ public enum FaultType {
   /** Whether it stays in force until a step ends it. */
   public boolean lasts() {
     return !ends.contains(End.ITSELF) && !ends.contains(End.AGENTS);
+  }
+
+  /** Whether it needs an environment with {@code security: on}. */
+  public boolean needsSecurity() {
+    return this == EXPIRE_CERTIFICATE || this == ROTATE_CERTIFICATE || this == REVOKE_ACCESS;
   }
 }

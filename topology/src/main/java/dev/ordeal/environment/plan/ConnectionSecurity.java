@@ -1,6 +1,8 @@
 package dev.ordeal.environment.plan;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** How connections to and between the members of an environment are protected. */
 public sealed interface ConnectionSecurity {
@@ -24,5 +26,33 @@ public sealed interface ConnectionSecurity {
     public Map<String, String> jdbcProperties() {
       return Map.of("sslmode", "disable");
     }
+  }
+
+  /**
+   * TLS on every connection, with certificates that are generated for the environment.
+   *
+   * @param clientCertificates whether the store and the REST API require them
+   * @param accessControl whether a store account is limited to the keys of its cluster
+   * @param tokenLifetime of the tokens that the store issues after a login, if it does
+   */
+  record Tls(boolean clientCertificates, boolean accessControl, Duration tokenLifetime)
+      implements ConnectionSecurity {
+    static final Tls USUAL = new Tls(true, true, Duration.ofMinutes(5));
+
+    @Override
+    public String url(String hostAndPort) {
+      return "https://" + hostAndPort;
+    }
+
+    /** Servers are not verified: clients reach them at the addresses of links. */
+    @Override
+    public Map<String, String> jdbcProperties() {
+      return Map.of("sslmode", "require", "sslfactory", "org.postgresql.ssl.NonValidatingFactory");
+    }
+  }
+
+  /** Empty without encryption. */
+  default Optional<Tls> tls() {
+    return this instanceof Tls tls ? Optional.of(tls) : Optional.empty();
   }
 }

@@ -49,6 +49,9 @@ final class EnvironmentForm {
 
   static final Field<Located<NodeName>> PROXY_NAME =
       Field.optional("name", MemberNames.SHAPE, "The name of the proxy.");
+  static final Field<Integer> PROXY_COUNT =
+      Field.optional(
+          "count", Scalars.count(1, 9), "How many proxies there are; several get numbered names.");
   static final Field<ProxyPlan.Balance> BALANCE =
       Field.optional(
           "balance",
@@ -174,11 +177,27 @@ final class EnvironmentForm {
               configurationFile("patroni.yml, or the output of `patronictl show-config`")),
           POSTGRESQL,
           DISK,
+          PoolerPlan.POOLER,
+          SecurityForm.SECURITY,
+          Versions.VERSIONS,
           ComposeForm.COMPOSE);
 
   /** Changes to an environment, within a scenario. */
   static final Form CHANGES =
-      Form.of("`environment`", BASED_ON, NODES, REPLICATION, STORE, PROXY, AGENT, POSTGRESQL, DISK);
+      Form.of(
+          "`environment`",
+          BASED_ON,
+          NODES,
+          REPLICATION,
+          STORE,
+          PROXY,
+          RouteForm.CHANGED_ROUTE,
+          AGENT,
+          POSTGRESQL,
+          DISK,
+          PoolerPlan.POOLER,
+          SecurityForm.SECURITY,
+          Versions.VERSIONS);
 
   private EnvironmentForm() {}
 
@@ -187,6 +206,7 @@ final class EnvironmentForm {
         new ArrayList<>(
             List.of(
                 PROXY_NAME,
+                PROXY_COUNT,
                 BALANCE,
                 CHECK,
                 CHECK_INTERVAL,
@@ -195,6 +215,7 @@ final class EnvironmentForm {
                 SHUTDOWN_SESSIONS,
                 MAXIMUM_LAG));
     fields.addAll(ProxyTimesForm.FIELDS);
+    fields.addAll(ProxyOptions.FIELDS);
     fields.addAll(List.of(more));
     return Field.optional(
         "proxy", new Form("`proxy`", fields).partly(), "HAProxy, through which clients connect.");

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param skewableClocks whether the nodes run under libfaketime, which {@code skew} needs
  * @param compose the Compose project of which this is a copy; empty for an environment that Ordeal
  *     builds itself
+ * @param pooler on each node of an environment that Ordeal builds itself
  */
 public record EnvironmentPlan(
     String name,
@@ -36,7 +37,8 @@ public record EnvironmentPlan(
     boolean skewableClocks,
     Optional<ComposePlan> compose,
     Images images,
-    ConnectionSecurity security) {
+    ConnectionSecurity security,
+    Optional<PoolerPlan> pooler) {
   public EnvironmentPlan {
     nodes = List.copyOf(nodes);
     parameters = new TreeMap<>(parameters);
@@ -69,7 +71,8 @@ public record EnvironmentPlan(
         skewableClocks,
         compose,
         Images.configured(),
-        ConnectionSecurity.NONE);
+        ConnectionSecurity.NONE,
+        Optional.empty());
   }
 
   /**
@@ -217,7 +220,8 @@ public record EnvironmentPlan(
         skewableClocks,
         compose,
         images,
-        security);
+        security,
+        pooler);
   }
 
   /** The same plan with other images. */
@@ -243,6 +247,7 @@ public record EnvironmentPlan(
         skewableClocks,
         compose,
         images,
-        security);
+        security,
+        pooler);
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Reads environment files, and the changes that a scenario makes to an environment. */
 public final class EnvironmentReader {
@@ -176,7 +177,8 @@ public final class EnvironmentReader {
         false,
         Optional.empty(),
         Images.configured(),
-        ConnectionSecurity.NONE);
+        ConnectionSecurity.NONE,
+        Optional.empty());
   }
 
   /** Most environments that users bring run Patroni, whose own defaults these times are. */
@@ -202,6 +204,8 @@ public final class EnvironmentReader {
   private static EnvironmentPlan changed(EnvironmentPlan base, Values values, Problems problems) {
     StorePlan store =
         values.get(STORE).map(part -> StoreForm.read(base.store(), part)).orElse(base.store());
+    Optional<PoolerPlan> pooler =
+        values.get(PoolerPlan.POOLER, UnaryOperator.identity()).apply(base.pooler());
     var plan =
         new EnvironmentPlan(
             base.name(),
@@ -211,7 +215,7 @@ public final class EnvironmentReader {
                 .map(part -> replication(base.replication(), part))
                 .orElse(base.replication()),
             store,
-            route(base.route(), values),
+            route(base, values, pooler.isPresent()),
             values.get(AGENT).map(part -> agent(base.agent(), part)).orElse(base.agent()),
             values
                 .get(POSTGRESQL)
@@ -221,12 +225,9 @@ public final class EnvironmentReader {
             values.get(DISK).map(size -> (int) (size / MEGABYTE)).orElse(base.diskMegabytes()),
             base.skewableClocks(),
             base.compose(),
-            values
-                .get(STORE)
-                .flatMap(part -> part.get(StoreForm.IMAGE))
-                .map(image -> base.images().with(store.kind().product(), image))
-                .orElse(base.images()),
-            base.security());
+            images(base.images(), store.kind(), values),
+            SecurityForm.read(base.security(), values),
+            pooler);
     EnvironmentRules.check(plan, values, problems);
     return values
         .get(COMPOSE)
@@ -245,16 +246,44 @@ public final class EnvironmentReader {
         values.get(MAXIMUM_LAG_ON_FAILOVER, base.maximumLagOnFailoverBytes()));
   }
 
-  /** The settings of {@code proxy} apply to every proxy of the route. */
-  private static ClientRoute route(ClientRoute base, Values file) {
-    List<ProxyPlan> proxies =
-        base.proxies().stream()
-            .map(each -> file.get(PROXY).map(part -> proxy(each, part)).orElse(each))
-            .toList();
-    if (file.has(RouteForm.ROUTE)) {
-      return RouteForm.read(file, proxies.getFirst());
+  private static Images images(Images base, StoreKind store, Values file) {
+    Images images =
+        file.get(STORE)
+            .flatMap(part -> part.get(StoreForm.IMAGE))
+            .map(image -> base.with(store.product(), image))
+            .orElse(base);
+    return file.get(Versions.VERSIONS)
+        .map(part -> images.with(base.versions().changedBy(part)))
+        .orElse(images);
+  }
+
+  private static ClientRoute route(EnvironmentPlan base, Values file, boolean pooled) {
+    if (base.compose().isPresent()) {
+      return base.route();
     }
-    return base instanceof ClientRoute.Proxied ? ClientRoute.through(proxies) : base;
+    List<ProxyPlan> proxies = base.route().proxies();
+    if (file.has(RouteForm.ROUTE) && file.has(COMPOSE)) {
+      return RouteForm.read(
+          file,
+          file.get(PROXY).map(part -> proxy(proxies.getFirst(), part)).orElse(proxies.getFirst()));
+    }
+    if (file.has(RouteForm.ROUTE) || proxies.isEmpty()) {
+      return new ClientRoute.Direct(pooled);
+    }
+    return ClientRoute.through(file.get(PROXY).map(part -> proxies(proxies, part)).orElse(proxies));
+  }
+
+  /** All proxies have the same settings. */
+  private static List<ProxyPlan> proxies(List<ProxyPlan> base, Values values) {
+    ProxyPlan first = proxy(base.getFirst(), values);
+    String name = first.name().value();
+    String stem =
+        base.size() > 1 && !values.has(PROXY_NAME) ? name.substring(0, name.length() - 1) : name;
+    int count = values.get(EnvironmentForm.PROXY_COUNT, base.size());
+    return (count == 1 || !NodeName.isValid(stem + count)
+            ? List.of(new NodeName(stem))
+            : numbered(stem, count))
+        .stream().map(first::named).toList();
   }
 
   private static ProxyPlan proxy(ProxyPlan base, Values values) {
@@ -269,7 +298,9 @@ public final class EnvironmentReader {
             values.get(SHUTDOWN_SESSIONS, base.shutdownSessions()),
             values.get(MAXIMUM_LAG, base.maximumLagBytes()),
             ProxyTimesForm.checkTimes(base.checkTimes(), values),
-            ProxyTimesForm.connections(base.connections(), values));
+            ProxyTimesForm.connections(base.connections(), values),
+            Optional.empty(),
+            base.options().changedBy(values));
     return ImportedProxyPlans.overridden(base, changed, values);
   }
 

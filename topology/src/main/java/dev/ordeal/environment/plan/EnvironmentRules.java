@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks rules that the form of an environment file cannot express. */
 final class EnvironmentRules {
@@ -69,7 +70,10 @@ final class EnvironmentRules {
       checkReplication(plan, file, problems);
     }
     if (plan.compose().isPresent()) {
-      checkChangesOfCopy(file, problems);
+      refuseChanges(
+          file,
+          List.of(NODES, REPLICATION, STORE, PROXY, RouteForm.ROUTE, AGENT, POSTGRESQL),
+          problems);
       return;
     }
     if (file.has(COMPOSE)) {
@@ -83,14 +87,15 @@ final class EnvironmentRules {
       checkTiming(plan.agent(), file, problems);
     }
     checkExceptions(plan, file, problems);
+    plan.images().versions().noteUnused(plan, problems);
     ownKeys(plan, file, problems);
   }
 
   /** A Compose project has its own configuration: an environment file only describes it. */
   private static void checkCopy(Values file, Problems problems) {
-    if (file.has(POSTGRESQL)) {
-      refuseChange(file, POSTGRESQL, problems);
-    }
+    refuseChanges(file, List.of(POSTGRESQL), problems);
+    refuseChange(file, PROXY, EnvironmentForm.PROXY_COUNT, problems);
+    ProxyOptions.FIELDS.forEach(key -> refuseChange(file, PROXY, key, problems));
     refuseChange(file, STORE, StoreForm.IMAGE, problems);
     for (StoreKind kind : StoreKind.values()) {
       StoreForm.timers(kind).forEach(key -> refuseChange(file, STORE, key, problems));
@@ -118,12 +123,12 @@ final class EnvironmentRules {
         "change it in the Compose project instead");
   }
 
-  private static void checkChangesOfCopy(Values changes, Problems problems) {
-    for (Field<?> key : List.of(NODES, REPLICATION, STORE, PROXY, AGENT, POSTGRESQL)) {
-      if (changes.has(key)) {
-        refuseChange(changes, key, problems);
-      }
-    }
+  /** Also refuses the keys that only Ordeal's own environments have. */
+  private static void refuseChanges(Values file, List<Field<?>> keys, Problems problems) {
+    Stream.concat(
+            keys.stream(), Stream.of(PoolerPlan.POOLER, SecurityForm.SECURITY, Versions.VERSIONS))
+        .filter(file::has)
+        .forEach(key -> refuseChange(file, key, problems));
   }
 
   private static void checkKind(AgentPlan agent, Values file, Problems problems) {

@@ -11,8 +11,9 @@ import java.util.TreeMap;
  *
  * @param custom the user's own images by part: {@code toxiproxy}, {@code haproxy}, {@code
  *     postgres}, {@code reference}, or the {@link StoreKind#product} of a store
+ * @param versions those that replace the programs of these images
  */
-public record Images(SortedMap<String, String> custom) {
+public record Images(SortedMap<String, String> custom, Versions versions) {
   private static final String PROPERTY = "ordeal.image.";
   private static final String TOXIPROXY = "toxiproxy";
   private static final String HAPROXY = "haproxy";
@@ -33,14 +34,19 @@ public record Images(SortedMap<String, String> custom) {
         custom.put(name.substring(PROPERTY.length()), System.getProperty(name));
       }
     }
-    return new Images(custom);
+    return new Images(custom, Versions.USUAL);
   }
 
   /** The same images, with {@code image} for {@code part}. */
   public Images with(String part, String image) {
     SortedMap<String, String> changed = new TreeMap<>(custom);
     changed.put(part, image);
-    return new Images(changed);
+    return new Images(changed, versions);
+  }
+
+  /** The same images with other versions. */
+  public Images with(Versions other) {
+    return new Images(custom, other);
   }
 
   public String toxiproxy() {

@@ -77,7 +77,8 @@ final class ImportedProxyPlans {
             Optional.of(writes.checkTimeout().orElse(timing.interval()))),
         new ProxyPlan.Connections(
             writes.connectTimeout(), writes.retries(), writes.redispatch(), writes.idleTimeout()),
-        Optional.of(file));
+        Optional.of(file),
+        ProxyOptions.USUAL);
   }
 
   private <T> T pick(String key, T ofKey, T ofFile) {

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param connections how connections to servers are made and ended
  * @param imported the user's {@code haproxy.cfg}, if the proxy runs one; the other values then
  *     describe its first server for writes
+ * @param options its process, limits and filters, unless it runs a user's file
  */
 public record ProxyPlan(
     NodeName name,
@@ -31,7 +32,39 @@ public record ProxyPlan(
     long maximumLagBytes,
     CheckTimes checkTimes,
     Connections connections,
-    Optional<ImportedProxy> imported) {
+    Optional<ImportedProxy> imported,
+    ProxyOptions options) {
+  /**
+   * @deprecated use the canonical constructor, which takes options
+   */
+  @Deprecated
+  public ProxyPlan(
+      NodeName name,
+      Balance balance,
+      Check check,
+      Duration checkInterval,
+      int fall,
+      int rise,
+      boolean shutdownSessions,
+      long maximumLagBytes,
+      CheckTimes checkTimes,
+      Connections connections,
+      Optional<ImportedProxy> imported) {
+    this(
+        name,
+        balance,
+        check,
+        checkInterval,
+        fall,
+        rise,
+        shutdownSessions,
+        maximumLagBytes,
+        checkTimes,
+        connections,
+        imported,
+        ProxyOptions.USUAL);
+  }
+
   /** With Ordeal's own configuration. */
   public ProxyPlan(
       NodeName name,
@@ -55,7 +88,8 @@ public record ProxyPlan(
         maximumLagBytes,
         checkTimes,
         connections,
-        Optional.empty());
+        Optional.empty(),
+        ProxyOptions.USUAL);
   }
 
   /** With Ordeal's default timeouts for checks and connections. */
@@ -94,7 +128,8 @@ public record ProxyPlan(
         maximumLagBytes,
         checkTimes,
         connections,
-        imported);
+        imported,
+        options);
   }
 
   /**

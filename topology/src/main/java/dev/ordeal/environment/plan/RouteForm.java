@@ -9,7 +9,9 @@ import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.Values;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,8 +64,15 @@ final class RouteForm {
                       + " }",
                   text ->
                       Optional.of(Optional.<Values>empty()).filter(_ -> text.equals("direct")))),
-          "How the clients of a Compose project reach the nodes, unless through one proxy;"
-              + " `direct` if they have a list of hosts.");
+          "`direct` if clients have a list of the nodes instead of a proxy. A mapping describes the"
+              + " route of a Compose project.");
+
+  /** The same key in a scenario, which cannot change a Compose environment. */
+  static final Field<Optional<Values>> CHANGED_ROUTE =
+      Field.optional(
+          ROUTE.name(),
+          Scalars.oneOf("a route", new LinkedHashMap<>(Map.of("direct", Optional.<Values>empty()))),
+          "Clients have a list of the nodes instead of a proxy.");
 
   private RouteForm() {}
 

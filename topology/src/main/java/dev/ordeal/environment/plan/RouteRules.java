@@ -18,14 +18,13 @@ final class RouteRules {
   private RouteRules() {}
 
   static void check(EnvironmentPlan plan, Values file, Problems problems) {
-    if (!file.has(ROUTE)) {
+    if (!file.has(ComposeForm.COMPOSE)) {
+      if (plan.compose().isEmpty()) {
+        checkOwn(plan, file, problems);
+      }
       return;
     }
-    if (!file.has(ComposeForm.COMPOSE)) {
-      problems.add(
-          file.keyOf(ROUTE),
-          "`route` is only valid in a Compose environment",
-          "remove it to use one HAProxy, or add `compose` for your own project");
+    if (!file.has(ROUTE)) {
       return;
     }
     file.get(ROUTE).ifPresent(route -> checkProxy(route.isEmpty(), file, problems));
@@ -39,6 +38,44 @@ final class RouteRules {
     }
     checkEntries(plan, file, WRITES, problems);
     checkEntries(plan, file, READS, problems);
+  }
+
+  private static void checkOwn(EnvironmentPlan plan, Values file, Problems problems) {
+    file.get(EnvironmentForm.PROXY)
+        .filter(
+            proxy -> plan.proxyNames().size() == 1 && proxy.get(EnvironmentForm.PROXY_COUNT, 1) > 1)
+        .ifPresent(proxy ->
+            problems.add(
+                proxy.positionOf(EnvironmentForm.PROXY_COUNT),
+                "the proxy's name is too long for a number",
+                "use a shorter `name`"));
+    if (file.get(ROUTE).flatMap(route -> route).isPresent()) {
+      problems.add(
+          file.keyOf(ROUTE),
+          "a `route` with members is only valid in a Compose environment",
+          "use `route: direct`, `proxy: { count: 2 }` or `pooler: on`");
+    } else if (plan.route().proxies().isEmpty()) {
+      checkProxy(true, file, problems);
+    } else if (plan.route().proxies().getFirst().imported().isPresent()) {
+      file.get(EnvironmentForm.PROXY)
+          .ifPresent(proxy ->
+              ProxyOptions.FIELDS.stream()
+                  .filter(proxy::has)
+                  .forEach(key -> refuseWithFile(proxy, key, problems)));
+      if (plan.pooler().isPresent()) {
+        refuseWithFile(file, PoolerPlan.POOLER, problems);
+      }
+      if (plan.security().tls().isPresent()) {
+        refuseWithFile(file, SecurityForm.SECURITY, problems);
+      }
+    }
+  }
+
+  private static void refuseWithFile(Values group, Field<?> key, Problems problems) {
+    problems.add(
+        group.keyOf(key),
+        "`" + key.name() + "` cannot be combined with your own haproxy.cfg",
+        "remove `proxy.configuration-file`, or test your whole project with `ordeal adopt`");
   }
 
   private static void checkProxy(boolean isDirect, Values file, Problems problems) {

@@ -76,7 +76,7 @@ public enum StoreKind {
   public record ClientAgent(int requestPort, int gossipPort) {}
 
   /** The entries of {@code patroni.yml} that connect an agent to {@code members}. */
-  public Map<String, Object> agentConfiguration(List<NodeName> members) {
+  public Map<String, Map<String, Object>> agentConfiguration(List<NodeName> members) {
     List<String> hosts = members.stream().map(member -> member + ":" + clientPort).toList();
     return switch (this) {
       case ETCD -> Map.of("etcd3", Map.of("hosts", hosts));

@@ -38,7 +38,8 @@ class ConfigurationTest {
 
   @Test
   void patroni_gets_member_names_and_no_password() {
-    String yaml = PatroniConfiguration.of(PLAN, new NodeName("node2"), Subnet.all().getFirst());
+    String yaml =
+        PatroniConfiguration.of(PLAN, new NodeName("node2"), Subnet.all().getFirst(), Map.of());
     Object loaded = new Load(LoadSettings.builder().build()).loadFromString(yaml);
     assertThat(loaded)
         .asInstanceOf(org.assertj.core.api.InstanceOfAssertFactories.MAP)
@@ -80,7 +81,8 @@ class ConfigurationTest {
   }
 
   private static String haproxy(String template, EnvironmentPlan plan) {
-    return HaproxyConfiguration.of(template, plan, plan.route().proxies().getFirst());
+    return HaproxyConfiguration.of(
+        template, plan, plan.route().proxies().getFirst(), "198.18.64.2");
   }
 
   private static EnvironmentPlan withCheck(ProxyPlan.Check check) {

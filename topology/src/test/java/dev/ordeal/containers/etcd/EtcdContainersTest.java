@@ -3,7 +3,7 @@ package dev.ordeal.containers.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.containers.store.ContainerStore;
+import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.containers.store.Metrics;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class EtcdContainersTest {
         etcd_disk_wal_fsync_duration_seconds_count 11
         """;
     assertThat(EtcdContainers.fsyncsIn(new Metrics(metrics)))
-        .isEqualTo(new ContainerStore.Fsyncs(1.021, 11));
+        .isEqualTo(new StoreProbes.Fsyncs(1.021, 11));
   }
 
   @Test

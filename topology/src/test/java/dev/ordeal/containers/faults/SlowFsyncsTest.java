@@ -2,7 +2,7 @@ package dev.ordeal.containers.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.store.ContainerStore.Fsyncs;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

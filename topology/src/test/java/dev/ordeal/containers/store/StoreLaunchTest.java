@@ -3,26 +3,27 @@ package dev.ordeal.containers.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.engine.MemberContainerPlan;
-import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.environment.plan.StoreTimers;
+import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class StoreLaunchTest {
-  private static final Images IMAGES = new Images(new TreeMap<>());
+  private static final Images IMAGES = new Images(new TreeMap<>(), Versions.USUAL);
   private static final List<NodeName> NODES = List.of(new NodeName("node1"));
 
   private static StoreLaunch launch(StoreKind kind, Images images) {
     var store = new StorePlan(kind.members(3), StoreTimers.ofProduct(kind));
-    return StoreLaunch.of(store, NODES, images, ConnectionSecurity.NONE);
+    return StoreLaunch.of(store, NODES, images, Optional.empty());
   }
 
   private static MemberContainerPlan bare(String name) {
@@ -30,7 +31,7 @@ class StoreLaunchTest {
   }
 
   private static JsonNode configuration(MemberContainerPlan plan) {
-    return JsonMapper.shared().readTree(String.join("", plan.files().values()));
+    return JsonMapper.shared().readTree(plan.files().values().iterator().next().text());
   }
 
   @Test

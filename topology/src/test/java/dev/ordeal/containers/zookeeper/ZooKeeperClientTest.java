@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIOException;
 
 import dev.ordeal.containers.addresses.Endpoint;
-import dev.ordeal.containers.store.ContainerStore.Fsyncs;
+import dev.ordeal.containers.probes.StoreProbes.Fsyncs;
 import dev.ordeal.containers.store.MemberClient.Role;
 import dev.ordeal.containers.store.Metrics;
 import dev.ordeal.evidence.Reach;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ImagesTest {
-  private static final Images OWN = new Images(new TreeMap<>());
+  private static final Images OWN = new Images(new TreeMap<>(), Versions.USUAL);
 
   @Test
   void two_plans_in_one_process_can_have_different_images() {

@@ -1,0 +1,15 @@
+scenario: round robin while a replica fails and returns
+about: Each replica that is up gets an equal share of the new connections.
+environment: { based-on: three-nodes, nodes: 4, proxy: { balance: round-robin } }
+workload: { writes: 20/s, reads: 400/s, readers: 36 }
+warm-up: 10s
+steps:
+  - kill: any-replica
+  - after: 10s
+    start: the-killed
+  - expect: { streaming: 3 }
+    within: 40s
+  - wait: 10s
+promises:
+  reads-distributed: { by: round-robin }
+  reads-misrouted: { at-most: 0 }

@@ -1,0 +1,30 @@
+package dev.ordeal.engine;
+
+import dev.ordeal.checks.Check;
+import dev.ordeal.checks.ProxyIsolated;
+import dev.ordeal.checks.TrafficFiltered;
+import dev.ordeal.checks.UnauthorizedClientsRefused;
+import dev.ordeal.environment.Inspection;
+import dev.ordeal.language.Scenario;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The inspections of the environment that a scenario's promises need. */
+public final class Inspections {
+  private Inspections() {}
+
+  /** They are made before the load starts, and again after it has ended. */
+  public static List<Inspection> of(Scenario scenario) {
+    return scenario.promises().stream().flatMap(Inspections::of).toList();
+  }
+
+  private static Stream<Inspection> of(Check promise) {
+    return switch (promise) {
+      case UnauthorizedClientsRefused _ -> Stream.of(new Inspection.AccessControl());
+      case TrafficFiltered filters ->
+          Stream.of(new Inspection.Filters(filters.connectionsPerClient()));
+      case ProxyIsolated _ -> Stream.of(new Inspection.ProxyProcesses());
+      default -> Stream.empty();
+    };
+  }
+}

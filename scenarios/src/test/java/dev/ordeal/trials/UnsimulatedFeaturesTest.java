@@ -1,0 +1,54 @@
+package dev.ordeal.trials;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.environment.plan.EnvironmentLibrary;
+import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.yaml.Problems;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UnsimulatedFeaturesTest {
+  private final Problems problems = new Problems();
+
+  private boolean takes(String environment, String step, String promise) {
+    String text =
+        "{ scenario: x, environment: { based-on: three-nodes, %s }, workload: { writes: 10/s }, steps: [%s], promises: { %s } }"
+            .formatted(environment, step, promise);
+    return Simulation.takes(
+        ScenarioReader.read("s.yaml", text, EnvironmentLibrary.shipped(), problems).orElseThrow(),
+        problems);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          pooler: on          | kill: leader               | leaders-at-once: { at-most: 1 } | a pooler
+          route: direct       | kill: leader               | leaders-at-once: { at-most: 1 } | without a proxy
+          proxy: { count: 2 } | kill: leader               | leaders-at-once: { at-most: 1 } | several proxies
+          security: on        | rotate-certificate: leader | leaders-at-once: { at-most: 1 } | rotate-certificate
+          security: on        | kill: leader               | proxy-isolated: {}              | isolation
+          """)
+  void what_decides_the_outcome_is_refused(
+      String environment, String step, String promise, String feature) {
+    assertThat(takes(environment, step, promise)).isFalse();
+    assertThat(problems.inOrder())
+        .singleElement()
+        .asString()
+        .contains(feature, "cannot be simulated");
+  }
+
+  @Test
+  void the_rest_is_noted() {
+    assertThat(
+            takes(
+                "security: on, versions: { postgresql: 14 }",
+                "kill: leader",
+                "leaders-at-once: { at-most: 1 }"))
+        .isTrue();
+    assertThat(problems.notes()).containsExactly("the simulation ignores `security`, `versions`");
+  }
+}

@@ -1,0 +1,2 @@
+route: direct
+proxy: { count: 2 }

@@ -1,0 +1,2 @@
+security: on
+proxy: { configuration-file: ../../../../../../topology/src/test/resources/configuration/percona/haproxy.cfg }

@@ -1,0 +1,1 @@
+security: { token-lifetime: 500ms }

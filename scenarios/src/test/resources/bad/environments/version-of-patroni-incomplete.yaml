@@ -1,0 +1,1 @@
+versions: { patroni: 4.1 }

@@ -1,0 +1,8 @@
+# The words that exclude some in every-word.yaml.
+scenario: idle clients without a proxy
+environment: { based-on: three-nodes, route: direct }
+workload: { idle-clients: 50, idle-interval: 5s }
+steps:
+  - kill: leader
+promises:
+  clients-served-again: { within: 30s }

@@ -1,0 +1,62 @@
+package dev.ordeal.containers;
+
+import dev.ordeal.containers.store.DerivedImage;
+import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.Versions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The images of an environment's members, with the versions that its plan asks for. */
+record MemberImages(EnvironmentPlan plan) {
+  /** The image of a node, before the store adds to it. */
+  String node(AgentPlan.Kind agent) {
+    return last(plan.images().node(agent), ofNode(agent));
+  }
+
+  String store() {
+    return last(plan.images().store(plan.store().kind()), ofStore());
+  }
+
+  /** Those that change a version, each after its parent. */
+  List<DerivedImage> derived(Collection<AgentPlan.Kind> agents) {
+    return Stream.concat(
+            ofStore().stream(), agents.stream().flatMap(agent -> ofNode(agent).stream()))
+        .toList();
+  }
+
+  private List<DerivedImage> ofNode(AgentPlan.Kind agent) {
+    Versions versions = plan.images().versions();
+    String usual = plan.images().node(agent);
+    List<DerivedImage> chain = new ArrayList<>();
+    versions
+        .postgresql()
+        .ifPresent(major -> chain.add(version("postgresql", usual, major.toString())));
+    versions
+        .patroni()
+        .ifPresent(release -> chain.add(version("patroni", last(usual, chain), release)));
+    return chain;
+  }
+
+  private List<DerivedImage> ofStore() {
+    StoreKind kind = plan.store().kind();
+    return plan
+        .images()
+        .versions()
+        .of(kind)
+        .map(minor -> version(kind.product(), plan.images().store(kind), minor))
+        .stream()
+        .toList();
+  }
+
+  private static DerivedImage version(String program, String parent, String version) {
+    return new DerivedImage("docker/version-image", program, List.of(parent, version));
+  }
+
+  private static String last(String usual, List<DerivedImage> chain) {
+    return chain.isEmpty() ? usual : chain.getLast().name();
+  }
+}

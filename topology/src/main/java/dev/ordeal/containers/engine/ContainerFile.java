@@ -1,0 +1,54 @@
+package dev.ordeal.containers.engine;
+
+import com.github.dockerjava.api.DockerClient;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+
+/**
+ * The content of a file in a container.
+ *
+ * @param owner the only user who may read it; empty if all may
+ */
+public record ContainerFile(String text, Optional<Integer> owner) {
+  /** A file that all users may read. */
+  public ContainerFile(String text) {
+    this(text, Optional.empty());
+  }
+
+  /**
+   * Copies it into a container, running or not.
+   *
+   * @param folder an existing folder above {@code path}; in a read-only container, a volume
+   */
+  void copyTo(DockerClient client, String container, String folder, String path) {
+    byte[] content = text.getBytes(StandardCharsets.UTF_8);
+    var entry = new TarArchiveEntry(path.substring(folder.length()));
+    entry.setSize(content.length);
+    entry.setMode(owner.isPresent() ? 0600 : 0644);
+    entry.setUserId(owner.orElse(0));
+    var archive = new ByteArrayOutputStream();
+    try (var tar = new TarArchiveOutputStream(archive)) {
+      tar.putArchiveEntry(entry);
+      tar.write(content);
+      tar.closeArchiveEntry();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    client
+        .copyArchiveToContainerCmd(container)
+        .withRemotePath(folder)
+        .withTarInputStream(new ByteArrayInputStream(archive.toByteArray()))
+        .exec();
+  }
+
+  @Override
+  public String toString() {
+    return "a file of " + text.length() + " characters";
+  }
+}

@@ -1,0 +1,70 @@
+package dev.ordeal.environment.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.LinkList;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedYaml;
+import dev.ordeal.yaml.Problems;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The keys for routes, security and versions, in a file and in changes to it. */
+class ProductionKeysTest {
+  private final Problems problems = new Problems();
+
+  private EnvironmentPlan plan(String file, String changes) {
+    EnvironmentPlan base = EnvironmentReader.read("e", "e.yaml", file, problems).orElseThrow();
+    LocatedNode node =
+        LocatedYaml.read("s.yaml", "{ based-on: e, " + changes + " }", problems).orElseThrow();
+    return EnvironmentReader.changed(base, node, problems).orElseThrow();
+  }
+
+  @Test
+  void several_proxies_get_numbers_and_share_their_settings() {
+    EnvironmentPlan two = plan("proxy: { count: 2, name: lb }", "proxy: { threads: 3 }");
+    assertThat(two.proxyNames()).extracting(NodeName::value).containsExactly("lb1", "lb2");
+    assertThat(two.route().proxies())
+        .allMatch(proxy -> proxy.options().threads().equals(Optional.of(3)));
+    assertThat(plan("proxy: { count: 2 }", "proxy: { count: 1 }").proxyNames())
+        .extracting(NodeName::value)
+        .containsExactly("proxy");
+  }
+
+  @Test
+  void every_way_to_a_pooler_is_a_link() {
+    assertThat(LinkList.of(plan("pooler: on", "disk: 1GB")))
+        .contains(new Link("proxy", "node1", ServicePorts.PROXY_PRIMARY));
+    assertThat(plan("route: direct", "pooler: on").writeLinks())
+        .contains(new Link(Link.CLIENTS, "node1", ServicePorts.PROXY_PRIMARY));
+    assertThat(plan("pooler: on", "route: direct, pooler: off").writeLinks())
+        .contains(new Link(Link.CLIENTS, "node1", ServicePorts.POSTGRESQL));
+  }
+
+  @Test
+  void changes_keep_the_settings_that_they_do_not_name() {
+    EnvironmentPlan changed =
+        plan(
+            "{ security: { access-control: off }, versions: { postgresql: 16 } }",
+            "security: on, versions: { etcd: 3.6 }");
+    assertThat(changed.security().tls())
+        .hasValueSatisfying(tls -> assertThat(tls.accessControl()).isFalse());
+    assertThat(changed.images().versions())
+        .isEqualTo(new Versions(Optional.of(16), Optional.of("3.6"), Optional.empty()));
+    assertThat(plan("security: on", "security: off").security()).isEqualTo(ConnectionSecurity.NONE);
+  }
+
+  @Test
+  void the_version_of_another_store_is_noted() {
+    assertThat(
+            plan("versions: { etcd: 3.6 }", "store: { kind: consul }")
+                .images()
+                .versions()
+                .of(StoreKind.CONSUL))
+        .isEmpty();
+    assertThat(problems.notes()).contains("`versions.etcd` has no effect: the store is Consul");
+  }
+}
