@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class EventCodecTest {
@@ -61,6 +63,13 @@ class EventCodecTest {
           new Event.SessionClosed(16, "s1", "primary", "57P01"),
           new Event.FinalRows(17, "node1", "w1", List.of(new Range(1, 9)), List.of(4L), true),
           new Event.Note(18, "with \"quotes\" and a line\nbreak"),
+          new Event.ConnectionTest(
+              18, "access", "etcd1", "no TLS", false, Admission.REFUSED, "EOF"),
+          new Event.ProxyProcess(18, "proxy", false, 0, true, true, true, 2),
+          new Event.ProxyTotals(18, "proxy", "primary", new TreeMap<>(Map.of("stot", 9L))),
+          new Event.ClientAddress(18, "s1", "198.19.0.1"),
+          new Event.IdleClients(18, 50, 49),
+          new Event.ClientInterrupted(18, 1, 3, 9, true, 2, "08001"),
           new Event.RunEnded(19, true, "done"));
 
   @Test
