@@ -1,5 +1,6 @@
 package dev.ordeal.containers.security;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.addresses.AddressPlan;
@@ -42,16 +43,17 @@ class SecretsTest {
       throws GeneralSecurityException {
     var bare = MemberContainerPlan.bare(NODE, "image", ADDRESSES.of(NODE), Map.of());
     Map<String, ContainerFile> files = secrets().addedTo(bare, ADDRESSES).files();
-    X509Certificate own = certificate(files.get(Secrets.MEMBER_FILE).text());
+    X509Certificate own = certificate(requireNonNull(files.get(Secrets.MEMBER_FILE)).text());
 
-    own.verify(certificate(files.get(Secrets.AUTHORITY_FILE).text()).getPublicKey());
+    own.verify(
+        certificate(requireNonNull(files.get(Secrets.AUTHORITY_FILE)).text()).getPublicKey());
     assertThat(own.getSubjectAlternativeNames())
         .extracting(name -> name.get(1).toString())
         .contains("node1")
         .doesNotContain("node2");
     assertThat(own.getSubjectX500Principal().getName()).doesNotContain("CN=");
-    assertThat(files.get(Secrets.MEMBER_FILE).owner()).isPresent();
-    assertThat(files.get(Secrets.AUTHORITY_FILE).text()).doesNotContain("PRIVATE");
+    assertThat(requireNonNull(files.get(Secrets.MEMBER_FILE)).owner()).isPresent();
+    assertThat(requireNonNull(files.get(Secrets.AUTHORITY_FILE)).text()).doesNotContain("PRIVATE");
   }
 
   @Test
