@@ -185,13 +185,15 @@ class RouteOfCopyTest {
   }
 
   @Test
-  void only_a_copy_has_a_route() {
+  void only_a_copy_has_a_route_with_members() {
     var problems = new Problems();
 
-    assertThat(EnvironmentReader.read("own", "own.yaml", "route: direct", problems)).isEmpty();
+    assertThat(
+            EnvironmentReader.read("own", "own.yaml", "route: { through: a, writes: a }", problems))
+        .isEmpty();
     assertThat(problems.inOrder())
         .singleElement()
         .asString()
-        .startsWith("own.yaml:1:1: `route` is only valid in a Compose environment");
+        .startsWith("own.yaml:1:1: a `route` with members is only valid in a Compose environment");
   }
 }
