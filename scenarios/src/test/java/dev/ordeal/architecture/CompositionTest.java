@@ -49,6 +49,7 @@ class CompositionTest {
           "StorePlan",
           "StoreForm",
           "StoreRules",
+          "Versions",
           // The help of the option --store.
           "StoreOption",
           "ExploredStore",

@@ -3,6 +3,7 @@ package dev.ordeal.environment.plan;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** How connections to and between the members of an environment are protected. */
 public sealed interface ConnectionSecurity {
@@ -47,7 +48,10 @@ public sealed interface ConnectionSecurity {
     /** Servers are not verified: clients reach them at the addresses of links. */
     @Override
     public Map<String, String> jdbcProperties() {
-      return Map.of("sslmode", "require", "sslfactory", "org.postgresql.ssl.NonValidatingFactory");
+      Map<String, String> properties = new TreeMap<>();
+      properties.put("sslmode", "require");
+      properties.put("sslfactory", "org.postgresql.ssl.NonValidatingFactory");
+      return properties;
     }
   }
 
