@@ -1,7 +1,7 @@
 package dev.ordeal.allure;
 
-import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Warnings;
 import dev.ordeal.analysis.WriteLatency;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -154,8 +154,8 @@ final class AllureText {
       text.append("              ").append(row.words()).append(System.lineSeparator());
     }
     text.append(System.lineSeparator()).append(WriteLatency.of(evidence).summary());
-    Overload.of(Run.of(evidence))
-        .ifPresent(overload -> text.append(System.lineSeparator()).append(overload.warning()));
+    Warnings.of(Run.of(evidence))
+        .forEach(warning -> text.append(System.lineSeparator()).append(warning));
     return text.append(System.lineSeparator()).toString();
   }
 }

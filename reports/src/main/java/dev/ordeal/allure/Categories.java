@@ -19,19 +19,24 @@ final class Categories {
         category("harness", List.of("broken"), "harness: |[a-z-]+: [^\\n]*The check itself failed"),
         category("held unexpectedly", failed, "[a-z-]+: held, expected"),
         category("split-brain", failed, "leaders-at-once: broken"),
-        category("lost write", failed, "(acknowledged-writes-lost|timelines-lost): broken"),
+        category(
+            "lost write",
+            failed,
+            "(acknowledged-writes-lost|timelines-lost|application-writes-(lost|duplicated)):"
+                + " broken"),
         category(
             "misrouted",
             failed,
-            "(writes-misrouted|reads-misrouted|reads-balanced|reads-distributed): broken"),
+            "(writes-misrouted|writes-refused|reads-misrouted|reads-balanced|reads-distributed):"
+                + " broken"),
         category(
             "inconsistent read",
             failed,
-            "(registers-linearizable|replica-reads-never-go-back): broken"),
+            "(registers-linearizable|replica-reads-never-go-back|reads-stale): broken"),
         category(
             "late",
             failed,
-            "(writes-out|every-node-streams-again|old-sessions-closed|clients-served-again|availability|story):"
+            "(writes-out|service-restored|every-node-streams-again|old-sessions-closed|clients-served-again|availability|story):"
                 + " broken"),
         category(
             "unprotected",

@@ -52,6 +52,12 @@ public record Run(
     return operation.path().equals(PRIMARY) && WriteSpan.isWrite(operation.kind());
   }
 
+  /** Whether it succeeded; a compare-and-set that found another value did. */
+  public static boolean isServed(Event.ClientOperation operation) {
+    return operation.outcome() == ClientOutcome.OK
+        || operation.error().equals(Optional.of(Event.ClientOperation.MISMATCH));
+  }
+
   /** Successful operations of one kind and path. */
   public List<Event.ClientOperation> answered(String path, OperationKind kind) {
     return operations.stream()

@@ -1,6 +1,9 @@
 package dev.ordeal.certificate;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordeal.analysis.Degradation;
+import dev.ordeal.analysis.Run;
 import dev.ordeal.checks.AcknowledgedWritesLost;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Judge;
@@ -294,10 +297,20 @@ public record Certification(
    *
    * @param lostWrites the verdict of {@code acknowledged-writes-lost: { exactly: 0 }}
    * @param leaders the verdict of {@code leaders-at-once: { at-most: 1 }}
+   * @param degradedSeconds how long service was degraded, if that was much longer than writes were
+   *     out
    */
-  public record Safety(Found lostWrites, Found leaders) {
+  public record Safety(
+      Found lostWrites,
+      Found leaders,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Double> degradedSeconds) {
     public static final String LOST_WRITES = "acknowledged-writes-lost";
     public static final String LEADERS = "leaders-at-once";
+
+    /** For a trial whose service was not degraded much longer than writes were out. */
+    public Safety(Found lostWrites, Found leaders) {
+      this(lostWrites, leaders, Optional.empty());
+    }
 
     /** For a trial without readable evidence. */
     public static final Safety UNKNOWN =
@@ -308,7 +321,10 @@ public record Certification(
     public static Safety of(Evidence evidence) {
       List<Verdict> verdicts =
           Judge.judge(List.of(new AcknowledgedWritesLost(0, 0), new LeadersAtOnce(1)), evidence);
-      return new Safety(Found.of(verdicts.getFirst()), Found.of(verdicts.getLast()));
+      return new Safety(
+          Found.of(verdicts.getFirst()),
+          Found.of(verdicts.getLast()),
+          Degradation.beyondOutage(Run.of(evidence)).map(found -> found.lengthNs() / 1e9));
     }
   }
 

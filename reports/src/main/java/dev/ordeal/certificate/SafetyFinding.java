@@ -6,13 +6,16 @@ import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What trials show about lost writes, or about split brain. It is stated next to every result, and
@@ -31,7 +34,7 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
   private static final String BRIEF_SPLIT = "there was split brain";
 
   /**
-   * Lost writes, then split brain.
+   * Lost writes, then split brain, then degraded service if there was any.
    *
    * @param trials those of {@code certification}, which may have been evaluated since
    */
@@ -45,7 +48,33 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
    * @param promised the names of the objective's promises
    */
   public static List<SafetyFinding> ofTrials(List<TrialRecord> trials, List<String> promised) {
-    return List.of(lostWrites(promised, trials), splitBrain(promised, trials));
+    return Stream.concat(
+            Stream.of(lostWrites(promised, trials), splitBrain(promised, trials)),
+            degradedService(trials).stream())
+        .toList();
+  }
+
+  /** Empty unless it happened. */
+  private static Optional<SafetyFinding> degradedService(List<TrialRecord> trials) {
+    DoubleSummaryStatistics seconds =
+        trials.stream()
+            .flatMap(trial -> trial.safety().flatMap(Safety::degradedSeconds).stream())
+            .mapToDouble(each -> each)
+            .summaryStatistics();
+    String brief = "service was degraded much longer than writes were out";
+    return seconds.getCount() == 0
+        ? Optional.empty()
+        : Optional.of(
+            new SafetyFinding(
+                "degraded service",
+                Outcome.FAIL,
+                "%s in %s of %s trials, for up to %s"
+                    .formatted(
+                        brief,
+                        seconds.getCount(),
+                        trials.size(),
+                        new Figure("", seconds.getMax(), "s").text()),
+                brief));
   }
 
   /**

@@ -1,11 +1,9 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
-import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Holds if of the operations scheduled through the proxy, from the start of the fault phase to the
@@ -73,13 +71,7 @@ public record Availability(double atLeast) implements Check {
   }
 
   private static double share(List<Event.ClientOperation> operations) {
-    return (double) operations.stream().filter(Availability::isServed).count()
+    return (double) operations.stream().filter(Run::isServed).count()
         / Math.max(1, operations.size());
-  }
-
-  /** A compare-and-set that found another value counts as served. */
-  private static boolean isServed(Event.ClientOperation operation) {
-    return operation.outcome() == ClientOutcome.OK
-        || operation.error().equals(Optional.of(Event.ClientOperation.MISMATCH));
   }
 }

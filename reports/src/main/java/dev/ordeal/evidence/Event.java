@@ -303,6 +303,44 @@ public sealed interface Event {
       String error)
       implements Event {}
 
+  /**
+   * A call of the user's application ended, or reached its time limit.
+   *
+   * @param number ascends in the order of the schedule; the application gets it
+   * @param error empty on success; {@link #HUNG}, {@link ClientOperation#NOT_SENT}, or the
+   *     beginning of the application's error
+   */
+  record ApplicationCall(long atNs, long number, long scheduledNs, Optional<String> error)
+      implements Event {
+    /** The error of a call that was still running at its time limit. */
+    public static final String HUNG = "hung";
+  }
+
+  /**
+   * The numbers that the application has stored, read back at the end; and those stored repeatedly.
+   */
+  record ApplicationRows(long atNs, List<Range> present, List<Long> twice) implements Event {
+    public ApplicationRows {
+      present = List.copyOf(present);
+      twice = List.copyOf(twice);
+    }
+  }
+
+  /**
+   * A command of a step {@code sql} or {@code exec} ended.
+   *
+   * @param status empty if it was ended from outside, or could not be run
+   * @param output its beginning, or why it has no status
+   */
+  record CommandEnded(
+      long atNs,
+      long startedNs,
+      String member,
+      String command,
+      Optional<Integer> status,
+      String output)
+      implements Event {}
+
   /** A remark for readers of the evidence. */
   record Note(long atNs, String words) implements Event {}
 

@@ -34,6 +34,14 @@ public final class PromiseMeaning {
       case "traffic-filtered" ->
           "test connections that the proxy must refuse, and others that it must pass";
       case "proxy-isolated" -> "the privileges and the file system of the running proxy";
+      case "service-restored" ->
+          "time from a fault until nearly all operations succeeded again, and went on succeeding";
+      case "reads-stale" -> "the age of the oldest write that a read from a replica lacked";
+      case "writes-refused" -> "writes that reached a read-only server";
+      case "application-writes-lost" ->
+          "successful calls of the application whose rows are missing afterwards";
+      case "application-writes-duplicated" ->
+          "calls of the application whose rows are there more than once";
       case "story" -> "whether every step completed and the environment recovered afterwards";
       default -> "";
     };
@@ -61,6 +69,11 @@ public final class PromiseMeaning {
       case "unauthorized-clients-refused" -> "a member served an unauthorized client";
       case "traffic-filtered" -> "the proxy passed or refused the wrong connections";
       case "proxy-isolated" -> "the proxy was not isolated";
+      case "service-restored" -> "operations kept failing for too long";
+      case "reads-stale" -> "a replica served old data";
+      case "writes-refused" -> "writes went to a read-only server";
+      case "application-writes-lost" -> "writes that the application had confirmed are missing";
+      case "application-writes-duplicated" -> "the application stored writes more than once";
       case "story" -> "a step failed or the environment did not recover";
       default -> "";
     };

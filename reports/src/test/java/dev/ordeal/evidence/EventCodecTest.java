@@ -70,6 +70,9 @@ class EventCodecTest {
           new Event.ClientAddress(18, "s1", "198.19.0.1"),
           new Event.IdleClients(18, 50, 49),
           new Event.ClientInterrupted(18, 1, 3, 9, true, 2, "08001"),
+          new Event.ApplicationCall(18, 1, 17, Optional.of("hung")),
+          new Event.ApplicationRows(18, List.of(new Range(1, 9)), List.of(4L)),
+          new Event.CommandEnded(18, 17, "node1", "true", Optional.of(0), ""),
           new Event.RunEnded(19, true, "done"));
 
   @Test

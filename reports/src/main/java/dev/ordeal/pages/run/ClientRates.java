@@ -2,9 +2,11 @@ package dev.ordeal.pages.run;
 
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * How many operations of clients were answered over time, counted in intervals.
@@ -29,14 +31,23 @@ record ClientRates(List<Double> edges, List<Integer> succeeded, List<Integer> fa
       List<Event.ClientOperation> operations,
       Predicate<Event.ClientOperation> counted,
       double[] edges) {
+    return of(
+        operations.stream().filter(counted),
+        operation -> operation.outcome() == ClientOutcome.OK,
+        edges);
+  }
+
+  /** Counts the calls of the user's application. */
+  static ClientRates ofApplication(Evidence evidence, double[] edges) {
+    return of(evidence.of(Event.ApplicationCall.class), call -> call.error().isEmpty(), edges);
+  }
+
+  private static <T extends Event> ClientRates of(
+      Stream<T> events, Predicate<T> isSuccess, double[] edges) {
     int[] succeeded = new int[edges.length - 1];
     int[] failed = new int[edges.length - 1];
-    for (Event.ClientOperation operation : operations) {
-      if (counted.test(operation)) {
-        int interval = interval(edges, operation.atNs() / 1e9);
-        (operation.outcome() == ClientOutcome.OK ? succeeded : failed)[interval]++;
-      }
-    }
+    events.forEach(
+        each -> (isSuccess.test(each) ? succeeded : failed)[interval(edges, each.atNs() / 1e9)]++);
     return new ClientRates(
         Arrays.stream(edges).boxed().toList(),
         Arrays.stream(succeeded).boxed().toList(),

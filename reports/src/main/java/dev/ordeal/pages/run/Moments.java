@@ -7,10 +7,12 @@ import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The events of a run that readers follow; samples count only where they show a change. */
@@ -19,6 +21,8 @@ final class Moments {
   private static final long INTERVAL_NS = 1_000_000_000;
 
   private static final int MOST_FAILURES = 3000;
+
+  private static final int MOST_APPLICATION_ERRORS = 50;
 
   private Moments() {}
 
@@ -40,7 +44,21 @@ final class Moments {
       }
     }
     moments.addAll(failures(run));
+    moments.addAll(applicationErrors(run));
     return moments;
+  }
+
+  /** The first call with each error. */
+  private static List<Moment> applicationErrors(Run run) {
+    Set<String> seen = new HashSet<>();
+    return run.evidence()
+        .of(Event.ApplicationCall.class)
+        .filter(call ->
+            call.error().filter(error -> seen.add(error.replaceAll("\\d+", ""))).isPresent())
+        .limit(MOST_APPLICATION_ERRORS)
+        .flatMap(
+            call -> of(call, "application", "call failed: " + call.error().orElseThrow()).stream())
+        .toList();
   }
 
   private static Optional<Moment> moment(Event event) {
@@ -67,6 +85,17 @@ final class Moments {
               key.leader()
                   .map(node -> node + " acquired the leader key")
                   .orElse("leader key released or expired"));
+      case Event.CommandEnded command ->
+          of(
+              event,
+              command.member(),
+              "%s: %s"
+                  .formatted(
+                      command
+                          .status()
+                          .map("command ended with status %d"::formatted)
+                          .orElse("command did not finish"),
+                      command.output().strip()));
       case Event.Note note -> of(event, "run", note.words());
       case Event.RunEnded ended ->
           of(event, "run", ended.completed() ? "run finished" : "aborted: " + ended.reason());

@@ -1,8 +1,8 @@
 package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Outage;
-import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Warnings;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
@@ -80,7 +80,7 @@ public final class RunPage {
     Optional<Duration> limit = WritesOut.limit(promises);
     Optional<Outage> outage = WritesOut.outage(promises, run);
     Explanation why = Explanation.of(verdicts, expected, outage, evidence.run().agentTiming());
-    header(why, Overload.of(run));
+    header(why, Warnings.of(run));
     html.append(BrokenFigure.html(why, run));
     html.append(OutageBlock.html(outage, limit));
     html.append(PageFrame.resource(RunPage.class, "timeline.html"));
@@ -100,7 +100,7 @@ public final class RunPage {
     return SafetyFinding.qualified(why.headline(), why.outcome() == Outcome.PASS, details.safety());
   }
 
-  private void header(Explanation why, Optional<Overload> overload) {
+  private void header(Explanation why, List<String> warnings) {
     RunDescription run = evidence.run();
     html.append(
         "<header class=\"%s\">\n"
@@ -113,8 +113,8 @@ public final class RunPage {
       html.append(Html.element("strong", finding.outcome().text(), finding.text()));
       html.append("</p>\n");
     }
-    overload.ifPresent(found ->
-        html.append("<p>" + Html.element("strong", "inconclusive", found.warning()) + "</p>\n"));
+    warnings.forEach(
+        warning -> html.append("<p>" + Html.element("strong", "inconclusive", warning) + "</p>\n"));
     html.append(Html.element("p", "setting", setting(run))).append('\n');
     if (!expected.because().isBlank()) {
       html.append(Html.element("p", "because", "Expected because: " + expected.because().strip()));

@@ -7,6 +7,7 @@ import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.Witness;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunFolder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ record Timeline(
     Optional<OutageTimes> outage,
     ClientRates writes,
     ClientRates reads,
+    ClientRates application,
     List<Violation> violations,
     List<Violation> gaps,
     List<Lane> lanes,
@@ -114,6 +116,7 @@ record Timeline(
         outage,
         ClientRates.of(run.operations(), Run::isPrimaryWrite, edges),
         ClientRates.of(run.operations(), operation -> !WriteSpan.isWrite(operation.kind()), edges),
+        ClientRates.ofApplication(run.evidence(), edges),
         violations,
         witnesses(verdicts, Outcome.INCONCLUSIVE),
         lanes,
@@ -126,6 +129,7 @@ record Timeline(
 
   static double writesPerSecond(Run run) {
     long count = run.operations().stream().filter(Run::isPrimaryWrite).count();
+    count = count > 0 ? count : run.evidence().of(Event.ApplicationCall.class).count();
     return count / Math.max(1e-3, run.endNs() / 1e9);
   }
 

@@ -233,10 +233,12 @@
     }
     limit(top, y);
     y += GAP;
-    if (data.reads.succeeded.some(Boolean) || data.reads.failed.some(Boolean)) {
-      lane("reads", 26);
-      rates(data.reads, y, 26);
-      y += 26 + GAP;
+    for (const [caption, height] of [["reads", 26], ["application", 48]]) {
+      if (data[caption].succeeded.some(Boolean) || data[caption].failed.some(Boolean)) {
+        lane(caption, height);
+        rates(data[caption], y, height);
+        y += height + GAP;
+      }
     }
     const promises = (observations, style) =>
       d3.group(observations.filter((each) => each.promise !== "writes-out"), (each) => each.promise).forEach(

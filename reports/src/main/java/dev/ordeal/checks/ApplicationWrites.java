@@ -1,0 +1,91 @@
+package dev.ordeal.checks;
+
+import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.Event;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Holds if the read-back of the user's application shows that between {@code atLeast} and {@code
+ * atMost} of its calls were lost, or were stored more than once.
+ *
+ * <p>Inconclusive if the read-back failed, or fewer than 100 calls succeeded.
+ */
+public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements Check {
+  private static final int LEAST_CALLS = 100;
+
+  /** What is counted. */
+  public enum Kind {
+    /** The call succeeded, and its number is missing. */
+    LOST,
+    /** The number of a call is there more than once, whatever the call reported. */
+    DUPLICATED;
+
+    public String promise() {
+      return "application-writes-" + word();
+    }
+
+    private String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public ApplicationWrites {
+    PromiseBounds.range(kind.promise(), atLeast, atMost);
+  }
+
+  @Override
+  public String promise() {
+    return kind.promise();
+  }
+
+  @Override
+  public String bound() {
+    return CheckText.between(atLeast, atMost);
+  }
+
+  @Override
+  public Verdict judge(Run run) {
+    var findings = new Findings(this, run);
+    List<Event.ApplicationCall> calls = run.evidence().of(Event.ApplicationCall.class).toList();
+    findings.needAtLeast(
+        LEAST_CALLS,
+        calls.stream().filter(call -> call.error().isEmpty()).count(),
+        "calls of the application succeeded");
+    Optional<Event.ApplicationRows> rows =
+        run.evidence().of(Event.ApplicationRows.class).findFirst();
+    if (rows.isEmpty()) {
+      findings.gap("The application's writes were not read back");
+      return findings.verdict("");
+    }
+    Set<Long> twice = new HashSet<>(rows.get().twice());
+    List<Event.ApplicationCall> found =
+        calls.stream()
+            .filter(call ->
+                kind == Kind.DUPLICATED
+                    ? twice.contains(call.number())
+                    : call.error().isEmpty()
+                        && rows.get().present().stream()
+                            .noneMatch(range -> range.contains(call.number())))
+            .sorted(Comparator.comparingLong(Event.ApplicationCall::number))
+            .toList();
+    findings.figure("application writes " + kind.word(), found.size(), "1");
+    String sentence =
+        "%d of the application's %d writes were %s"
+            .formatted(found.size(), calls.size(), kind.word());
+    if (found.size() > atMost) {
+      findings.violation(
+          sentence + "; the first is number " + found.getFirst().number(),
+          List.of(),
+          found.getFirst().scheduledNs(),
+          found.getLast().atNs());
+    } else if (found.size() < atLeast) {
+      findings.violation(sentence + "; the scenario expects at least " + atLeast);
+    }
+    return findings.verdict(sentence);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.ordeal.checks;
+
+import dev.ordeal.analysis.HeldAtTheEnd;
+import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.world.DurationText;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Holds if no read through the replica port missed a write that had been acknowledged more than
+ * {@code atMost} before the read was sent. Writes that a failover lost do not count, since no
+ * replica will ever have them.
+ *
+ * <p>Inconclusive if fewer than 100 reads were answered, if no read followed an acknowledged write
+ * of its writer, or if it is unknown whether a missed write was lost.
+ */
+public record ReadsStale(Duration atMost) implements Check {
+  private static final int LEAST_READS = 100;
+
+  public ReadsStale {
+    PromiseBounds.positive("reads-stale", atMost);
+  }
+
+  private record Miss(Event.ClientOperation read, Event.ClientOperation write) {
+    long nanos() {
+      return read.sentNs() - write.atNs();
+    }
+  }
+
+  @Override
+  public String promise() {
+    return "reads-stale";
+  }
+
+  @Override
+  public String bound() {
+    return "at most " + DurationText.of(atMost);
+  }
+
+  @Override
+  public Verdict judge(Run run) {
+    var findings = new Findings(this, run);
+    Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
+    Predicate<Event.ClientOperation> isKnown =
+        write -> end.filter(held -> held.knows(write)).isPresent();
+    Map<String, NavigableMap<Long, Event.ClientOperation>> writes = new HashMap<>();
+    for (Event.ClientOperation write : run.answered(Run.PRIMARY, OperationKind.APPEND)) {
+      if (!isKnown.test(write) || end.orElseThrow().has(write)) {
+        writes
+            .computeIfAbsent(write.key(), _ -> new TreeMap<>())
+            .put(write.value().orElseThrow(), write);
+      }
+    }
+    List<Event.ClientOperation> reads =
+        run.answered(Run.REPLICAS, OperationKind.READ_LATEST).stream()
+            .filter(read -> writes.containsKey(read.key()))
+            .toList();
+    findings.needAtLeast(LEAST_READS, reads.size(), "reads of acknowledged rows were answered");
+    List<Miss> misses =
+        reads.stream()
+            .flatMap(read ->
+                Stream.ofNullable(
+                        writes
+                            .getOrDefault(read.key(), new TreeMap<>())
+                            .higherEntry(read.value().orElse(0L)))
+                    .map(next -> new Miss(read, next.getValue())))
+            .filter(miss -> miss.nanos() > 0)
+            .toList();
+    long stalest = misses.stream().mapToLong(Miss::nanos).max().orElse(0);
+    findings.seconds("stalest read", stalest);
+    List<Miss> late = misses.stream().filter(miss -> miss.nanos() > atMost.toNanos()).toList();
+    if (late.stream().anyMatch(miss -> !isKnown.test(miss.write))) {
+      findings.gap("Reads missed old writes, and it is unknown whether a failover had lost those");
+    }
+    late.stream()
+        .filter(miss -> isKnown.test(miss.write))
+        .max(Comparator.comparingLong(Miss::nanos))
+        .ifPresent(worst ->
+            findings.violation(
+                "%d reads were too stale; at %s, %s lacked a write that had been acknowledged %s earlier"
+                    .formatted(
+                        late.size(),
+                        DurationText.seconds(worst.read.sentNs()),
+                        worst.read.servedBy().orElse("an unknown node"),
+                        DurationText.of(worst.nanos())),
+                worst.read.servedBy().stream().toList(),
+                worst.write.atNs(),
+                worst.read.atNs()));
+    return findings.verdict(
+        "No read lacked a write that was older than " + DurationText.of(stalest));
+  }
+}
