@@ -39,3 +39,4 @@ agent:
   tags: { node3: { nofailover: true } }
 postgresql: { parameters: { work_mem: 8MB } }
 disk: 512MB
+archive: on

@@ -5,6 +5,7 @@ about: Not a story that anybody would tell.
 incident: https://example.org/incident
 environment:
   based-on: three-nodes-synchronous
+  archive: on
   nodes: [node1, node2, node3, node4]
   replication:
     mode: quorum # asynchronous, synchronous, strict
@@ -49,6 +50,16 @@ environment:
   postgresql: { parameters: { work_mem: 8MB } }
   disk: 1GB
 workload:
+  application:
+    rate: 10/s # service instead of image
+    limit: 2s
+    image: shop
+    command: [serve]
+    variables: { URL: "${JDBC_URL}" }
+    port: 8080
+    ready: /health
+    request: { method: POST, path: "/orders/${NUMBER}", headers: { Accept: text/plain }, body: one }
+    read-back: select number from orders
   writes: 100/s
   writers: 4
   reads: 50/s
@@ -157,8 +168,21 @@ steps:
     within: 10s
   - await: { leader: another-node }
     within: 5s
+  - remember: { old: leader }
+  - wipe: $old
+  - start: the-wiped
+  - cut-archive: { node: leader, by: stall } # refusal
+  - slow-archive: { node: leader, latency: 1s }
+  - sql: { on: leader, database: postgres, run: select 1, undo: select 2, limit: 5s, result: "1", status: 0, fault: on }
+  - exec: { on: leader, user: root, run: [date, date], undo: date, limit: 5s, result: today, status: 0, fault: off }
   - wait: 1s
+first-leader: node2
 promises:
+  service-restored: { within: 10s, share: 99% }
+  reads-stale: { at-most: 5s }
+  writes-refused: { at-most: 0 } # or exactly: 0
+  application-writes-lost: { at-least: 0, at-most: 100 } # or exactly: 0
+  application-writes-duplicated: { exactly: 0 }
   writes-out: { at-most: 30s, after-leading: 2s }
   leaders-at-once: { at-most: 1 }
   writes-misrouted: { at-most: 0 } # or exactly: 0

@@ -46,7 +46,8 @@ public final class KeptRuns {
   private static Safety withViolations(Safety safety, Safety other) {
     return new Safety(
         withViolation(safety.lostWrites(), other.lostWrites()),
-        withViolation(safety.leaders(), other.leaders()));
+        withViolation(safety.leaders(), other.leaders()),
+        safety.degradedSeconds());
   }
 
   private static Found withViolation(Found found, Found other) {
@@ -139,6 +140,12 @@ public final class KeptRuns {
     Safety shown = stored.cutOff() ? withViolations(evaluated, recorded) : evaluated;
     requireSame("lost writes", recorded.lostWrites(), shown.lostWrites(), run, place);
     requireSame("primaries at once", recorded.leaders(), shown.leaders(), run, place);
+    // Records of earlier releases have no such figure.
+    if (recorded.degradedSeconds().isPresent()
+        && !recorded.degradedSeconds().equals(evaluated.degradedSeconds())) {
+      throw Derivation.contradiction(
+          place, "the time of degraded service differs from that in " + run.path());
+    }
     return trial.with(recorded);
   }
 

@@ -17,7 +17,8 @@ public final class ObjectiveChecks {
       """
       scenario: the promises of a certificate
       environment: { based-on: three-nodes, security: on, proxy: { proxy-protocol: on } }
-      workload: { writes: 100/s, reads: 100/s, registers: 50/s, long-sessions: 10, idle-clients: 1 }
+      workload: { writes: 100/s, reads: 100/s, registers: 50/s, long-sessions: 10,
+        idle-clients: 1, application: { rate: 1/s } }
       steps:
         - kill: leader
       promises:

@@ -76,7 +76,10 @@ record TrialRecorder(CertificationPlan plan, Path folder) {
         outcome != Outcome.PASS
             || plan.isSampled(finished.seed())
             || isEarlyFailure(Safety::lostWrites, safety, before)
-            || isEarlyFailure(Safety::leaders, safety, before);
+            || isEarlyFailure(Safety::leaders, safety, before)
+            || (safety.degradedSeconds().isPresent()
+                && before.stream().filter(each -> each.degradedSeconds().isPresent()).count()
+                    < UNSAFE_SAMPLE);
     return new StoredTrial(
         new TrialRecord(
             finished.set().name(),

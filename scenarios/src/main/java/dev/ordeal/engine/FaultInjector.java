@@ -66,14 +66,20 @@ final class FaultInjector {
 
   /** Applies the faults of one step in parallel; returns when each is in force or has failed. */
   void apply(List<Planned> planned, Optional<Duration> lasting) {
+    apply(planned, lasting, faults);
+  }
+
+  /** The same for faults that {@code applier} applies instead of the environment. */
+  void apply(List<Planned> planned, Optional<Duration> lasting, Faults applier) {
     List<Planned> skipped = new CopyOnWriteArrayList<>();
     if (planned.size() == 1) {
-      apply(planned.getFirst(), lasting, skipped);
+      apply(planned.getFirst(), lasting, applier, skipped);
     } else {
       List<Task> tasks = new ArrayList<>();
       for (Planned one : planned) {
         tasks.add(
-            group.spawn("apply " + one.fault().yamlName(), () -> apply(one, lasting, skipped)));
+            group.spawn(
+                "apply " + one.fault().yamlName(), () -> apply(one, lasting, applier, skipped)));
       }
       tasks.forEach(task -> task.join(HEAL_LIMIT));
     }
@@ -87,13 +93,14 @@ final class FaultInjector {
     }
   }
 
-  private void apply(Planned planned, Optional<Duration> lasting, List<Planned> skipped) {
+  private void apply(
+      Planned planned, Optional<Duration> lasting, Faults applier, List<Planned> skipped) {
     Fault fault = planned.fault();
     int id = marks.next();
     marks.put(id, fault.yamlName(), fault.targets(), FaultMark.ASKED, "", "");
     AppliedFault applied;
     try {
-      applied = faults.apply(fault);
+      applied = applier.apply(fault);
     } catch (FaultUnavailable | RuntimeException failure) {
       boolean isSkipped = skipsMissingTargets && failure instanceof NoFaultTarget;
       marks.put(

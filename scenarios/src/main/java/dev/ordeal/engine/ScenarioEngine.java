@@ -1,11 +1,14 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.environment.ApplicationCalls;
 import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.UnjudgedPromises;
+import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,6 +50,17 @@ public final class ScenarioEngine {
     default boolean isClusterWarm() {
       return false;
     }
+
+    /** Whether {@link #startApplication} has code for a scenario that names no container. */
+    default boolean suppliesApplication() {
+      return false;
+    }
+
+    /** Starts the scenario's application on the prepared environment. */
+    default ApplicationCalls startApplication(
+        Environment environment, WorkloadPlan.ApplicationLoad load) {
+      return environment.start(load.http().orElseThrow());
+    }
   }
 
   /**
@@ -61,10 +75,17 @@ public final class ScenarioEngine {
     UnjudgedPromises.in(scenario.plan()).ifPresent(unjudged -> run.note(unjudged.note()));
     ScenarioRunner runner;
     try {
+      if (scenario.workload().application().filter(load -> load.http().isEmpty()).isPresent()
+          && !preparation.suppliesApplication()) {
+        throw new UnsupportedProject(
+            "the scenario's application has no `image` or `service`; add one, or supply its code by"
+                + " ScenarioTests.with");
+      }
       scenario.workload().idle().ifPresent(idle -> run.environment().requireSessions(idle.count()));
       preparation.prepare(run.environment());
       // Ports exist only once the environment runs.
       runner = new ScenarioRunner(run, scenario, preparation.isClusterWarm(), logs);
+      runner.prepare(preparation);
     } catch (RuntimeException failure) {
       keepLogs();
       recorder.record(

@@ -1,6 +1,7 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.analysis.ArchiveFedStandbys;
+import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.engine.RunInterruption.Aborted;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.Inspection;
@@ -13,6 +14,7 @@ import dev.ordeal.language.Scenario.Blindfold;
 import dev.ordeal.language.Step;
 import dev.ordeal.sensors.SamplingIntervals;
 import dev.ordeal.sensors.Sensors;
+import dev.ordeal.workload.ApplicationWorkload;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
@@ -34,6 +36,9 @@ final class ScenarioRunner {
   /** On a cluster that is warm already, clients only have to connect. */
   private static final Duration WARM_UP_OF_WARM_CLUSTER = Duration.ofMillis(500);
 
+  /** `service-restored` needs a second of operations after the last failure. */
+  private static final Duration SERVICE_AFTER_SETTLING = Duration.ofSeconds(2);
+
   private final RunContext run;
   private final Recorder recorder;
   private final Environment environment;
@@ -43,6 +48,7 @@ final class ScenarioRunner {
   private final Workload workload;
   private final Sensors sensors;
   private final StepRunner steps;
+  private Optional<ApplicationWorkload> application = Optional.empty();
   private boolean hasSettled;
 
   /**
@@ -65,6 +71,31 @@ final class ScenarioRunner {
             SamplingIntervals.USUAL);
     steps = new StepRunner(run, Optional.of(sensors), scenario.skipsMissingTargets());
     workload = new Workload(run.world(), recorder, environment.sessions(), scenario.workload());
+  }
+
+  /**
+   * Establishes the first leader and starts the application; after a failure, nothing has to be
+   * closed.
+   */
+  void prepare(ScenarioEngine.Preparation preparation) {
+    try {
+      scenario.firstLeader().ifPresent(node -> FirstLeader.establish(run, steps.resolver(), node));
+      application =
+          scenario
+              .workload()
+              .application()
+              .map(load ->
+                  new ApplicationWorkload(
+                      run.world(),
+                      recorder,
+                      preparation.startApplication(environment, load),
+                      load));
+      application.ifPresent(ApplicationWorkload::prepare);
+    } catch (RuntimeException failure) {
+      application.ifPresent(started -> started.close(Optional.empty()));
+      steps.close();
+      throw failure;
+    }
   }
 
   /** Runs the scenario; always leaves the environment healed and the evidence closed. */
@@ -99,11 +130,16 @@ final class ScenarioRunner {
     awaitIdleClients("to log in", 0, IDLE_LOGINS_LIMIT);
     Moment loadStarted = run.world().monotonic();
     workload.start(scenario.plan().nodes());
+    application.ifPresent(ApplicationWorkload::start);
     // Opening all client sessions at once briefly takes CPU time from the sensors.
     run.sensorReadiness().reset();
     awaitSensors();
     enter(Phase.WARM_UP);
-    run.interruption().pause(isClusterWarm ? restOfShortWarmUp(loadStarted) : scenario.warmUp());
+    run.interruption()
+        .pause(
+            isClusterWarm && application.isEmpty()
+                ? restOfShortWarmUp(loadStarted)
+                : scenario.warmUp());
     steps.resolver().rememberFirstLeader();
     enter(Phase.FAULTS);
     run.interruption().pause(ScenarioEngine.offset(scenario, run.world()));
@@ -111,6 +147,7 @@ final class ScenarioRunner {
     enter(Phase.HEAL);
     try (var _ = Waiting.begin(run.world(), "all faults to be healed")) {
       steps.injector().healAll();
+      steps.commands().undoAll();
       steps.operations().awaitAnswers();
       steps.operations().endMaintenance();
     }
@@ -119,6 +156,18 @@ final class ScenarioRunner {
     hasSettled = settle();
     if (hasSettled) {
       awaitIdleClients("to be served again", healedNs, scenario.settle());
+      awaitService();
+    }
+  }
+
+  /** Continues after the time limit: the checks judge what was observed until then. */
+  private void awaitService() {
+    if (application.isPresent()) {
+      try (var _ = Waiting.begin(run.world(), "the application to serve its calls again")) {
+        run.interruption().await(application.get().servesAgain(), POLL_INTERVAL, scenario.settle());
+      }
+    } else if (scenario.promises().stream().anyMatch(ServiceRestored.class::isInstance)) {
+      run.interruption().pause(SERVICE_AFTER_SETTLING);
     }
   }
 
@@ -215,6 +264,7 @@ final class ScenarioRunner {
       reason = reason.isEmpty() ? reasonOf(failure) : reason;
       throw failure;
     } finally {
+      application.ifPresent(started -> started.close(logs));
       steps.close();
       recorder.record(new Event.RunEnded(recorder.nowNs(), reason.isEmpty(), reason));
     }
@@ -233,10 +283,12 @@ final class ScenarioRunner {
       }
       enter(Phase.COLLECT);
       workload.stop();
+      application.ifPresent(ApplicationWorkload::stop);
       if (abortReason.isEmpty()) {
         environment.inspect(new Inspection.ProxyCounters(), recorder);
         var leader = steps.resolver().awaitLeader();
         RowCollector.collect(run, leader, workload.writers());
+        application.ifPresent(ApplicationWorkload::readBack);
         if (hasSettled) {
           inspect();
         }

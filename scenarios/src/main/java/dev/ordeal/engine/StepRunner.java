@@ -6,11 +6,13 @@ import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
+import dev.ordeal.language.Target;
 import dev.ordeal.sensors.Sensors;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -25,6 +27,7 @@ final class StepRunner implements AutoCloseable {
   private final TargetResolver resolver;
   private final FaultMaker faultMaker;
   private final OperationRunner operations;
+  private final CommandRunner commands;
   private final Expectations expectations;
 
   /**
@@ -46,6 +49,7 @@ final class StepRunner implements AutoCloseable {
             resolver,
             new LinkFinder(run.environment().links(), run.environment().plan().store().members()));
     operations = new OperationRunner(run, resolver, marks);
+    commands = new CommandRunner(run, resolver, injector, marks);
     expectations = new Expectations(run, resolver);
   }
 
@@ -55,6 +59,10 @@ final class StepRunner implements AutoCloseable {
 
   FaultInjector injector() {
     return injector;
+  }
+
+  CommandRunner commands() {
+    return commands;
   }
 
   OperationRunner operations() {
@@ -80,6 +88,13 @@ final class StepRunner implements AutoCloseable {
         case StepAction.Blind off -> switchOff(off.blindfold());
         case StepAction.Injection injection -> inject(injection, step);
         case StepAction.Request request -> operate(request, step);
+        case StepAction.RunCommand command -> commands.run(command, step);
+        case StepAction.Remember remember -> {
+          for (Map.Entry<String, Target> each : remember.names().entrySet()) {
+            resolver.remember(each.getKey(), each.getValue());
+          }
+          yield StepResult.met();
+        }
       };
     } catch (UnresolvedTarget unresolved) {
       if (skipsMissingTargets) {
@@ -136,7 +151,7 @@ final class StepRunner implements AutoCloseable {
    * @return the number of faults healed, with maintenance mode counted as one
    */
   int healEverything() {
-    int healed = injector.healAll();
+    int healed = injector.healAll() + commands.undoAll();
     int maintenance = operations.maintenanceSinceNs().isPresent() ? 1 : 0;
     operations.endMaintenance();
     return healed + maintenance;
@@ -147,6 +162,7 @@ final class StepRunner implements AutoCloseable {
   public void close() {
     injector.close();
     operations.close();
+    commands.close();
   }
 
   private StepResult switchOff(Scenario.Blindfold off) {

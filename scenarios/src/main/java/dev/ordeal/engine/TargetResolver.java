@@ -16,9 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * Resolves targets to the members that match them now. Members are names of nodes, store members
@@ -34,6 +37,7 @@ final class TargetResolver {
   private final RunContext run;
   private final RandomGenerator random;
   private final FaultInjector injector;
+  private final Map<String, List<String>> remembered;
   private final boolean replicasNeedLeader;
 
   /**
@@ -41,11 +45,16 @@ final class TargetResolver {
    * @param injector knows what earlier faults affected
    */
   TargetResolver(RunContext run, FaultInjector injector) {
-    this(run, injector, run.world().random("targets"), false);
+    this(run, injector, run.world().random("targets"), new TreeMap<>(), false);
   }
 
   private TargetResolver(
-      RunContext run, FaultInjector injector, RandomGenerator random, boolean replicasNeedLeader) {
+      RunContext run,
+      FaultInjector injector,
+      RandomGenerator random,
+      Map<String, List<String>> remembered,
+      boolean replicasNeedLeader) {
+    this.remembered = remembered;
     this.run = run;
     this.plan = run.environment().plan();
     this.probes = run.environment().probes();
@@ -59,7 +68,20 @@ final class TargetResolver {
    * of an election. For operations that the agents refuse without a leader.
    */
   TargetResolver afterElection() {
-    return new TargetResolver(run, injector, random, true);
+    return new TargetResolver(run, injector, random, remembered, true);
+  }
+
+  /** Gives a name to the members that match the target now. */
+  void remember(String name, Target target) throws UnresolvedTarget {
+    List<String> members = members(target);
+    remembered.put(name, members);
+    run.note("$" + name + " is " + String.join(", ", members));
+  }
+
+  /** The members by their names, separated by spaces. */
+  Map<String, String> rememberedNames() {
+    return remembered.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> String.join(" ", each.getValue())));
   }
 
   /** Remembers the current leader as the first one; called at the end of the warm-up. */
@@ -207,6 +229,7 @@ final class TargetResolver {
     return switch (target) {
       case Target.Named named -> List.of(plan.meantBy(named.name()));
       case Target.ByFault reference -> injector.targetsOfLatest(reference.type()).orElse(List.of());
+      case Target.Remembered name -> remembered.getOrDefault(name.name(), List.of());
       case Target.ByRole role -> byRole(role.role(), otherEnd);
       case Target.Group group -> {
         SequencedSet<String> all = new LinkedHashSet<>();

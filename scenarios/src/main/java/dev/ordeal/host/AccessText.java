@@ -5,6 +5,7 @@ import static dev.ordeal.terminal.TextTable.text;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.Access.Endpoint;
 import dev.ordeal.environment.Access.Login;
+import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.ComposePlan;
@@ -18,10 +19,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes how to connect to an environment. */
 final class AccessText {
   private AccessText() {}
+
+  static List<String> of(Environment environment) {
+    List<String> lines = new ArrayList<>(of(environment.access(), environment.plan()));
+    environment
+        .database()
+        .ifPresent(database -> {
+          lines.add("Applications connect as " + database.user() + " to:");
+          Stream.of(database.jdbcUrl(), database.libpqUrl()).forEach(url -> lines.add("  " + url));
+          if (!database.readHosts().isEmpty()) {
+            lines.add("  " + database.jdbcUrlForReads() + " for reads");
+          }
+        });
+    return lines;
+  }
 
   static List<String> of(Access access, EnvironmentPlan plan) {
     boolean isCopy = plan.compose().isPresent();

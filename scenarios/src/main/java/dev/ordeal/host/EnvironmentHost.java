@@ -316,7 +316,7 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
     String text = "switched to the spare environment in " + DurationText.seconds(taken);
     print(EventText.withTime(nowNs(), "  " + text));
     sender.line(text);
-    List<String> access = AccessText.of(next.access(), next.plan());
+    List<String> access = AccessText.of(next);
     access.forEach(this::print);
     access.forEach(sender::line);
     replacement.watchLeaderKey();

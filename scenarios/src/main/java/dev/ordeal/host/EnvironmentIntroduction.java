@@ -27,7 +27,7 @@ public final class EnvironmentIntroduction {
             .collect(Collectors.joining(", "));
     lines.add(beginning + (versions.isEmpty() ? "" : " It runs " + versions + "."));
     lines.add("");
-    lines.addAll(AccessText.of(environment.access(), environment.plan()));
+    lines.addAll(AccessText.of(environment));
     lines.add("");
     lines.add(
         "Fault: "

@@ -9,6 +9,7 @@ import dev.ordeal.containers.BesideEngine;
 import dev.ordeal.containers.ImageSetup;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.Application;
 import dev.ordeal.environment.WaitReporter;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -77,6 +78,7 @@ public final class ScenarioTests implements AutoCloseable {
   private final Optional<String> agent;
   private final Optional<String> store;
   private final boolean inSimulation;
+  private final Optional<Application.Starter> application;
   private final BesideEngine besideEngine;
   private final StartNotes notes;
 
@@ -106,6 +108,7 @@ public final class ScenarioTests implements AutoCloseable {
     agent = Optional.empty();
     store = Optional.empty();
     inSimulation = false;
+    application = Optional.empty();
     this.besideEngine = besideEngine;
     notes = new StartNotes(note -> System.err.println("ordeal: " + note));
   }
@@ -115,7 +118,9 @@ public final class ScenarioTests implements AutoCloseable {
       Optional<String> environment,
       Optional<String> agent,
       Optional<String> store,
-      boolean inSimulation) {
+      boolean inSimulation,
+      Optional<Application.Starter> application) {
+    this.application = application;
     runs = others.runs;
     seed = others.seed;
     afterwards = others.afterwards;
@@ -142,7 +147,8 @@ public final class ScenarioTests implements AutoCloseable {
         Optional.of(file.toAbsolutePath().normalize().toString()),
         agent,
         store,
-        inSimulation);
+        inSimulation,
+        application);
   }
 
   /**
@@ -152,7 +158,8 @@ public final class ScenarioTests implements AutoCloseable {
    *     the command line
    */
   public ScenarioTests under(String text) {
-    return new ScenarioTests(this, environment, Optional.of(text), store, inSimulation);
+    return new ScenarioTests(
+        this, environment, Optional.of(text), store, inSimulation, application);
   }
 
   /**
@@ -161,7 +168,8 @@ public final class ScenarioTests implements AutoCloseable {
    * @param text as for the option {@code --store} of the command line
    */
   public ScenarioTests onStore(String text) {
-    return new ScenarioTests(this, environment, agent, Optional.of(text), inSimulation);
+    return new ScenarioTests(
+        this, environment, agent, Optional.of(text), inSimulation, application);
   }
 
   /**
@@ -169,7 +177,16 @@ public final class ScenarioTests implements AutoCloseable {
    * simulated; a scenario with any other agent fails.
    */
   public ScenarioTests inSimulation() {
-    return new ScenarioTests(this, environment, agent, store, true);
+    return new ScenarioTests(this, environment, agent, store, true, application);
+  }
+
+  /**
+   * The same tests with your code as the application of their workloads.
+   *
+   * @param starter called for each run, once its cluster is healthy
+   */
+  public ScenarioTests with(Application.Starter starter) {
+    return new ScenarioTests(this, environment, agent, store, inSimulation, Optional.of(starter));
   }
 
   /** A test for every scenario file in {@code folder} and below, grouped by environment. */
@@ -247,6 +264,7 @@ public final class ScenarioTests implements AutoCloseable {
           problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")));
     }
     boolean elsewhere = !inSimulation && besideEngine.isNeeded();
+    application.ifPresent(_ -> SuppliedApplication.require(scenario.get(), file, elsewhere));
     if (!inSimulation && !elsewhere) {
       ImageSetup.ifNeeded();
     }
@@ -320,7 +338,7 @@ public final class ScenarioTests implements AutoCloseable {
 
   /** How to repeat a run; the command line is available only in a checkout. */
   private String howToRepeat(Path file) {
-    if (Home.isLaidOut()) {
+    if (Home.isLaidOut() || application.isPresent()) {
       return "Repeat: run this test, which uses seed " + seed;
     }
     return "Repeat: " + ShellCommand.ofRun(file, environment, agent, store, inSimulation, seed);
@@ -352,7 +370,10 @@ public final class ScenarioTests implements AutoCloseable {
     EnvironmentPool.Lease lease = pool.lease(scenario.plan());
     try {
       return new Trial(scenario, file, seed, world, lease.environment(), folder, List.of(notes))
-          .run(lease.preparation());
+          .run(
+              application.isPresent()
+                  ? new SuppliedApplication(lease.preparation(), application.get())
+                  : lease.preparation());
     } catch (RuntimeException failure) {
       // The state of the environment is unknown after a failure.
       pool.close();

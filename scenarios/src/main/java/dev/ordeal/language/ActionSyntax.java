@@ -87,6 +87,18 @@ final class ActionSyntax {
               Scalars.SWITCH.map(StepAction.Maintenance::new),
               "Switches maintenance mode on or off, as `patronictl pause` and `resume`."),
           verb(
+              "remember",
+              Shapes.mapOf("names for targets", TargetSyntax.TARGET)
+                  .that(
+                      names ->
+                          !names.isEmpty()
+                              && names.keySet().stream()
+                                  .allMatch(name -> name.matches(TargetSyntax.NAME)),
+                      "expected names of lower-case letters, digits and _",
+                      "use a value such as { old: leader }")
+                  .map((SortedMap<String, Target> names) -> new StepAction.Remember(names)),
+              "Names the members that match a target now; later steps write `$NAME`."),
+          verb(
               "blind",
               SENSOR_OFF.map(values -> new StepAction.Blind(sensorOff(values))),
               "Switches a sensor off."));

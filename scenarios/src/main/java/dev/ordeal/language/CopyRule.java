@@ -6,6 +6,7 @@ import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
+import java.util.List;
 
 /** Rejects steps that a Compose environment does not support. */
 final class CopyRule {
@@ -31,7 +32,13 @@ final class CopyRule {
               "the prefix of the agents' keys in the store is unknown",
               "set `compose.keys` in the environment");
       case StepAction.Injection fault
-          when fault.type() == FaultType.SKEW || fault.type() == FaultType.SLOW_DISK ->
+          when List.of(
+                  FaultType.SKEW,
+                  FaultType.SLOW_DISK,
+                  FaultType.WIPE,
+                  FaultType.CUT_ARCHIVE,
+                  FaultType.SLOW_ARCHIVE)
+              .contains(fault.type()) ->
           unsupported(fault.type().yamlName(), place, problems);
       default -> {}
     }

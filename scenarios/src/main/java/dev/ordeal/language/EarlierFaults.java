@@ -6,6 +6,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +19,9 @@ final class EarlierFaults {
   /** The targets of each fault; empty if they could not be read. */
   private final Map<FaultType, List<Target>> targets = new EnumMap<>(FaultType.class);
 
+  private final SortedMap<String, List<Target>> names = new TreeMap<>();
+
+  private boolean hasUnknownNames;
   private boolean unknown;
 
   /** Whether any of {@code faults} came earlier, or may have. */
@@ -28,13 +33,40 @@ final class EarlierFaults {
    * The targets of the latest fault of that type; references to earlier faults are replaced by
    * their targets.
    */
-  List<Target> targetsOf(FaultType fault) {
+  private List<Target> targetsOf(FaultType fault) {
     return targets.getOrDefault(fault, List.of());
+  }
+
+  /** Whether an earlier step remembers this name, or may. */
+  boolean mayRemember(String name) {
+    return unknown || hasUnknownNames || names.containsKey(name);
+  }
+
+  /** What a reference to a fault or a name stands for; any other target stands for itself. */
+  List<Target> meantBy(Target target) {
+    return Targets.flat(target).stream()
+        .flatMap(each ->
+            switch (each) {
+              case Target.ByFault before -> targetsOf(before.type()).stream();
+              case Target.Remembered before ->
+                  names.getOrDefault(before.name(), List.of()).stream();
+              default -> Stream.of(each);
+            })
+        .toList();
   }
 
   void add(WrittenStep written, Optional<Step> read) {
     List<String> verbs = written.verbs();
     unknown |= verbs.isEmpty();
+    hasUnknownNames |= read.isEmpty() && verbs.contains("remember");
+    switch (read.map(Step::action).orElse(new StepAction.Wait())) {
+      case StepAction.Remember remember ->
+          remember.names().forEach((name, target) -> names.put(name, meantBy(target)));
+      case StepAction.RunCommand command when !command.isFault() -> {
+        return;
+      }
+      default -> {}
+    }
     Stream.of(FaultType.values())
         .filter(type -> !type.endsBy(FaultType.End.AGENTS) && verbs.contains(type.yamlName()))
         .forEach(type -> targets.put(type, affected(type, read)));
@@ -46,16 +78,7 @@ final class EarlierFaults {
         .filter(
             action -> action instanceof StepAction.Injection injection && injection.type() == type)
         .flatMap(action -> Targets.of(action).stream().findFirst())
-        .map(this::plain)
+        .map(this::meantBy)
         .orElse(List.of());
-  }
-
-  private List<Target> plain(Target target) {
-    return Targets.flat(target).stream()
-        .flatMap(each ->
-            each instanceof Target.ByFault before
-                ? targetsOf(before.type()).stream()
-                : Stream.of(each))
-        .toList();
   }
 }

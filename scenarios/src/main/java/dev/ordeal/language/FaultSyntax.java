@@ -3,6 +3,7 @@ package dev.ordeal.language;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
+import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
@@ -20,8 +21,10 @@ import dev.ordeal.environment.fault.RotateCertificate;
 import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
+import dev.ordeal.environment.fault.SlowArchive;
 import dev.ordeal.environment.fault.Stop;
 import dev.ordeal.environment.fault.Throttle;
+import dev.ordeal.environment.fault.Wipe;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
@@ -85,6 +88,17 @@ final class FaultSyntax {
       Field.required("in", Scalars.DURATION, "The time until it expires, rounded up to a second.");
   private static final Field<Target> MEMBER =
       Field.required("member", TargetSyntax.TARGET, "The node, store member or proxy.");
+
+  private static final Field<Cut.Manner> ARCHIVE_BY =
+      Field.required(
+          "by",
+          Scalars.oneOf("a way to cut the archive", List.of(Cut.Manner.REFUSAL, Cut.Manner.STALL)),
+          "With refusal its commands fail, with stall they hang.");
+  private static final Field<Duration> DELAY =
+      Field.required(
+          "latency",
+          Scalars.milliseconds("the archive", Duration.ofMillis(1), Duration.ofHours(1)),
+          "The added time for each file.");
 
   private FaultSyntax() {}
 
@@ -150,6 +164,16 @@ final class FaultSyntax {
       case REVOKE_ACCESS ->
           Scalars.oneOf("a key", List.of(DeleteKeys.Keys.LEADER))
               .map(_ -> new StepAction.OnKeys(type, new RevokeAccess()));
+      case WIPE -> TargetSyntax.TARGET.map(target -> onMembers(type, target, Wipe::new));
+      case CUT_ARCHIVE ->
+          onNodes(
+              type,
+              (node, values) -> new CutArchive(node, values.need(ARCHIVE_BY) == Cut.Manner.STALL),
+              ARCHIVE_BY);
+      case SLOW_ARCHIVE ->
+          onNodes(type, (node, values) -> new SlowArchive(node, values.need(DELAY)), DELAY);
+      case SQL -> CommandSyntax.SQL;
+      case EXEC -> CommandSyntax.EXEC;
       case DELETE_KEYS ->
           Scalars.oneOf("keys", DeleteKeys.Keys.class)
               .map(keys -> new StepAction.OnKeys(type, new DeleteKeys(keys)));

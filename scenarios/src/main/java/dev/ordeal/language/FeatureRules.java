@@ -12,6 +12,7 @@ import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Values;
+import java.util.List;
 import java.util.Optional;
 
 /** Rejects steps and promises that need a feature which the environment lacks. */
@@ -21,6 +22,15 @@ final class FeatureRules {
   private FeatureRules() {}
 
   static void check(StepAction action, Position place, EnvironmentPlan plan, Problems problems) {
+    if (action instanceof StepAction.Injection fault
+        && List.of(FaultType.CUT_ARCHIVE, FaultType.SLOW_ARCHIVE).contains(fault.type())
+        && !plan.hasArchive()
+        && plan.compose().isEmpty()) {
+      problems.add(
+          place,
+          "`" + fault.type().yamlName() + "` needs a WAL archive",
+          "set `archive: on` in the environment");
+    }
     if (!(action instanceof StepAction.Injection fault) || !fault.type().needsSecurity()) {
       return;
     }

@@ -16,8 +16,8 @@ record PossibleMembers(EnvironmentPlan plan, EarlierFaults before) {
       case Target.Named named -> found.add(plan.meantBy(named.name()));
       case Target.ByRole role -> found.addAll(byRole(role.role()));
       case Target.Group group -> group.members().forEach(member -> found.addAll(of(member)));
-      case Target.ByFault reference -> {
-        List<Target> known = before.targetsOf(reference.type());
+      case Target.ByFault _, Target.Remembered _ -> {
+        List<Target> known = before.meantBy(target);
         known.forEach(each -> found.addAll(of(each)));
         if (known.isEmpty()) {
           found.addAll(everyMember());

@@ -1,6 +1,8 @@
 package dev.ordeal.language;
 
+import dev.ordeal.analysis.Degradation;
 import dev.ordeal.checks.AcknowledgedWritesLost;
+import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Availability;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ClientsServedAgain;
@@ -13,13 +15,16 @@ import dev.ordeal.checks.ProxyIsolated;
 import dev.ordeal.checks.ReadsBalanced;
 import dev.ordeal.checks.ReadsDistributed;
 import dev.ordeal.checks.ReadsMisrouted;
+import dev.ordeal.checks.ReadsStale;
 import dev.ordeal.checks.RegistersLinearizable;
 import dev.ordeal.checks.ReplicaReadsNeverGoBack;
+import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.checks.TimelinesLost;
 import dev.ordeal.checks.TrafficFiltered;
 import dev.ordeal.checks.UnauthorizedClientsRefused;
 import dev.ordeal.checks.WritesMisrouted;
 import dev.ordeal.checks.WritesOut;
+import dev.ordeal.checks.WritesRefused;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Scalars;
@@ -69,6 +74,12 @@ final class PromiseSyntax {
           "connections-per-client",
           Scalars.count(1, 100),
           "Also tests that one address gets this many connections, and no more.");
+
+  private static final Field<Double> SHARE =
+      Field.optional(
+          "share",
+          Scalars.PERCENT.that(share -> share > 0, "the share must be above 0%", ""),
+          "The percentage of operations that must succeed.");
 
   static final List<Field<Check>> ALL =
       List.of(
@@ -174,7 +185,27 @@ final class PromiseSyntax {
           promise(
               "proxy-isolated",
               _ -> new ProxyIsolated(),
-              "The proxy runs in a chroot on a read-only root, without privileges."));
+              "The proxy runs in a chroot on a read-only root, without privileges."),
+          promise(
+              "service-restored",
+              values ->
+                  new ServiceRestored(
+                      values.need(WITHIN), values.get(SHARE, Degradation.USUAL_SHARE)),
+              "How soon after a fault nearly all operations succeed again, and go on succeeding.",
+              WITHIN,
+              SHARE),
+          promise(
+              "reads-stale",
+              values -> new ReadsStale(values.need(AT_MOST_TIME)),
+              "The age of the oldest write that a read from a replica lacks.",
+              AT_MOST_TIME),
+          faults("writes-refused", WritesRefused::new, "Writes that reached a read-only server."),
+          applicationWrites(
+              ApplicationWrites.Kind.LOST,
+              "Successful calls of the application whose numbers are missing at the end."),
+          applicationWrites(
+              ApplicationWrites.Kind.DUPLICATED,
+              "Calls of the application whose numbers are stored more than once."));
 
   static final Form FORM = new Form("`promises`", List.copyOf(ALL));
 
@@ -182,6 +213,14 @@ final class PromiseSyntax {
 
   static List<String> names() {
     return ALL.stream().map(Field::name).toList();
+  }
+
+  private static Field<Check> applicationWrites(ApplicationWrites.Kind kind, String about) {
+    return Field.optional(
+        kind.promise(),
+        NumberBounds.any(
+            kind.promise(), (least, most, _) -> new ApplicationWrites(kind, least, most)),
+        about);
   }
 
   private static Field<Check> faults(String name, LongFunction<Check> check, String about) {

@@ -2,9 +2,11 @@ package dev.ordeal.language;
 
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
+import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Position;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  * @param sensorsOff the sensors that are off from the start
  * @param promises the checks of the scenario, in the order of the file
  * @param expected the expected outcomes by agent name, or {@code any}, optionally with a store
+ * @param firstLeader the node that has to lead when the run begins; empty for any
  */
 public record Scenario(
     Position position,
@@ -46,12 +49,51 @@ public record Scenario(
     List<Blindfold> sensorsOff,
     List<Step> steps,
     List<Check> promises,
-    SortedMap<String, Expected> expected) {
+    SortedMap<String, Expected> expected,
+    Optional<NodeName> firstLeader) {
   public Scenario {
     sensorsOff = List.copyOf(sensorsOff);
     steps = List.copyOf(steps);
     promises = List.copyOf(promises);
     expected = new TreeMap<>(expected);
+  }
+
+  /** A scenario with any first leader. */
+  public Scenario(
+      Position position,
+      String text,
+      String title,
+      String about,
+      Optional<String> incident,
+      String basedOn,
+      EnvironmentPlan plan,
+      WorkloadPlan workload,
+      Duration warmUp,
+      Duration offset,
+      Duration settle,
+      boolean skipsMissingTargets,
+      List<Blindfold> sensorsOff,
+      List<Step> steps,
+      List<Check> promises,
+      SortedMap<String, Expected> expected) {
+    this(
+        position,
+        text,
+        title,
+        about,
+        incident,
+        basedOn,
+        plan,
+        workload,
+        warmUp,
+        offset,
+        settle,
+        skipsMissingTargets,
+        sensorsOff,
+        steps,
+        promises,
+        expected,
+        Optional.empty());
   }
 
   /** The same scenario on another environment, with another bound of the random offset. */
@@ -72,15 +114,25 @@ public record Scenario(
         sensorsOff,
         steps,
         promises,
-        expected);
+        expected,
+        firstLeader);
   }
 
-  /** Whether the cluster has other settings or agents after the scenario than before it. */
+  /**
+   * Whether it may leave other settings, agents or objects behind, or rows of an application whose
+   * numbers a further trial cannot continue.
+   */
   public boolean changesSettings() {
-    return steps.stream()
-        .map(Step::action)
-        .anyMatch(action ->
-            action instanceof StepAction.Reconfigure || action instanceof StepAction.ReplaceAgent);
+    return workload
+            .application()
+            .filter(load -> load.http().flatMap(HttpApplication::readBack).isEmpty())
+            .isPresent()
+        || steps.stream()
+            .map(Step::action)
+            .anyMatch(action ->
+                action instanceof StepAction.Reconfigure
+                    || action instanceof StepAction.RunCommand
+                    || action instanceof StepAction.ReplaceAgent);
   }
 
   /**

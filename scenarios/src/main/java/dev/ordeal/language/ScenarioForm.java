@@ -58,6 +58,9 @@ final class ScenarioForm {
       Field.optional(
           "idle-interval", Scalars.DURATION, "The time between two queries of an idle client.");
   static final Duration USUAL_IDLE_INTERVAL = Duration.ofSeconds(10);
+  static final Field<WorkloadPlan.ApplicationLoad> APPLICATION =
+      Field.optional(
+          "application", ApplicationForm.SHAPE, "Your application, called at a fixed rate.");
   static final Form WORKLOAD_FORM =
       Form.of(
           "`workload`",
@@ -72,7 +75,8 @@ final class ScenarioForm {
           RECONNECT,
           BESIDE_NODES,
           IDLE_CLIENTS,
-          IDLE_INTERVAL);
+          IDLE_INTERVAL,
+          APPLICATION);
 
   static final Field<List<Located<String>>> BREAKS =
       promises("breaks", "Promises that are broken.");
@@ -105,6 +109,8 @@ final class ScenarioForm {
           "The name or file path of an environment, or changes to one.");
   static final Field<Values> WORKLOAD =
       Field.required("workload", WORKLOAD_FORM, "The load of the clients.");
+  static final Field<String> FIRST_LEADER =
+      Field.optional("first-leader", Scalars.TEXT, "The node that leads when the run begins.");
   static final Field<Duration> WARM_UP =
       Field.optional("warm-up", Scalars.DURATION, "How long load runs before the first step.");
   static final Field<Boolean> OFFSET =
@@ -147,6 +153,7 @@ final class ScenarioForm {
           INCIDENT,
           ENVIRONMENT,
           WORKLOAD,
+          FIRST_LEADER,
           WARM_UP,
           OFFSET,
           SETTLE,

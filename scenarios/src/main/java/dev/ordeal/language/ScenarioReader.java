@@ -10,6 +10,7 @@ import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
@@ -190,7 +191,8 @@ public final class ScenarioReader {
         values.get(SENSORS_OFF, List.of()).stream().map(Located::value).toList(),
         steps,
         promises(values.need(PROMISES), plan),
-        expected(values.get(EXPECTED, new TreeMap<>())));
+        expected(values.get(EXPECTED, new TreeMap<>())),
+        values.get(ScenarioForm.FIRST_LEADER).map(name -> new NodeName(plan.meantBy(name))));
   }
 
   private static WorkloadPlan workload(Values values, boolean takesReads) {
@@ -210,7 +212,8 @@ public final class ScenarioReader {
             .map(count ->
                 new WorkloadPlan.IdleClients(
                     count,
-                    values.get(ScenarioForm.IDLE_INTERVAL, ScenarioForm.USUAL_IDLE_INTERVAL))));
+                    values.get(ScenarioForm.IDLE_INTERVAL, ScenarioForm.USUAL_IDLE_INTERVAL))),
+        values.get(ScenarioForm.APPLICATION));
   }
 
   /** The checks in the order of the file, which is also the order of display. */

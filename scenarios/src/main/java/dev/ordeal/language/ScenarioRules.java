@@ -5,6 +5,7 @@ import static dev.ordeal.language.ScenarioForm.*;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
@@ -42,6 +43,8 @@ final class ScenarioRules {
         .forEach((agent, expectation) -> expected(file, agent, expectation, problems));
     if (plan.isPresent()) {
       sessions(file, plan.get(), problems);
+      firstLeader(file, plan.get(), problems);
+      ApplicationForm.check(file, plan.get(), problems);
       file.get(WORKLOAD)
           .ifPresent(workload -> IdleClientRules.check(workload, steps, plan.get(), problems));
       file.get(PROMISES).ifPresent(promises -> FeatureRules.check(promises, plan.get(), problems));
@@ -49,6 +52,17 @@ final class ScenarioRules {
         SensorOffRule.check(off.value(), off.position(), plan.get(), problems);
       }
     }
+  }
+
+  private static void firstLeader(Values file, EnvironmentPlan plan, Problems problems) {
+    List<String> nodes = plan.nodes().stream().map(NodeName::value).toList();
+    file.get(ScenarioForm.FIRST_LEADER)
+        .filter(name -> !nodes.contains(plan.meantBy(name)))
+        .ifPresent(name ->
+            problems.add(
+                file.positionOf(ScenarioForm.FIRST_LEADER),
+                "there is no node `" + name + "`",
+                Suggestion.hint(name, nodes)));
   }
 
   /** Steps that wait for writes or kill a backend need clients that write or connect. */
@@ -120,7 +134,22 @@ final class ScenarioRules {
         "writes-out",
         "writes-misrouted",
         "acknowledged-writes-lost",
-        "availability");
+        "availability",
+        "writes-refused",
+        "reads-stale");
+    needs(
+        file,
+        promises,
+        problems,
+        ScenarioForm.APPLICATION,
+        "application: { rate: 50/s }",
+        "application-writes-lost",
+        "application-writes-duplicated");
+    if (file.get(WORKLOAD)
+        .filter(load -> load.has(READS) || load.has(ScenarioForm.APPLICATION))
+        .isEmpty()) {
+      needs(file, promises, problems, WRITES, "writes: 200/s", "service-restored");
+    }
     needs(
         file,
         promises,

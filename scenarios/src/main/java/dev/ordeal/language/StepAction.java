@@ -1,5 +1,6 @@
 package dev.ordeal.language;
 
+import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
@@ -98,6 +99,41 @@ public sealed interface StepAction {
    * @param needed whether the run fails if it is not met; otherwise the next step follows
    */
   record Expect(Expectation expectation, Duration within, boolean needed) implements StepAction {}
+
+  /**
+   * Runs a user's command on each member.
+   *
+   * @param undo runs when it is healed
+   * @param limit empty for the default
+   * @param result the expected output, without surrounding white space; empty for any
+   * @param status the expected exit status
+   * @param within how long it is repeated until it ends as expected; zero to run it once
+   */
+  record RunCommand(
+      Target target,
+      Command command,
+      Optional<Command> undo,
+      Optional<Duration> limit,
+      Optional<String> result,
+      int status,
+      boolean isFault,
+      Duration within)
+      implements StepAction {
+    public FaultType type() {
+      return command.language() == Command.Language.SQL ? FaultType.SQL : FaultType.EXEC;
+    }
+
+    RunCommand repeatedFor(Duration time) {
+      return new RunCommand(target, command, undo, limit, result, status, isFault, time);
+    }
+  }
+
+  /** Gives names to the members that match targets now. */
+  record Remember(SortedMap<String, Target> names) implements StepAction {
+    public Remember {
+      names = new TreeMap<>(names);
+    }
+  }
 
   /** Switches a sensor off. */
   record Blind(Scenario.Blindfold blindfold) implements StepAction {}

@@ -38,7 +38,10 @@ final class StepForm implements Shape<Step> {
           "Whether the next step starts immediately; a refused operation then does not fail the"
               + " run.");
   private static final Field<Duration> WITHIN =
-      Field.optional("within", Scalars.DURATION, "The time limit of `expect` and `await`.");
+      Field.optional(
+          "within",
+          Scalars.DURATION,
+          "The time limit of `expect` and `await`; how long a command is repeated.");
   private static final Field<StepAction.Expectation> EXPECT =
       Field.optional(
           "expect",
@@ -94,10 +97,12 @@ final class StepForm implements Shape<Step> {
 
   private static Step step(Values values, Field<?> verb, Problems problems) {
     boolean waits = verb == EXPECT || verb == AWAIT;
-    if (values.has(WITHIN) && !waits) {
+    boolean isCommand =
+        values.get(verb).filter(StepAction.RunCommand.class::isInstance).isPresent();
+    if (values.has(WITHIN) && !waits && !isCommand) {
       problems.add(
           values.keyOf(WITHIN),
-          "`within` needs `expect` or `await`",
+          "`within` needs `expect`, `await`, `sql` or `exec`",
           "add one of them to this step, or remove `within`");
     } else if (waits && !values.has(WITHIN)) {
       problems.add(
@@ -122,9 +127,24 @@ final class StepForm implements Shape<Step> {
               .findFirst()
               .orElseThrow();
     }
+    String text = (verb.name() + " " + SingleLineText.of(entry.value())).strip();
+    if (action instanceof StepAction.RunCommand command) {
+      action = command.repeatedFor(values.get(WITHIN, Duration.ZERO));
+      text =
+          "%s on %s: %s"
+              .formatted(
+                  verb.name(),
+                  TargetSyntax.written(command.target()),
+                  command
+                      .command()
+                      .text()
+                      .strip()
+                      .replaceAll("\\s+", " ")
+                      .replaceFirst("(?<=^.{70}).{4,}", "..."));
+    }
     return new Step(
         entry.value().position(),
-        (verb.name() + " " + SingleLineText.of(entry.value())).strip(),
+        text,
         after,
         values.get(BACKGROUND, false),
         values.get(FOR),

@@ -64,6 +64,14 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
               fault.type() == FaultType.SLOW_DISK
                   ? "use `member` for the disk of a store member"
                   : A_NODE);
+      case StepAction.RunCommand command -> {
+        CommandSyntax.check(command, step, written, problems);
+        if (command.type() == FaultType.SQL) {
+          nodesOnly(command.target(), written, "`sql`", A_NODE);
+        }
+      }
+      case StepAction.OnComponents fault when fault.type() == FaultType.WIPE ->
+          noProxy(fault.target(), written, "a proxy has no data to lose", "use `kill`");
       case StepAction.OnComponents fault -> {
         part(fault.part(), fault.target(), written);
         if (fault.type() == FaultType.SLOW_DISK) {
@@ -91,7 +99,9 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
           "there is no other node that could become the leader",
           "use an environment with several nodes");
     }
-    boolean lasts = step.action() instanceof StepAction.Injection fault && fault.type().lasts();
+    boolean lasts =
+        (step.action() instanceof StepAction.Injection fault && fault.type().lasts())
+            || (step.action() instanceof StepAction.RunCommand command && command.isFault());
     if (step.lasting().isPresent() && !lasts) {
       problems.add(
           written.key("for"),
@@ -103,7 +113,8 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
       problems.add(
           written.key(background),
           "`background` needs an operation that takes time",
-          "use it only with switchover, failover, reconfigure, restart-server or reinitialize");
+          "use it only with switchover, failover, reconfigure, restart-server, reinitialize, sql or"
+              + " exec");
     }
   }
 
@@ -114,6 +125,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
           StepAction.Failover _,
           StepAction.RestartServer _,
           StepAction.Reinitialize _,
+          StepAction.RunCommand _,
           StepAction.Reconfigure _ ->
           true;
       default -> false;
@@ -139,6 +151,14 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
                   + reference.type().yamlName()
                   + "` step, but there is none",
               "add such a step before this one");
+        }
+      }
+      case Target.Remembered remembered -> {
+        if (!before.mayRemember(remembered.name())) {
+          problems.add(
+              written.word(TargetSyntax.written(target)),
+              "no earlier step remembers `" + remembered.name() + "`",
+              "add a step such as `remember: { " + remembered.name() + ": leader }`");
         }
       }
       case Target.ByRole role -> role(role, step, written);
@@ -204,16 +224,16 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
 
   private void nodesOnly(Target target, WrittenStep written, String what, String meant) {
     for (Target each : Targets.flat(target)) {
-      if (each instanceof Target.ByFault reference) {
-        before.targetsOf(reference.type()).stream()
+      if (each instanceof Target.ByFault || each instanceof Target.Remembered) {
+        String word = TargetSyntax.written(each);
+        before.meantBy(each).stream()
             .filter(one -> !isNode(one))
             .findFirst()
             .ifPresent(one ->
                 problems.add(
-                    written.word(TargetSyntax.written(reference)),
+                    written.word(word),
                     what + " only applies to PostgreSQL nodes",
-                    "`%s` refers to %s here"
-                        .formatted(TargetSyntax.written(reference), TargetSyntax.written(one))));
+                    "`%s` refers to %s here".formatted(word, TargetSyntax.written(one))));
       } else if (!isNode(each)) {
         problems.add(
             written.word(TargetSyntax.written(each)),
@@ -232,7 +252,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
                   found.nodes().contains(new NodeName(named.name()))
                       || !members(found).contains(found.meantBy(named.name())))
               .orElse(true);
-      case Target.ByFault _, Target.Group _ -> true;
+      case Target.ByFault _, Target.Remembered _, Target.Group _ -> true;
     };
   }
 
@@ -245,11 +265,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
 
   private void noProxy(Target target, WrittenStep written, String problem, String meant) {
     for (Target each : Targets.flat(target)) {
-      boolean isProxy =
-          each instanceof Target.ByFault reference
-              ? before.targetsOf(reference.type()).stream().anyMatch(this::isProxy)
-              : isProxy(each);
-      if (isProxy) {
+      if (before.meantBy(each).stream().anyMatch(this::isProxy)) {
         problems.add(written.word(TargetSyntax.written(each)), problem, meant);
       }
     }
@@ -262,7 +278,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
           plan.stream()
               .flatMap(found -> found.route().members().stream())
               .anyMatch(proxy -> proxy.value().equals(named.name()));
-      case Target.ByFault _, Target.Group _ -> false;
+      case Target.ByFault _, Target.Remembered _, Target.Group _ -> false;
     };
   }
 

@@ -14,6 +14,9 @@ public sealed interface Target {
   /** The targets of the latest fault of that type: {@code the-powered-off}, {@code the-paused}. */
   record ByFault(FaultType type) implements Target {}
 
+  /** The members that a step {@code remember} has named. */
+  record Remembered(String name) implements Target {}
+
   /** Several targets. */
   record Group(List<Target> members) implements Target {
     public Group {

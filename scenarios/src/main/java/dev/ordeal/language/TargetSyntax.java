@@ -37,6 +37,9 @@ public final class TargetSyntax {
               Shapes.partlyListOf("targets", ONE).map(Target.Group::new),
               ONE));
 
+  /** A name for a target, which is also valid as a variable of the shell. */
+  static final String NAME = "[a-z][a-z0-9_]*";
+
   private TargetSyntax() {}
 
   /** The roles as written in files. */
@@ -50,6 +53,7 @@ public final class TargetSyntax {
       case Target.Named named -> named.name();
       case Target.ByRole role -> Scalars.word(role.role());
       case Target.ByFault reference -> reference.type().targetsWord().orElseThrow();
+      case Target.Remembered remembered -> "$" + remembered.name();
       case Target.Group group ->
           String.join(", ", group.members().stream().map(TargetSyntax::written).toList());
     };
@@ -68,6 +72,9 @@ public final class TargetSyntax {
       if (Scalars.word(role).equals(word)) {
         return Optional.of(new Target.ByRole(role));
       }
+    }
+    if (word.matches("\\$" + NAME)) {
+      return Optional.of(new Target.Remembered(word.substring(1)));
     }
     FaultType fault = AFFECTED_BY.get(word);
     if (fault != null) {
@@ -97,6 +104,7 @@ public final class TargetSyntax {
         "anyOf",
         List.of(
             Shape.schema("enum", known),
-            Shape.schema("pattern", "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$")));
+            Shape.schema("pattern", "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"),
+            Shape.schema("pattern", "^\\$" + NAME + "$")));
   }
 }

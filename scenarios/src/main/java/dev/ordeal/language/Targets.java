@@ -12,6 +12,8 @@ final class Targets {
       case StepAction.OnComponents each -> List.of(each.target());
       case StepAction.OnLinks each -> ends(each.links());
       case StepAction.OnFlows each -> ends(each.links());
+      case StepAction.RunCommand each -> List.of(each.target());
+      case StepAction.Remember each -> List.copyOf(each.names().values());
       case StepAction.Heal each -> List.of(each.target());
       case StepAction.Failover each -> List.of(each.to());
       case StepAction.RestartServer each -> List.of(each.target());

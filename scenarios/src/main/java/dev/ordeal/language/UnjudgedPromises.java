@@ -19,7 +19,8 @@ public record UnjudgedPromises(List<String> names, String reason, String hint) {
 
   /** The promises that need reads. */
   static final List<String> OF_READS =
-      List.of(MISROUTED, BALANCED, "replica-reads-never-go-back", "reads-distributed");
+      List.of(
+          MISROUTED, BALANCED, "replica-reads-never-go-back", "reads-distributed", "reads-stale");
 
   public UnjudgedPromises {
     names = List.copyOf(names);

@@ -1,5 +1,6 @@
 package dev.ordeal.language;
 
+import dev.ordeal.environment.HttpApplication;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param reconnect how the clients of a port log in after an outage
  * @param besideNodes whether one more client per node writes directly to that node's server
  * @param idle clients that keep a session through the primary port and rarely use it
+ * @param application the calls of the user's application
  */
 public record WorkloadPlan(
     double writesPerSecond,
@@ -27,9 +29,10 @@ public record WorkloadPlan(
     Duration statementLimit,
     Reconnect reconnect,
     boolean besideNodes,
-    Optional<IdleClients> idle) {
+    Optional<IdleClients> idle,
+    Optional<ApplicationLoad> application) {
   /**
-   * @deprecated use the canonical constructor, which takes idle clients
+   * @deprecated use the canonical constructor, which takes idle clients and an application
    */
   @Deprecated
   public WorkloadPlan(
@@ -54,6 +57,7 @@ public record WorkloadPlan(
         statementLimit,
         reconnect,
         besideNodes,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -79,6 +83,7 @@ public record WorkloadPlan(
         statementLimit,
         Reconnect.ONE_BY_ONE,
         besideNodes,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -86,6 +91,12 @@ public record WorkloadPlan(
    * @param interval between two queries of one client
    */
   public record IdleClients(int count, Duration interval) {}
+
+  /**
+   * @param limit after which a call counts as hung
+   * @param http empty if a JUnit test supplies the code
+   */
+  public record ApplicationLoad(double perSecond, Duration limit, Optional<HttpApplication> http) {}
 
   /** How clients log in after an outage. */
   public enum Reconnect {

@@ -26,7 +26,7 @@ public final class EnvironmentPool implements AutoCloseable {
   public synchronized Lease lease(EnvironmentPlan plan) {
     abandonPreparation();
     Environment last = kept;
-    if (last != null && last.plan().equals(plan)) {
+    if (last != null && last.plan().equals(plan) && last.isReusable()) {
       return new Lease(last, Environment::recycle);
     }
     close();

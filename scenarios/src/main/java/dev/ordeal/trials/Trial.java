@@ -3,6 +3,7 @@ package dev.ordeal.trials;
 import dev.ordeal.checks.Check;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.ScenarioEngine;
+import dev.ordeal.environment.ApplicationCalls;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.KeptPasswords;
@@ -12,6 +13,7 @@ import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.RunWriter;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** One run of one scenario, from the first event to the verdicts. */
@@ -128,6 +131,22 @@ public final class Trial {
       @Override
       public boolean isClusterWarm() {
         return preparation.isClusterWarm();
+      }
+
+      @Override
+      public boolean suppliesApplication() {
+        return preparation.suppliesApplication();
+      }
+
+      @Override
+      public ApplicationCalls startApplication(
+          Environment ready, WorkloadPlan.ApplicationLoad load) {
+        ApplicationCalls started = preparation.startApplication(ready, load);
+        RunDescription completed = RunDescriptions.completed(description, environment);
+        var versions = new TreeMap<>(completed.versions());
+        versions.putAll(started.versions());
+        writer.describe(completed.withVersions(versions));
+        return started;
       }
     };
   }

@@ -27,7 +27,10 @@ final class UnsimulatedFeatures {
       if (step.action() instanceof StepAction.ReplaceAgent) {
         return refuse(step.position(), "`replace-agent`", problems);
       }
-      if (step.action() instanceof StepAction.Injection fault && fault.type().needsSecurity()) {
+      if (step.action() instanceof StepAction.RunCommand command) {
+        return refuse(step.position(), "`" + command.type().yamlName() + "`", problems);
+      }
+      if (step.action() instanceof StepAction.Injection fault && !fault.type().isSimulated()) {
         return refuse(step.position(), "`" + fault.type().yamlName() + "`", problems);
       }
     }
@@ -54,6 +57,8 @@ final class UnsimulatedFeatures {
             proxies.stream().anyMatch(proxy -> proxy.options().proxyProtocol())
                 ? "`proxy-protocol`"
                 : "",
+            plan.hasArchive() ? "a WAL archive" : "",
+            scenario.workload().application().isPresent() ? "an application" : "",
             scenario.workload().idle().isPresent() ? "`idle-clients`" : "",
             Inspections.of(scenario).isEmpty()
                 ? ""

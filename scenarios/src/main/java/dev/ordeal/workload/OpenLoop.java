@@ -18,16 +18,24 @@ final class OpenLoop {
   private final Recorder clock;
   private final double perSecond;
   private final double phase;
-  private final OperationStream stream;
+  private final Receiver stream;
   private final Mailbox<Boolean> stops;
   private long dispatched;
+
+  /** Takes the operations of a schedule. */
+  interface Receiver {
+    void due(long dueNs);
+
+    /** No further operation is due. */
+    default void end() {}
+  }
 
   /**
    * @param perSecond above 0
    * @param phase delay of the first operation as a fraction of the interval, from 0 to 1
    * @param stream receives the time at which each operation is due, in nanoseconds of the run
    */
-  OpenLoop(World world, Recorder clock, double perSecond, double phase, OperationStream stream) {
+  OpenLoop(World world, Recorder clock, double perSecond, double phase, Receiver stream) {
     this.world = world;
     this.clock = clock;
     this.perSecond = perSecond;

@@ -10,7 +10,7 @@ import java.util.Optional;
  * waits briefly, since a late wake-up hands out many at once; then it is recorded as not sent. Used
  * by one task.
  */
-final class OperationStream {
+final class OperationStream implements OpenLoop.Receiver {
   private static final long WAIT_LIMIT_NS = Duration.ofMillis(100).toNanos();
   private final ClientPool pool;
   private final OperationLog log;
@@ -30,7 +30,8 @@ final class OperationStream {
     this.source = source;
   }
 
-  void due(long dueNs) {
+  @Override
+  public void due(long dueNs) {
     waiting.add(source.due(dueNs));
     dispatch();
     while (!waiting.isEmpty() && log.nowNs() - waiting.getFirst().dueNs() > WAIT_LIMIT_NS) {
@@ -38,8 +39,8 @@ final class OperationStream {
     }
   }
 
-  /** Ends the stream: no further operation is due. */
-  void end() {
+  @Override
+  public void end() {
     dispatch();
     while (!waiting.isEmpty()) {
       notSent(waiting.removeFirst());

@@ -40,8 +40,11 @@ class DocumentsTest {
   private static final Set<String> OTHER_NAMES =
       Set.of(
           "AutoClose",
+          "DataSource",
           "DynamicTest",
           "GetInterfaceIP",
+          "HikariDataSource",
+          "OrderService",
           "Original",
           "TestFactory",
           "dev.ordeal.version.postgresql");

@@ -70,6 +70,7 @@ final class SimulatedLibraryTest {
             // out.
             .filter(file -> SimulatedRun.read(file).plan().agent().later().isEmpty())
             .filter(file -> !file.startsWith("library/production") || isSimulated(file))
+            .filter(file -> !file.startsWith("library/commands"))
             .filter(file -> !file.endsWith("canaries/unprotected.yaml"))
             .forEach(files::add);
       }

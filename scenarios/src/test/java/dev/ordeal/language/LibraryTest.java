@@ -28,6 +28,7 @@ class LibraryTest {
     return files().stream()
         .filter(file -> !file.startsWith(LIBRARY.resolve("canaries")))
         .filter(file -> !file.startsWith(LIBRARY.resolve("production")))
+        .filter(file -> !file.startsWith(LIBRARY.resolve("commands")))
         .map(file ->
             dynamicTest(
                 file.getFileName().toString(),

@@ -40,23 +40,25 @@ class ManualTest {
   private static final Path STORES = HOME.resolve("topology/STORES.md");
 
   private static final Path PRODUCTION = HOME.resolve("topology/PRODUCTION.md");
+  private static final Path APPLICATIONS = HOME.resolve("scenarios/APPLICATIONS.md");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
   private static final Pattern CODE = Pattern.compile("(?ms)^```yaml\n.*?^```$|`[^`\n]+`");
   private static final Pattern PROMISE = Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (`[^|]+`) \\|");
   private static final Pattern TOP_LEVEL_KEY = Pattern.compile("(?m)^(?=[a-z-]+:)");
 
-  private static final String SECURED = "environment: { based-on: three-nodes, security: on }\n";
+  private static final String SECURED =
+      "environment: { based-on: three-nodes, security: on, archive: on }\n";
 
   /** What every promise needs to see something. */
   private static final String ALL_CLIENTS =
       "workload: { writes: 100/s, reads: 50/s, registers: 20/s, long-sessions: 3, idle-clients: 9"
-          + " }\n"
+          + ", application: { rate: 9/s } }\n"
           + SECURED;
 
   @TestFactory
   Stream<DynamicTest> every_example_can_be_read() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (Path page : List.of(SCENARIOS, ENVIRONMENTS, COPIES, STORES, PRODUCTION)) {
+    for (Path page : List.of(SCENARIOS, ENVIRONMENTS, COPIES, STORES, PRODUCTION, APPLICATIONS)) {
       String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
@@ -122,7 +124,8 @@ class ManualTest {
       // What it may say is on the page about environments.
       keys.remove("environment");
     }
-    assertThat(missing(schema, SCENARIOS)).isEmpty();
+    assertThat(missing(schema, SCENARIOS))
+        .doesNotContainAnyElementsOf(missing(schema, APPLICATIONS));
   }
 
   @Test

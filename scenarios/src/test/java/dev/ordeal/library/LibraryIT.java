@@ -128,9 +128,11 @@ class LibraryIT {
         || name(file).equals("two-writers.yaml");
   }
 
-  /** Proxies, poolers and clients do not depend on the store. */
+  /** Proxies, poolers, clients and most commands do not depend on the store. */
   private static boolean isForEachStore(Path file) {
-    return !isOfProduction(file) || name(file).matches("(secured|account|certificate).*");
+    return file.getParent().endsWith("commands")
+        ? name(file).contains("volume")
+        : !isOfProduction(file) || name(file).matches("(secured|account|certificate).*");
   }
 
   private static boolean isOfProduction(Path file) {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The project in {@code src/it/own-project}, copied to a folder outside the checkout, with its own
- * Maven repository that contains only Ordeal's artifacts. All others come from the repository of
- * this build, so that no network is needed.
+ * A project in {@code src/it}, copied to a folder outside the checkout, with its own Maven
+ * repository that contains only Ordeal's artifacts. All others come from the repository of this
+ * build, so that no network is needed.
  */
 final class OwnProject {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
@@ -41,9 +41,9 @@ final class OwnProject {
     cache = temporary.resolve("cache");
   }
 
-  static OwnProject in(Path temporary) throws IOException {
+  static OwnProject in(Path temporary, String name) throws IOException {
     var project = new OwnProject(temporary);
-    copy(HOME.resolve("scenarios/src/it/own-project"), project.folder);
+    copy(HOME.resolve("scenarios/src/it").resolve(name), project.folder);
     Files.writeString(
         project.settings,
         """

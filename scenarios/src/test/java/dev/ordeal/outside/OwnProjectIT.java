@@ -22,7 +22,7 @@ class OwnProjectIT {
 
   @BeforeEach
   void makeProject() throws IOException {
-    project = OwnProject.in(temporary);
+    project = OwnProject.in(temporary, "own-project");
   }
 
   private Path report() {

@@ -27,7 +27,18 @@ class IdleClientsTest {
     var idle = new WorkloadPlan.IdleClients(CLIENTS, INTERVAL);
     var plan =
         new WorkloadPlan(
-            0, 1, 0, 0, 0, 0, 0, Duration.ofSeconds(2), reconnect, false, Optional.of(idle));
+            0,
+            1,
+            0,
+            0,
+            0,
+            0,
+            0,
+            Duration.ofSeconds(2),
+            reconnect,
+            false,
+            Optional.of(idle),
+            Optional.empty());
     SimulatedWorld.run(
         7,
         SimulationLimits.USUAL,

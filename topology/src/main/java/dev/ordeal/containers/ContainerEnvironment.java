@@ -1,6 +1,8 @@
 package dev.ordeal.containers;
 
 import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.application.ApplicationHost;
+import dev.ordeal.containers.application.ConnectionVariables;
 import dev.ordeal.containers.audit.AccessAudit;
 import dev.ordeal.containers.audit.FilterAudit;
 import dev.ordeal.containers.audit.ProcessAudit;
@@ -12,6 +14,7 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
 import dev.ordeal.containers.engine.FileDescriptors;
 import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.engine.PartUse;
@@ -27,8 +30,10 @@ import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.Inspection;
 import dev.ordeal.environment.ObservedStart;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.plan.AgentPlan;
@@ -44,6 +49,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -66,6 +73,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ContainerEnvironment
     extends AbstractContainerEnvironment<EnvironmentContainers> {
+  /** The number of the application's address, below those of the members. */
+  private static final int APPLICATION_HOST = 5;
+
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
   private static final String STORE_NOT_WRITABLE =
       "timed out waiting for the store to accept writes; see the logs of its members";
@@ -186,6 +196,18 @@ public final class ContainerEnvironment
           node.markFresh();
           node.kill();
         });
+    if (plan.hasArchive()) {
+      containers()
+          .toxiproxy()
+          .exec(
+              "root",
+              START_LIMIT,
+              "find",
+              volumeFolder(EnvironmentContainers.ARCHIVE),
+              "-mindepth",
+              "1",
+              "-delete");
+    }
   }
 
   /** Starts store members and proxies that are down, empties the store and resets the counters. */
@@ -280,6 +302,38 @@ public final class ContainerEnvironment
           plan.proxyNames()
               .forEach(proxy -> ProcessAudit.run(containers().member(proxy), recorder));
       case Inspection.ProxyCounters _ -> super.inspect(inspection, recorder);
+    }
+  }
+
+  @Override
+  protected ApplicationHost host(HttpApplication.Container container) {
+    if (!(container instanceof HttpApplication.Image image)) {
+      throw new UnsupportedProject(
+          "only a Compose environment has services; name an `image` for the application");
+    }
+    ContainerEngine engine = ContainerEngine.connect();
+    String address = containers().addresses().subnet().container(APPLICATION_HOST);
+    var name = new NodeName("ordeal-application");
+    var declared =
+        MemberContainerPlan.bare(name, image.name(), address, Map.of())
+            .withCommand(image.command())
+            .withVariables(ConnectionVariables.with(image.variables(), database().orElseThrow()))
+            .with(MemberContainerPlan.Privileges.APPLICATION);
+    try {
+      engine.versions(image.name());
+    } catch (EnvironmentFailed missing) {
+      throw new UnsupportedProject(
+          "could not find the application's image '%1$s'; run docker pull %1$s, or build it"
+              .formatted(image.name()));
+    }
+    try {
+      MemberContainer started = containers().start(engine, declared);
+      return new ApplicationHost(address, started, true, () -> containers().remove(name));
+    } catch (RuntimeException e) {
+      containers().remove(name);
+      throw new UnsupportedProject(
+          "could not start the application: %s; check its `image` and `command`"
+              .formatted(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
     }
   }
 

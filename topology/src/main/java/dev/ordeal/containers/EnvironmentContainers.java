@@ -22,6 +22,7 @@ import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +31,17 @@ import java.util.Optional;
 /** The containers of one environment with their network and volumes. */
 public final class EnvironmentContainers implements ContainerSet {
   private static final NodeName TOXIPROXY = new NodeName("toxiproxy");
+
+  /** Stands for the archive among the owners of volumes. */
+  static final NodeName ARCHIVE = new NodeName("ordeal-wal-archive");
+
   private static final String DATA = "/var/lib/postgresql/data";
 
   private final OwnNetwork network;
   private final AddressPlan addresses;
   private final Map<NodeName, DataVolume> volumes = new LinkedHashMap<>();
-  private final Map<NodeName, MemberContainer> members = new LinkedHashMap<>();
+  private final Map<NodeName, MemberContainer> members =
+      Collections.synchronizedMap(new LinkedHashMap<>());
   private final MemberContainer toxiproxy;
   private final Optional<Secrets> secrets;
 
@@ -50,6 +56,10 @@ public final class EnvironmentContainers implements ContainerSet {
     for (NodeName node : plan.nodes()) {
       String name = id + "-" + node;
       volumes.put(node, DataVolume.create(engine, name, plan.diskMegabytes(), labels));
+    }
+    if (plan.hasArchive()) {
+      volumes.put(
+          ARCHIVE, DataVolume.create(engine, id + "-" + ARCHIVE, plan.diskMegabytes(), labels));
     }
     toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
     StoreLaunch store = storeLaunch(plan, secrets);
@@ -121,11 +131,14 @@ public final class EnvironmentContainers implements ContainerSet {
     if (!plan.agent().later().isEmpty()) {
       environment.put("ORDEAL_AGENT", Scalars.word(plan.agent().kindOf(node)));
     }
-    DataVolume volume = volumes.get(node);
+    Map<String, String> mounts = new LinkedHashMap<>();
+    Optional.ofNullable(volumes.get(node)).ifPresent(volume -> mounts.put(DATA, volume.name()));
+    Optional.ofNullable(volumes.get(ARCHIVE))
+        .ifPresent(volume -> mounts.put("/var/lib/wal-archive", volume.name()));
     MemberContainerPlan usual =
         bare(node, new MemberImages(plan).node(plan.agent().imageOf(node)))
             .withVariables(environment)
-            .withVolumes(volume == null ? Map.of() : Map.of(DATA, volume.name()));
+            .withVolumes(mounts);
     return plan.pooler()
         .map(pooler ->
             usual.withFile(
@@ -141,6 +154,19 @@ public final class EnvironmentContainers implements ContainerSet {
   @Override
   public String id() {
     return network.name();
+  }
+
+  /** Starts a further container in the network. */
+  MemberContainer start(ContainerEngine engine, MemberContainerPlan further) {
+    MemberContainer container = further.on(engine, network, id());
+    members.put(further.name(), container);
+    container.container().start();
+    return container;
+  }
+
+  /** Removes a container of {@link #start}. */
+  void remove(NodeName further) {
+    Optional.ofNullable(members.remove(further)).ifPresent(MemberContainer::remove);
   }
 
   /** The network's ID in the engine. */

@@ -2,8 +2,10 @@ package dev.ordeal.environment;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Recorder;
+import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -73,11 +75,40 @@ public interface Environment extends AutoCloseable {
    */
   default void requireSessions(int sessions) {}
 
+  /** How an application connects; empty in simulation, where the next two methods throw. */
+  default Optional<Database> database() {
+    return Optional.empty();
+  }
+
+  /** Starts an application and waits until it is ready. The caller closes it. */
+  default ApplicationCalls start(HttpApplication application) {
+    throw new EnvironmentFailed("a simulated environment cannot run an application");
+  }
+
+  /**
+   * Starts a command in the container of {@code member}.
+   *
+   * @param variables for a script
+   */
+  default Command.Running start(Command command, NodeName member, Map<String, String> variables) {
+    throw new EnvironmentFailed("a simulated environment cannot run commands");
+  }
+
   /** Every link of the environment, in a fixed order. */
   List<Link> links();
 
   /** How users connect to its parts. */
   Access access();
+
+  /** {@code text} without the environment's passwords. */
+  default String masked(String text) {
+    return text;
+  }
+
+  /** False once it may hold changes that {@link #recycle} does not undo. */
+  default boolean isReusable() {
+    return true;
+  }
 
   /** The versions of server, agent, store and proxy, and the image digests. */
   SortedMap<String, String> versions();

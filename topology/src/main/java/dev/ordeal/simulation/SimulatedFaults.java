@@ -10,6 +10,7 @@ import dev.ordeal.environment.InjectedFault;
 import dev.ordeal.environment.NoFaultTarget;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Cut;
+import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
@@ -26,9 +27,12 @@ import dev.ordeal.environment.fault.RotateCertificate;
 import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
+import dev.ordeal.environment.fault.SlowArchive;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.fault.Stop;
 import dev.ordeal.environment.fault.Throttle;
+import dev.ordeal.environment.fault.UserFault;
+import dev.ordeal.environment.fault.Wipe;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.agent.SimulatedAgent;
 import dev.ordeal.simulation.network.HostPresence;
@@ -75,9 +79,15 @@ final class SimulatedFaults implements Faults {
       case FillDisk fill -> fillDisk(cluster, fill);
       case SlowDisk slow -> slowDisk(cluster, slow);
       case Skew skew -> skew(cluster, skew);
-      case ExpireCertificate _, RotateCertificate _, RevokeAccess _ ->
+      case ExpireCertificate _,
+          RotateCertificate _,
+          RevokeAccess _,
+          Wipe _,
+          CutArchive _,
+          SlowArchive _,
+          UserFault _ ->
           throw new FaultUnavailable(
-              "the simulation has no certificates or accounts; run the scenario in containers");
+              fault.yamlName() + " cannot be simulated; run the scenario in containers");
     };
   }
 

@@ -2,8 +2,8 @@ package dev.ordeal.cli.output;
 
 import static dev.ordeal.terminal.TextTable.text;
 
-import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Warnings;
 import dev.ordeal.analysis.WriteLatency;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
@@ -61,7 +61,7 @@ public final class VerdictPrinter {
       out.println(
           "Why this is expected: " + TerminalText.lines(judgement.expected().because().strip()));
     }
-    Overload.of(Run.of(evidence)).map(Overload::warning).ifPresent(out::println);
+    Warnings.of(Run.of(evidence)).forEach(out::println);
     new ResultLines(out).print(safety);
     out.println(summary(judgement, safety));
   }

@@ -106,6 +106,7 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
         original.sensorsOff(),
         original.steps(),
         promises,
-        new TreeMap<>());
+        new TreeMap<>(),
+        original.firstLeader());
   }
 }

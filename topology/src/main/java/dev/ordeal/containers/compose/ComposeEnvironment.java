@@ -1,5 +1,6 @@
 package dev.ordeal.containers.compose;
 
+import dev.ordeal.containers.application.ApplicationHost;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
 import dev.ordeal.containers.engine.MemberContainer;
@@ -16,6 +17,7 @@ import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.containers.sessions.SingleStatement;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.EffectiveSettings;
+import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
@@ -170,6 +172,16 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
       proxy.kill();
       proxy.start();
     }
+  }
+
+  @Override
+  protected ApplicationHost host(HttpApplication.Container container) {
+    if (container instanceof HttpApplication.Service service) {
+      return containers().application(service.name());
+    }
+    throw new UnsupportedProject(
+        "a Compose environment runs only its own services; add the application to the project, and"
+            + " name its `service`");
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.ordeal.containers.compose;
 
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
+import dev.ordeal.containers.application.ApplicationHost;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
 import dev.ordeal.containers.engine.ExecAnswer;
@@ -10,6 +11,7 @@ import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.runtime.ContainerSet;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
@@ -166,6 +168,27 @@ final class CopyContainers implements ContainerSet {
   MemberContainer networkOwnerOf(String service) {
     return MemberContainer.existing(
         engine, anyNetwork(), TOXIPROXY, project.names().networkOwner(service));
+  }
+
+  @Override
+  public String masked(String text) {
+    return mask().apply(text);
+  }
+
+  /** The container of a service that runs an application. */
+  ApplicationHost application(String service) {
+    Optional<String> address =
+        Optional.of(service)
+            .filter(name -> model().path("services").has(name))
+            .flatMap(name -> addresses().ofService(name).values().stream().findFirst());
+    return new ApplicationHost(
+        address.orElseThrow(() ->
+            new UnsupportedProject(
+                "the Compose project has no service `%s` with a network; check the application's `service`"
+                    .formatted(service))),
+        networkOwnerOf(service),
+        false,
+        () -> {});
   }
 
   /** The end of a container's log, without passwords. */

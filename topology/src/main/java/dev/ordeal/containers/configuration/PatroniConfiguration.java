@@ -146,6 +146,9 @@ public final class PatroniConfiguration {
       }
       postgresql.put("authentication", users);
     }
+    if (plan.hasArchive()) {
+      postgresql.put("recovery_conf", Map.of("restore_command", "wal-archive get %f %p"));
+    }
     if (plan.pooler().filter(PoolerPlan::restartsOnRoleChange).isPresent()) {
       postgresql.put("callbacks", Map.of("on_role_change", "/usr/local/bin/start-pooler"));
     }

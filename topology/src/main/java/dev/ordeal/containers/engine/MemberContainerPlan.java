@@ -45,7 +45,12 @@ public record MemberContainerPlan(
      * They may only enter a chroot, change their user, and pass on signals after that. The root
      * file system is read-only; the folder of each file is a volume.
      */
-    ISOLATED
+    ISOLATED,
+    /**
+     * They have the engine's default capabilities, which users' images expect. The log is bounded,
+     * and a command replaces the entry point.
+     */
+    APPLICATION
   }
 
   /**
@@ -185,6 +190,11 @@ public record MemberContainerPlan(
     switch (privileges) {
       case NONE -> host.withCapDrop(Capability.ALL);
       case NETWORK_ADMIN -> host.withCapAdd(Capability.NET_ADMIN);
+      case APPLICATION ->
+          host.withLogConfig(
+              new LogConfig(
+                  LogConfig.LoggingType.JSON_FILE,
+                  Map.of("mode", "non-blocking", "max-size", "4m", "max-file", "2")));
       case ISOLATED -> {
         host.withCapDrop(Capability.ALL)
             .withCapAdd(
@@ -197,6 +207,9 @@ public record MemberContainerPlan(
             .forEach(
                 folder -> mounts.add(new Mount().withType(MountType.VOLUME).withTarget(folder)));
       }
+    }
+    if (privileges == Privileges.APPLICATION && !command.isEmpty()) {
+      create.withEntrypoint(command.getFirst()).withCmd(command.subList(1, command.size()));
     }
     user.ifPresent(create::withUser);
     create

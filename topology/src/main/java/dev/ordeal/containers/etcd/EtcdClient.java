@@ -16,13 +16,16 @@ import dev.ordeal.containers.store.KeyWatch;
 import dev.ordeal.containers.store.MemberClient;
 import dev.ordeal.containers.store.Metrics;
 import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.cluster.Member;
 import io.etcd.jetcd.common.exception.CompactedException;
 import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.maintenance.StatusResponse;
@@ -37,9 +40,11 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -120,6 +125,27 @@ final class EtcdClient implements MemberClient {
     try (Client own = connect(login)) {
       new EtcdAccounts(own.getAuthClient(), limit).setWritable(account, key, writable);
     }
+  }
+
+  /** etcd refuses a member that it has seen before, and that has lost its log. */
+  @Override
+  public boolean readmit(NodeName other, Duration limit) throws IOException {
+    URI peer =
+        URI.create(
+            url.replace(endpoint.toString(), other + ":" + StoreKind.ETCD.peerPorts().getFirst()));
+    Optional<Member> known =
+        await(etcd -> etcd.getClusterClient().listMember(), limit).getMembers().stream()
+            .filter(member -> member.getPeerURIs().contains(peer))
+            .findFirst();
+    if (known.filter(member -> member.getClientURIs().isEmpty()).isPresent()) {
+      // It has never run in this cluster: one that was added has no name yet.
+      return known.get().getName().isEmpty();
+    }
+    if (known.isPresent()) {
+      await(etcd -> etcd.getClusterClient().removeMember(known.get().getId()), limit);
+    }
+    await(etcd -> etcd.getClusterClient().addMember(List.of(peer)), limit);
+    return true;
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.fault.Cut;
+import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
@@ -22,9 +23,12 @@ import dev.ordeal.environment.fault.RotateCertificate;
 import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
+import dev.ordeal.environment.fault.SlowArchive;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.fault.Stop;
 import dev.ordeal.environment.fault.Throttle;
+import dev.ordeal.environment.fault.UserFault;
+import dev.ordeal.environment.fault.Wipe;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +75,11 @@ public final class ContainerFaults implements Faults {
       case DeleteKeys delete -> KeyDeleting.apply(context, delete);
       case ExpireCertificate expire -> CertificateReplacing.expire(context, expire);
       case RotateCertificate rotate -> CertificateReplacing.rotate(context, rotate);
+      case Wipe wipe -> Wiping.apply(context, wipe);
+      case CutArchive cut -> ArchiveFaults.apply(context, cut, cut.hangs() ? "hang" : "fail");
+      case SlowArchive slow ->
+          ArchiveFaults.apply(context, slow, Double.toString(slow.delay().toMillis() / 1000.0));
+      case UserFault _ -> throw new IllegalArgumentException("only the engine knows its command");
       case RevokeAccess revoke -> AccessRevoking.apply(context, revoke);
     };
   }

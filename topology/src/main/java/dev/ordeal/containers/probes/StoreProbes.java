@@ -73,6 +73,14 @@ public interface StoreProbes extends AutoCloseable {
    */
   Fsyncs fsyncs(NodeName member) throws IOException;
 
+  /**
+   * Prepares the running cluster for the return of a member without data.
+   *
+   * @return whether the member has to join as a new one
+   * @throws IOException if the cluster refuses that for now
+   */
+  boolean readmit(NodeName member, Duration limit) throws IOException;
+
   /** Tries a linearizable write through {@code member}. */
   Reach putThrough(NodeName member, String key, String value, Duration limit);
 

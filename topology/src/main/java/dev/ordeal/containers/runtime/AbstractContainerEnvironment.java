@@ -1,6 +1,8 @@
 package dev.ordeal.containers.runtime;
 
 import dev.ordeal.containers.addresses.Addresses;
+import dev.ordeal.containers.application.ApplicationHost;
+import dev.ordeal.containers.application.HttpCalls;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.FileDescriptors;
 import dev.ordeal.containers.faults.FaultContext;
@@ -12,10 +14,14 @@ import dev.ordeal.containers.probes.StoreProbes;
 import dev.ordeal.containers.store.ContainerStore;
 import dev.ordeal.containers.store.LateListeners;
 import dev.ordeal.environment.Access;
+import dev.ordeal.environment.ApplicationCalls;
 import dev.ordeal.environment.Baseline;
+import dev.ordeal.environment.Command;
+import dev.ordeal.environment.Database;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Faults;
+import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.Inspection;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ObservedStart;
@@ -65,6 +71,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private final ReentrantLock creating = new ReentrantLock();
 
   private volatile @Nullable Running<C> running;
+  private volatile boolean hasRunScripts;
   private volatile @Nullable EnvironmentClients clients;
   private volatile Instant preparedAt = Instant.EPOCH;
   private volatile Optional<String> linkNote = Optional.empty();
@@ -119,6 +126,13 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
 
   /** The prefix of the agents' keys in the store; empty if it is unknown. */
   protected abstract Optional<String> keyPrefix();
+
+  /**
+   * Starts the container of an application, or finds it.
+   *
+   * @throws UnsupportedProject if there is none
+   */
+  protected abstract ApplicationHost host(HttpApplication.Container container);
 
   protected abstract Processes processes(NodeName node);
 
@@ -291,6 +305,40 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   @Override
   public final Probes probes() {
     return clients().probes();
+  }
+
+  @Override
+  public final Optional<Database> database() {
+    return Optional.of(
+        UserAccess.database(plan, containers().addresses(), clients().logins().workload()));
+  }
+
+  @Override
+  public final ApplicationCalls start(HttpApplication application) {
+    return HttpCalls.await(
+        world,
+        application,
+        host(application.container()),
+        new UserAccess(plan, containers(), clients())::numbers);
+  }
+
+  @Override
+  public final Command.Running start(
+      Command command, NodeName member, Map<String, String> variables) {
+    if (command.language() == Command.Language.SHELL) {
+      hasRunScripts = true;
+    }
+    return new UserAccess(plan, containers(), clients()).start(command, member, variables);
+  }
+
+  @Override
+  public final String masked(String text) {
+    return new UserAccess(plan, containers(), clients()).masked(text);
+  }
+
+  @Override
+  public final boolean isReusable() {
+    return !hasRunScripts;
   }
 
   @Override

@@ -36,6 +36,11 @@ public interface ContainerSet {
     return failure;
   }
 
+  /** {@code text} without the passwords of a user's project. */
+  default String masked(String text) {
+    return text;
+  }
+
   /** Removes containers, volumes and networks. */
   void remove();
 }

@@ -7,6 +7,7 @@ import dev.ordeal.containers.probes.StoreProbes.Entry;
 import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.containers.security.StoreAccount;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +51,11 @@ public interface MemberClient extends AutoCloseable {
 
   /** The time that the member has spent in fsync. */
   StoreProbes.Fsyncs fsyncs() throws IOException;
+
+  /** See {@link StoreProbes#readmit}; most stores take a member back as it is. */
+  default boolean readmit(NodeName other, Duration limit) throws IOException {
+    return false;
+  }
 
   /** Writes a key. */
   void put(String key, String value, Duration limit) throws IOException;

@@ -91,6 +91,26 @@ final class MemberProbes implements StoreProbes {
     return confirmed((member, left) -> member.setWritable(account, key, writable, left), limit);
   }
 
+  @Override
+  public boolean readmit(NodeName member, Duration limit) throws IOException {
+    Optional<NodeName> leader = leader(limit);
+    if (leader.isEmpty()
+        && members.keySet().stream().filter(other -> isListening(other, limit)).count()
+            > members.size() / 2) {
+      throw new IOException("the store has not elected a leader yet");
+    }
+    return leader.isPresent() && client(leader.get()).readmit(member, limit);
+  }
+
+  private boolean isListening(NodeName member, Duration limit) {
+    try {
+      client(member).role(limit);
+      return true;
+    } catch (IOException e) {
+      return client(member).reach(e) != Reach.REFUSED && client(member).reach(e) != Reach.SILENT;
+    }
+  }
+
   private boolean confirmed(Change change, Duration limit) {
     Call<Boolean> call =
         (member, left) -> {

@@ -22,7 +22,14 @@ public sealed interface Fault {
 
   /** Acts on a PostgreSQL node. */
   sealed interface OnNode extends Fault
-      permits PowerOff, FillDisk, Skew, PromoteServer, RevokeLease {
+      permits PowerOff,
+          FillDisk,
+          Skew,
+          PromoteServer,
+          RevokeLease,
+          CutArchive,
+          SlowArchive,
+          UserFault {
     NodeName node();
 
     @Override
@@ -33,7 +40,7 @@ public sealed interface Fault {
 
   /** Acts on a whole member or on one of its processes. */
   sealed interface OnComponent extends Fault
-      permits Kill, Stop, Restart, Pause, SlowDisk, ExpireCertificate, RotateCertificate {
+      permits Kill, Stop, Restart, Pause, SlowDisk, ExpireCertificate, RotateCertificate, Wipe {
     Component component();
 
     @Override

@@ -45,7 +45,12 @@ public enum FaultType {
       "revoke-access",
       "The cluster's store account loses the right to change a key.",
       "",
-      End.HEAL);
+      End.HEAL),
+  WIPE("wipe", "A node or store member is killed and loses its data.", "the-wiped", End.START),
+  CUT_ARCHIVE("cut-archive", "A node cannot reach the WAL archive.", "", End.HEAL),
+  SLOW_ARCHIVE("slow-archive", "The WAL archive answers a node late.", "", End.HEAL),
+  SQL("sql", "Runs statements on a node's server, as the superuser.", "", End.HEAL),
+  EXEC("exec", "Runs a shell script in a member's container.", "", End.HEAL);
 
   /** What ends a fault. */
   public enum End {
@@ -101,5 +106,10 @@ public enum FaultType {
   /** Whether it needs an environment with {@code security: on}. */
   public boolean needsSecurity() {
     return this == EXPIRE_CERTIFICATE || this == ROTATE_CERTIFICATE || this == REVOKE_ACCESS;
+  }
+
+  /** Whether the simulation can apply it. */
+  public boolean isSimulated() {
+    return compareTo(DELETE_KEYS) <= 0;
   }
 }

@@ -159,6 +159,12 @@ final class EnvironmentForm {
               "use 256MB to 1TB, in whole megabytes"),
           "The size of each node's data volume, which fill-disk fills.");
 
+  static final Field<Boolean> ARCHIVE =
+      Field.optional(
+          "archive",
+          Scalars.SWITCH,
+          "Whether the nodes archive WAL to a shared volume, and restore from it.");
+
   static final Field<String> BASED_ON =
       Field.required(
           "based-on", Scalars.TEXT, "The name or file path of the environment to change.");
@@ -177,6 +183,7 @@ final class EnvironmentForm {
               configurationFile("patroni.yml, or the output of `patronictl show-config`")),
           POSTGRESQL,
           DISK,
+          ARCHIVE,
           PoolerPlan.POOLER,
           SecurityForm.SECURITY,
           Versions.VERSIONS,
@@ -195,6 +202,7 @@ final class EnvironmentForm {
           AGENT,
           POSTGRESQL,
           DISK,
+          ARCHIVE,
           PoolerPlan.POOLER,
           SecurityForm.SECURITY,
           Versions.VERSIONS);

@@ -113,6 +113,11 @@ public record EnvironmentPlan(
     return route.proxies().getFirst();
   }
 
+  /** Whether the nodes archive their WAL with Ordeal's own command. */
+  public boolean hasArchive() {
+    return parameters.getOrDefault("archive_command", "").startsWith("wal-archive ");
+  }
+
   /** The names of the route's proxies. */
   public List<NodeName> proxyNames() {
     return route.proxies().stream().map(ProxyPlan::name).toList();

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -217,11 +218,7 @@ public final class EnvironmentReader {
             store,
             route(base, values, pooler.isPresent()),
             values.get(AGENT).map(part -> agent(base.agent(), part)).orElse(base.agent()),
-            values
-                .get(POSTGRESQL)
-                .flatMap(part -> part.get(PARAMETERS))
-                .map(parameters -> merged(base.parameters(), parameters))
-                .orElse(base.parameters()),
+            parameters(base.parameters(), values),
             values.get(DISK).map(size -> (int) (size / MEGABYTE)).orElse(base.diskMegabytes()),
             base.skewableClocks(),
             base.compose(),
@@ -244,6 +241,17 @@ public final class EnvironmentReader {
         mode,
         values.get(STANDBYS, without),
         values.get(MAXIMUM_LAG_ON_FAILOVER, base.maximumLagOnFailoverBytes()));
+  }
+
+  private static SortedMap<String, String> parameters(SortedMap<String, String> base, Values file) {
+    SortedMap<String, String> all = new TreeMap<>(base);
+    file.get(EnvironmentForm.ARCHIVE)
+        .ifPresent(on -> {
+          all.put("archive_mode", on ? "on" : "off");
+          all.compute("archive_command", (_, _) -> on ? "wal-archive put %p %f" : null);
+        });
+    file.get(POSTGRESQL).flatMap(part -> part.get(PARAMETERS)).ifPresent(all::putAll);
+    return all;
   }
 
   private static Images images(Images base, StoreKind store, Values file) {

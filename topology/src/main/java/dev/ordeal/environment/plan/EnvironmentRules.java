@@ -126,7 +126,12 @@ final class EnvironmentRules {
   /** Also refuses the keys that only Ordeal's own environments have. */
   private static void refuseChanges(Values file, List<Field<?>> keys, Problems problems) {
     Stream.concat(
-            keys.stream(), Stream.of(PoolerPlan.POOLER, SecurityForm.SECURITY, Versions.VERSIONS))
+            keys.stream(),
+            Stream.of(
+                EnvironmentForm.ARCHIVE,
+                PoolerPlan.POOLER,
+                SecurityForm.SECURITY,
+                Versions.VERSIONS))
         .filter(file::has)
         .forEach(key -> refuseChange(file, key, problems));
   }

@@ -1,0 +1,8 @@
+scenario: a case
+environment: three-nodes
+workload:
+  application: { rate: 10/s, service: shop, port: 8080, request: { path: /orders } }
+steps:
+  - kill: leader
+promises:
+  application-writes-lost: { exactly: 0 }
