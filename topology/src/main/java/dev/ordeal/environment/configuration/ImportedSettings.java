@@ -1,5 +1,6 @@
 package dev.ordeal.environment.configuration;
 
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 
 /**
  * What was imported from one configuration file: settings under the keys of environment files, each
@@ -22,6 +24,7 @@ final class ImportedSettings {
   private final SequencedMap<String, String> taken = new LinkedHashMap<>();
   private final SequencedMap<String, SequencedSet<String>> others = new LinkedHashMap<>();
   private Optional<ImportedProxy> proxy = Optional.empty();
+  private final SequencedSet<String> stores = new LinkedHashSet<>();
 
   /**
    * @param start where the configuration file begins
@@ -61,6 +64,12 @@ final class ImportedSettings {
   /** Notes names for which Ordeal has values of its own. */
   void replace(Collection<String> names) {
     add("replaced by Ordeal's own", names);
+  }
+
+  /** Notes the section for a store, which does not choose the environment's. */
+  void replaceStore(String section) {
+    stores.add(section);
+    replace(List.of(section));
   }
 
   /** Notes names without a counterpart in Ordeal's environments. */
@@ -110,6 +119,16 @@ final class ImportedSettings {
    */
   List<String> notes(WrittenEnvironment environment) {
     List<String> lines = new ArrayList<>();
+    String kind = environment.text("store.kind").orElse(StoreKind.DEFAULT.product());
+    if (stores.stream().noneMatch(section -> section.startsWith(kind))) {
+      Stream.of(StoreKind.values())
+          .map(StoreKind::product)
+          .filter(other -> stores.stream().anyMatch(section -> section.startsWith(other)))
+          .forEach(other ->
+              lines.add(
+                  "%s: it is written for %s, but the environment file has %s; set `store: { kind: %s }` there"
+                      .formatted(start.file(), other, kind, other)));
+    }
     add(
         lines,
         "imported",

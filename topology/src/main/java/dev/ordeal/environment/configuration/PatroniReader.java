@@ -297,7 +297,7 @@ final class PatroniReader {
     for (LocatedNode.Entry entry : root.entries()) {
       String key = entry.key().text();
       if (PatroniKeys.STORES.contains(key)) {
-        result.replace(List.of(key));
+        result.replaceStore(key);
       } else if (PatroniKeys.REPLACED.contains(key)) {
         result.replace(List.of(key));
       } else if (key.equals("tags")) {

@@ -72,4 +72,21 @@ class ConfigurationFilesTest {
             "mine.yaml:2:30: `configuration-file` is not supported for Compose environments;"
                 + " remove it: the copy uses the configuration of the Compose project");
   }
+
+  @Test
+  void a_file_for_another_store_is_pointed_out(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("patroni.yml"),
+        "scope: shop\nconsul: { host: localhost }\nbootstrap: { dcs: { ttl: 30 } }\n");
+    String environment = "agent: { configuration-file: patroni.yml }\n";
+
+    assertThat(ConfiguredPlan.of(folder, environment).notes())
+        .anyMatch(note ->
+            note.endsWith(
+                "it is written for consul, but the environment file has etcd; set `store: { kind:"
+                    + " consul }` there"));
+    assertThat(ConfiguredPlan.of(folder, environment + "store: { kind: consul }").notes())
+        .isNotEmpty()
+        .noneMatch(note -> note.contains("written for"));
+  }
 }
