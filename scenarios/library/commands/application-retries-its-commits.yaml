@@ -29,7 +29,6 @@ workload:
         class Orders(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
                 self.send_response(execute("insert into orders values (%s)", [self.path[1:]]))
-                self.send_header("Connection", "close")
                 self.end_headers()
         execute("create table if not exists orders (number bigint)")
         http.server.ThreadingHTTPServer(("", 8080), Orders).serve_forever()

@@ -127,7 +127,11 @@ public record Degradation(
             .map(span -> span.startNs() <= beganNs ? span.startNs() : span.askedNs())
             .or(() -> run.firstFaultNs().filter(at -> at <= toNs));
     return fault.map(fromNs -> {
-      List<Attempt> during = attempts.subList(first, last + 1);
+      long sinceNs = Math.min(fromNs, attempts.get(first).scheduledNs);
+      List<Attempt> during =
+          attempts.subList(0, last + 1).stream()
+              .filter(each -> each.scheduledNs >= sinceNs)
+              .toList();
       return new Degradation(
           subject,
           fromNs,

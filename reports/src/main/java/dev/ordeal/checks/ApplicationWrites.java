@@ -75,7 +75,7 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
             .toList();
     findings.figure("application writes " + kind.word(), found.size(), "1");
     String sentence =
-        "%d of the application's %d writes were %s"
+        "The writes of %d of the application's %d calls were %s"
             .formatted(found.size(), calls.size(), kind.word());
     if (found.size() > atMost) {
       findings.violation(

@@ -3,6 +3,7 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.Collection;
@@ -13,8 +14,9 @@ import java.util.Optional;
  * Holds if after every fault the share of scheduled operations that succeed was back at {@code
  * share} within the time, and stayed there; see {@link Degradation}.
  *
- * <p>Inconclusive if no fault was applied or one could not be healed, if fewer than 100 operations
- * were scheduled, or if the run ended while service was degraded and before the time was up.
+ * <p>Inconclusive if the application never worked, if no fault was applied or one could not be
+ * healed, if fewer than 100 operations were scheduled, or if the run ended while service was
+ * degraded and before the time was up.
  */
 public record ServiceRestored(Duration within, double share) implements Check {
   private static final int LEAST_OPERATIONS = 100;
@@ -51,6 +53,17 @@ public record ServiceRestored(Duration within, double share) implements Check {
             .max()
             .orElse(0),
         "operations were scheduled after the last fault");
+    List<Event.ApplicationCall> before =
+        run.evidence()
+            .of(Event.ApplicationCall.class)
+            .filter(call -> call.scheduledNs() < run.firstFaultNs().orElse(0L))
+            .toList();
+    if (!before.isEmpty() && before.stream().allMatch(call -> call.error().isPresent())) {
+      findings.gap(
+          "No call of the application succeeded before the first fault; the first error is: "
+              + before.getFirst().error().orElseThrow());
+      return findings.verdict("");
+    }
     Optional<Degradation> longest = Degradation.longest(run, share);
     findings.seconds("service degraded", longest.map(Degradation::lengthNs).orElse(0L));
     if (longest.isEmpty()) {

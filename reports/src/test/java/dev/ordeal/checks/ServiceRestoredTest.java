@@ -90,4 +90,22 @@ class ServiceRestoredTest {
     }
     Runs.fails(FIVE_SECONDS, run, "degraded for 6");
   }
+
+  @Test
+  void an_application_that_never_worked_is_not_blamed_on_the_fault() {
+    Runs.cannotSay(
+        FIVE_SECONDS,
+        ApplicationRuns.calls(Runs.failover(), _ -> true),
+        "before the first fault",
+        "status 503");
+  }
+
+  @Test
+  void the_failed_operations_are_those_of_the_whole_time() {
+    Runs.fails(
+        FIVE_SECONDS,
+        ApplicationRuns.calls(
+            Runs.failover(), at -> (at >= 10_000 && at < 11_000) || (at >= 16_000 && at < 16_500)),
+        "150 of 650");
+  }
 }

@@ -90,7 +90,7 @@ class CommandsIT {
               - reset: { between: leader, and: every-replica }
             promises:
               service-restored: { within: 2s }
-            expected: { any: { breaks: service-restored, because: No call succeeds. } }
+            expected: { any: { inconclusive: service-restored, because: No call succeeds. } }
             """,
             tests -> tests.with(_ -> application));
 

@@ -45,11 +45,6 @@ public final class HttpCalls implements ApplicationCalls {
   private final HttpApplication application;
   private final ApplicationHost host;
   private final BiFunction<String, Duration, List<Long>> query;
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .proxy(HttpClient.Builder.NO_PROXY)
-          .build();
 
   private HttpCalls(
       HttpApplication application,
@@ -81,10 +76,12 @@ public final class HttpCalls implements ApplicationCalls {
         boolean hasEnded = !host.container().status().equals("running");
         if (hasEnded || world.monotonic().isAfter(deadline)) {
           throw new UnsupportedProject(
-              "the application %s: %s; check its `port` and `ready`, and its last output: %s"
+              "the application %s; its last output: %s"
                   .formatted(
-                      hasEnded ? "has ended" : "is not ready after " + DurationText.of(START_LIMIT),
-                      problem.get(),
+                      hasEnded
+                          ? "has ended"
+                          : "is not ready after %s (%s); check its `port` and `ready`"
+                              .formatted(DurationText.of(START_LIMIT), problem.get()),
                       calls.lastLine()));
         }
         world.sleep(Duration.ofMillis(200));
@@ -149,8 +146,17 @@ public final class HttpCalls implements ApplicationCalls {
         ConnectionSecurity.NONE.url(host.address() + ":" + application.port()) + path);
   }
 
-  /** The limit includes the body, which is discarded. */
+  /**
+   * The limit includes the body, which is discarded. Each request has a client of its own: a shared
+   * one reuses connections that an HTTP/1.0 server is closing, and such calls would fail.
+   */
   private Optional<String> send(HttpRequest request, Duration limit) {
+    HttpClient client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .executor(Thread::startVirtualThread)
+            .build();
     CompletableFuture<HttpResponse<Void>> response =
         client.sendAsync(request, HttpResponse.BodyHandlers.discarding());
     try {
@@ -164,7 +170,7 @@ public final class HttpCalls implements ApplicationCalls {
       Thread.currentThread().interrupt();
       return Optional.of(Event.ClientOperation.UNFINISHED);
     } finally {
-      response.cancel(true);
+      client.shutdownNow();
     }
   }
 
@@ -192,7 +198,6 @@ public final class HttpCalls implements ApplicationCalls {
 
   @Override
   public void close() {
-    client.shutdownNow();
     host.removal().run();
   }
 }
