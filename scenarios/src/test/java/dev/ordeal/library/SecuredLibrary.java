@@ -25,7 +25,8 @@ final class SecuredLibrary {
         Path folder = Files.createDirectories(target.resolveSibling("environments"));
         Files.writeString(
             folder.resolve(environment + ".yaml"),
-            EnvironmentLibrary.shipped().source(environment).orElseThrow() + "security: on\n");
+            EnvironmentLibrary.besideFile(file).source(environment).orElseThrow()
+                + "security: on\n");
         Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
       }
     } catch (IOException e) {
