@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.Application;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.junit.ScenarioTests;
 import dev.ordeal.trials.Trial;
 import java.io.IOException;
@@ -107,5 +108,22 @@ class CommandsIT {
         .until(() ->
             Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getName().startsWith("application-")));
+  }
+
+  @Test
+  void a_store_that_lost_all_its_data_is_founded_again() throws IOException {
+    Trial.Result result =
+        run(
+            """
+            workload: { writes: 20/s }
+            steps: [{ wipe: every-dcs-member, for: 1s }]
+            promises:
+              leaders-at-once: { at-most: 2 }
+            """,
+            tests -> tests);
+
+    assertThat(result.evidence().of(Event.FaultMarked.class).map(Event.FaultMarked::mark))
+        .contains(FaultMark.HEALED)
+        .doesNotContain(FaultMark.FAILED);
   }
 }

@@ -129,6 +129,11 @@ final class EtcdClient implements MemberClient {
 
   /** etcd refuses a member that it has seen before, and that has lost its log. */
   @Override
+  public boolean needsReadmission() {
+    return true;
+  }
+
+  @Override
   public boolean readmit(NodeName other, Duration limit) throws IOException {
     URI peer =
         URI.create(

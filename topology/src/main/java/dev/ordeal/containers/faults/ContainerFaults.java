@@ -36,10 +36,12 @@ import java.util.List;
 /** Applies and heals faults in containers. */
 public final class ContainerFaults implements Faults {
   private final FaultContext context;
+  private final Wiping wiping;
   private final List<AppliedFault> applied = new ArrayList<>();
 
   public ContainerFaults(FaultContext context) {
     this.context = context;
+    wiping = new Wiping(context);
   }
 
   @Override
@@ -75,7 +77,7 @@ public final class ContainerFaults implements Faults {
       case DeleteKeys delete -> KeyDeleting.apply(context, delete);
       case ExpireCertificate expire -> CertificateReplacing.expire(context, expire);
       case RotateCertificate rotate -> CertificateReplacing.rotate(context, rotate);
-      case Wipe wipe -> Wiping.apply(context, wipe);
+      case Wipe wipe -> wiping.apply(wipe);
       case CutArchive cut -> ArchiveFaults.apply(context, cut, cut.hangs() ? "hang" : "fail");
       case SlowArchive slow ->
           ArchiveFaults.apply(context, slow, Double.toString(slow.delay().toMillis() / 1000.0));

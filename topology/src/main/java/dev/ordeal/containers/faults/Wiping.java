@@ -9,14 +9,24 @@ import dev.ordeal.environment.fault.Wipe;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Kills a member and deletes its data. */
 final class Wiping {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private Wiping() {}
+  private final FaultContext context;
+  private final Set<NodeName> withoutData = new HashSet<>();
 
-  static AppliedFault apply(FaultContext context, Wipe fault) throws IOException, FaultUnavailable {
+  /** The members that have not started since the whole store lost its data. */
+  private final Set<NodeName> founders = new HashSet<>();
+
+  Wiping(FaultContext context) {
+    this.context = context;
+  }
+
+  AppliedFault apply(Wipe fault) throws IOException, FaultUnavailable {
     context.requireOwnImages("wipe a member");
     NodeName member = fault.component().host();
     boolean isNode = context.plan().nodes().contains(member);
@@ -41,6 +51,7 @@ final class Wiping {
       }
     } else {
       life.container().markFresh();
+      noteWiped(member);
     }
     return InjectedFault.lasting(
         context.world(),
@@ -52,18 +63,32 @@ final class Wiping {
                 "the container has ended, and its data is gone"),
         () -> {
           if (!isNode) {
-            context.repeatUntilDone(LIMIT, () -> readmit(context, life.container()));
+            context.repeatUntilDone(LIMIT, () -> readmit(life.container()));
+            noteReturned(member);
           }
           return life.start() + " without data";
         });
   }
 
-  /**
-   * Without an answer from the others it starts as at first, as all of them do after a total loss.
-   */
-  private static void readmit(FaultContext context, MemberContainer member) throws IOException {
-    member.write(
-        "/var/lib/ordeal/joins",
-        context.store().readmit(member.name(), Duration.ofSeconds(5)) ? "existing" : "new");
+  private void readmit(MemberContainer member) throws IOException {
+    boolean joins =
+        context.store().readmit(member.name(), isFounder(member.name()), Duration.ofSeconds(5));
+    member.write("/var/lib/ordeal/joins", joins ? "existing" : "new");
+  }
+
+  private synchronized void noteWiped(NodeName member) {
+    withoutData.add(member);
+    if (withoutData.containsAll(context.plan().store().members())) {
+      founders.addAll(withoutData);
+    }
+  }
+
+  private synchronized void noteReturned(NodeName member) {
+    withoutData.remove(member);
+    founders.remove(member);
+  }
+
+  private synchronized boolean isFounder(NodeName member) {
+    return founders.contains(member);
   }
 }

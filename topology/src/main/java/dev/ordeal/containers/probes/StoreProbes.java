@@ -76,10 +76,12 @@ public interface StoreProbes extends AutoCloseable {
   /**
    * Prepares the running cluster for the return of a member without data.
    *
+   * @param allWereWiped whether all members have lost their data since it last ran, so that it may
+   *     found the cluster again
    * @return whether the member has to join as a new one
-   * @throws IOException if the cluster refuses that for now
+   * @throws IOException if the cluster does not answer, or refuses that for now
    */
-  boolean readmit(NodeName member, Duration limit) throws IOException;
+  boolean readmit(NodeName member, boolean allWereWiped, Duration limit) throws IOException;
 
   /** Tries a linearizable write through {@code member}. */
   Reach putThrough(NodeName member, String key, String value, Duration limit);

@@ -52,7 +52,12 @@ public interface MemberClient extends AutoCloseable {
   /** The time that the member has spent in fsync. */
   StoreProbes.Fsyncs fsyncs() throws IOException;
 
-  /** See {@link StoreProbes#readmit}; most stores take a member back as it is. */
+  /** Most stores take a member without data back as it is. */
+  default boolean needsReadmission() {
+    return false;
+  }
+
+  /** See {@link StoreProbes#readmit}. */
   default boolean readmit(NodeName other, Duration limit) throws IOException {
     return false;
   }

@@ -92,14 +92,20 @@ final class MemberProbes implements StoreProbes {
   }
 
   @Override
-  public boolean readmit(NodeName member, Duration limit) throws IOException {
-    Optional<NodeName> leader = leader(limit);
-    if (leader.isEmpty()
-        && members.keySet().stream().filter(other -> isListening(other, limit)).count()
-            > members.size() / 2) {
-      throw new IOException("the store has not elected a leader yet");
+  public boolean readmit(NodeName member, boolean allWereWiped, Duration limit) throws IOException {
+    if (!client(member).needsReadmission()) {
+      return false;
     }
-    return leader.isPresent() && client(leader.get()).readmit(member, limit);
+    Optional<NodeName> leader = leader(limit);
+    if (leader.isPresent()) {
+      return client(leader.get()).readmit(member, limit);
+    }
+    if (allWereWiped
+        && members.keySet().stream().filter(other -> isListening(other, limit)).count()
+            <= members.size() / 2) {
+      return false;
+    }
+    throw new IOException("the store has no leader that could take " + member + " back");
   }
 
   private boolean isListening(NodeName member, Duration limit) {
