@@ -67,9 +67,12 @@ public record FaultSpan(
     return askedNs <= toNs && fromNs <= until;
   }
 
-  /** When it was applied, or else when it was requested. */
+  /**
+   * When it was applied, or else when it was requested. A command acts while it runs, and is marked
+   * as applied only afterwards.
+   */
   public long startNs() {
-    return appliedNs.orElse(askedNs);
+    return fault.equals("exec") || fault.equals("sql") ? askedNs : appliedNs.orElse(askedNs);
   }
 
   /** {@code power-off node1}; many targets are abbreviated. */

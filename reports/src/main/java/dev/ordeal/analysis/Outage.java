@@ -93,8 +93,12 @@ public record Outage(
     boolean isKeyWatched = LeaderSource.of(run.evidence()) == LeaderSource.STORE;
     Optional<Long> taken = Optional.empty();
     if (isKeyWatched) {
+      Optional<String> holder = run.leaders().at(fromNs);
+      // A primary may acknowledge writes for a moment after it has lost the key.
       Optional<Long> free =
-          first(run, change -> !change.leader().equals(run.leaders().at(fromNs)), fromNs);
+          holder.isEmpty()
+              ? Optional.of(fromNs)
+              : first(run, change -> !change.leader().equals(holder), fromNs);
       taken = free.flatMap(since -> first(run, c -> c.leader().equals(backAt), since));
       if (taken.isEmpty()) {
         return this;

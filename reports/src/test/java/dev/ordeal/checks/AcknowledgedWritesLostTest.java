@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Range;
 import java.util.List;
@@ -121,5 +122,18 @@ class AcknowledgedWritesLostTest {
     assertThat(VerdictTable.of(List.of(verdict)).rows().getFirst().measured())
         .contains("first to last lost write 1.99 s", "first lost write to fault 1998 ms");
     assertThat(verdict.figures()).as("in files").map(Figure::name).contains("loss reaches back");
+  }
+
+  @Test
+  void a_command_is_dated_from_its_start() {
+    var run =
+        Runs.withoutRows()
+            .mark(9_000, 2, "exec", FaultMark.ASKED, "node1")
+            .mark(9_900, 2, "exec", FaultMark.APPLIED, "node1")
+            .rows(19_990, "node2", "w1", new Range(0, 9_490), new Range(13_400, 19_990));
+
+    assertThat(new AcknowledgedWritesLost(0, 0).judge(run.build()).words())
+        .contains("before power-off")
+        .doesNotContain("before exec");
   }
 }

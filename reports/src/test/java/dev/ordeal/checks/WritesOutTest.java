@@ -9,6 +9,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -236,5 +237,23 @@ class WritesOutTest {
             .appends("node2", 9_500, 12_000, 10, 1)
             .ended(12_000);
     Runs.cannotSay(afterLeading(1_000), run, "No write was scheduled from 3.000 s to 3.900 s");
+  }
+
+  @Test
+  void a_key_that_is_free_before_the_last_write_leaves_no_time_for_detection() {
+    var run =
+        new EvidenceBuilder()
+            .sensor(0, Sensor.LEADER_KEY, "store", 0)
+            .leader(1, "node1")
+            .fault(5_000, 9_000, 1, "revoke-lease", "node1")
+            .leader(5_100, "")
+            .leader(8_000, "node2")
+            .appends("node1", 0, 5_300, 10, 1)
+            .failing(5_300, 8_500, 10, ClientOutcome.DEFINITE)
+            .appends("node2", 8_500, 12_000, 10, 2)
+            .ended(12_000);
+
+    assertThat(Runs.figure(atMost(5_000), run, "detection")).isZero();
+    assertThat(Runs.figure(atMost(5_000), run, "election")).isCloseTo(2.7, within(0.02));
   }
 }
