@@ -1,12 +1,15 @@
 package dev.ordeal.cli;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Runs the command line in a separate process that can be killed. Its sockets, working directory
@@ -80,6 +83,18 @@ final class CommandLineProcess implements AutoCloseable {
       throw new AssertionError("it did not end, but:\n" + printed());
     }
     return process.exitValue();
+  }
+
+  /** The peak of its resident memory so far; empty once it has ended. */
+  Optional<Long> peakKilobytes() {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/" + process.pid() + "/status"))) {
+      return lines
+          .filter(line -> line.startsWith("VmHWM:"))
+          .map(line -> Long.valueOf(line.replaceAll("\\D", "")))
+          .findFirst();
+    } catch (IOException | UncheckedIOException e) {
+      return Optional.empty();
+    }
   }
 
   boolean isAlive() {
