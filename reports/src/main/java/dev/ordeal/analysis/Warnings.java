@@ -1,7 +1,6 @@
 package dev.ordeal.analysis;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What readers of a run must know although it changes no verdict. */
@@ -10,10 +9,14 @@ public final class Warnings {
 
   /** One line each. */
   public static List<String> of(Run run) {
-    return Stream.of(
-            Degradation.beyondOutage(run).map(Degradation::warning),
-            Overload.of(run).map(Overload::warning))
-        .flatMap(Optional::stream)
+    return Stream.concat(
+            Degradation.beyondOutage(run).map(Degradation::warning).stream(),
+            apartFromService(run).stream())
         .toList();
+  }
+
+  /** For readers who have been told already that service was degraded. */
+  public static List<String> apartFromService(Run run) {
+    return Overload.of(run).map(Overload::warning).stream().toList();
   }
 }

@@ -16,6 +16,9 @@ import java.util.Set;
  * <p>Inconclusive if the read-back failed, or fewer than 100 calls succeeded.
  */
 public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements Check {
+  /** Begins the note that gives the cause. */
+  public static final String READ_BACK_FAILED = "the application's read-back failed: ";
+
   private static final int LEAST_CALLS = 100;
 
   /** What is counted. */
@@ -59,7 +62,15 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
     Optional<Event.ApplicationRows> rows =
         run.evidence().of(Event.ApplicationRows.class).findFirst();
     if (rows.isEmpty()) {
-      findings.gap("The application's writes were not read back");
+      findings.gap(
+          "The application's writes were not read back"
+              + run.evidence()
+                  .of(Event.Note.class)
+                  .map(Event.Note::words)
+                  .filter(note -> note.startsWith(READ_BACK_FAILED))
+                  .findFirst()
+                  .map(note -> ": " + note.substring(READ_BACK_FAILED.length()))
+                  .orElse(""));
       return findings.verdict("");
     }
     Set<Long> twice = new HashSet<>(rows.get().twice());

@@ -8,7 +8,10 @@ import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Holds if after every fault the share of scheduled operations that succeed was back at {@code
@@ -86,9 +89,25 @@ public record ServiceRestored(Duration within, double share) implements Check {
         Math.min(found.toNs(), run.unhealedNs().orElse(Long.MAX_VALUE)) - found.fromNs();
     if (judgedNs > within.toNanos()) {
       findings.violation(sentence + "; the promise allows " + DurationText.of(within));
+      commonestError(run, found)
+          .ifPresent(
+              error -> findings.violation("The most frequent error of its calls was: " + error));
     } else if (Degradation.all(run, share).stream().anyMatch(each -> !each.restored())) {
       findings.gap("Service was still degraded when the run ended; let the scenario wait longer");
     }
     return findings.verdict(sentence);
+  }
+
+  private static Optional<String> commonestError(Run run, Degradation period) {
+    return run
+        .evidence()
+        .of(Event.ApplicationCall.class)
+        .filter(call -> call.atNs() >= period.fromNs() && call.scheduledNs() <= period.toNs())
+        .flatMap(call -> call.error().stream())
+        .collect(Collectors.groupingBy(error -> error, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
   }
 }

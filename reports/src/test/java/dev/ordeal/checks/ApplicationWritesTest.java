@@ -47,4 +47,15 @@ class ApplicationWritesTest {
     Runs.cannotSay(NONE_LOST, calls(), "not read back");
     Runs.cannotSay(NONE_DUPLICATED, calls(), "not read back");
   }
+
+  @Test
+  void a_failed_read_back_is_explained() {
+    var run =
+        calls()
+            .add(
+                new Event.Note(
+                    19_990_000_000L, ApplicationWrites.READ_BACK_FAILED + "no such table"));
+
+    Runs.cannotSay(NONE_LOST, run, "not read back: no such table");
+  }
 }

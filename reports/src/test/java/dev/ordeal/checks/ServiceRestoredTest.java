@@ -108,4 +108,11 @@ class ServiceRestoredTest {
             Runs.failover(), at -> (at >= 10_000 && at < 11_000) || (at >= 16_000 && at < 16_500)),
         "150 of 650");
   }
+
+  @Test
+  void the_verdict_names_the_most_frequent_error() {
+    var run = ApplicationRuns.calls(Runs.failover(), at -> at >= 10_000 && at < 17_000);
+
+    Runs.fails(new ServiceRestored(Duration.ofSeconds(5), 0.95), run, "its calls was: status 503");
+  }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.UserFault;
 import dev.ordeal.evidence.FaultMark;
@@ -134,12 +135,15 @@ final class CommandRunner {
 
     StepResult begin(boolean inBackground) {
       Moment deadline = run.world().monotonic().plus(action.within());
-      StepResult result = once(inBackground);
-      while (!result.isMet() && run.world().monotonic().isBefore(deadline)) {
-        run.interruption().pause(RETRY_INTERVAL);
-        result = once(inBackground);
+      try (var _ =
+          Waiting.begin(run.world(), "`%s` on %s".formatted(action.type().yamlName(), member))) {
+        StepResult result = once(inBackground);
+        while (!result.isMet() && run.world().monotonic().isBefore(deadline)) {
+          run.interruption().pause(RETRY_INTERVAL);
+          result = once(inBackground);
+        }
+        return result;
       }
-      return result;
     }
 
     private StepResult once(boolean inBackground) {

@@ -82,6 +82,11 @@ public final class ScenarioEngine {
                 + " ScenarioTests.with");
       }
       scenario.workload().idle().ifPresent(idle -> run.environment().requireSessions(idle.count()));
+      scenario
+          .workload()
+          .application()
+          .flatMap(WorkloadPlan.ApplicationLoad::http)
+          .ifPresent(run.environment()::require);
       preparation.prepare(run.environment());
       // Ports exist only once the environment runs.
       runner = new ScenarioRunner(run, scenario, preparation.isClusterWarm(), logs);

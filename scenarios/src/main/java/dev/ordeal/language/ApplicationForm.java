@@ -239,7 +239,18 @@ final class ApplicationForm {
             promises.keyOf(field),
             name + " cannot count GET requests, which may be repeated",
             "set `method: POST` in the request");
+      } else if (!hasNumber(application.request())) {
+        problems.add(
+            promises.keyOf(field),
+            name + " needs the number of each call in the request",
+            "put ${NUMBER} into its `path`, `headers` or `body`");
       }
     }
+  }
+
+  private static boolean hasNumber(HttpApplication.Request request) {
+    return Stream.concat(
+            Stream.of(request.path(), request.body()), request.headers().values().stream())
+        .anyMatch(text -> text.contains("${NUMBER}"));
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.workload;
 
 import dev.ordeal.analysis.Degradation;
+import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.environment.ApplicationCalls;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.RowSummary;
@@ -122,7 +123,7 @@ public final class ApplicationWorkload {
               recorder.record(
                   new Event.ApplicationRows(recorder.nowNs(), rows.present(), rows.twice())));
     } catch (EnvironmentFailed e) {
-      note("the application's read-back failed: ", e);
+      note(ApplicationWrites.READ_BACK_FAILED, e);
     }
   }
 

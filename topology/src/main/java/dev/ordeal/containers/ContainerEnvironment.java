@@ -306,6 +306,20 @@ public final class ContainerEnvironment
   }
 
   @Override
+  public void require(HttpApplication application) {
+    if (application.container() instanceof HttpApplication.Image image) {
+      ContainerEngine engine = ContainerEngine.connect();
+      try {
+        engine.versions(image.name());
+      } catch (EnvironmentFailed missing) {
+        throw new UnsupportedProject(
+            "could not find the application's image '%1$s'; run docker pull %1$s, or build it"
+                .formatted(image.name()));
+      }
+    }
+  }
+
+  @Override
   protected ApplicationHost host(HttpApplication.Container container) {
     if (!(container instanceof HttpApplication.Image image)) {
       throw new UnsupportedProject(
@@ -319,13 +333,6 @@ public final class ContainerEnvironment
             .withCommand(image.command())
             .withVariables(ConnectionVariables.with(image.variables(), database().orElseThrow()))
             .with(MemberContainerPlan.Privileges.APPLICATION);
-    try {
-      engine.versions(image.name());
-    } catch (EnvironmentFailed missing) {
-      throw new UnsupportedProject(
-          "could not find the application's image '%1$s'; run docker pull %1$s, or build it"
-              .formatted(image.name()));
-    }
     try {
       MemberContainer started = containers().start(engine, declared);
       return new ApplicationHost(address, started, true, () -> containers().remove(name));

@@ -75,6 +75,13 @@ public interface Environment extends AutoCloseable {
    */
   default void requireSessions(int sessions) {}
 
+  /**
+   * Checks before the start what can be known about the application's container.
+   *
+   * @throws UnsupportedProject if it cannot run here
+   */
+  default void require(HttpApplication application) {}
+
   /** How an application connects; empty in simulation, where the next two methods throw. */
   default Optional<Database> database() {
     return Optional.empty();

@@ -80,7 +80,12 @@ public final class RunPage {
     Optional<Duration> limit = WritesOut.limit(promises);
     Optional<Outage> outage = WritesOut.outage(promises, run);
     Explanation why = Explanation.of(verdicts, expected, outage, evidence.run().agentTiming());
-    header(why, Warnings.of(run));
+    boolean explainsService =
+        why.cause()
+            .filter(cause ->
+                cause.promise().equals("service-restored") && cause.outcome() == Outcome.FAIL)
+            .isPresent();
+    header(why, explainsService ? Warnings.apartFromService(run) : Warnings.of(run));
     html.append(BrokenFigure.html(why, run));
     html.append(OutageBlock.html(outage, limit));
     html.append(PageFrame.resource(RunPage.class, "timeline.html"));
