@@ -308,7 +308,9 @@ public final class Agent {
   /** The end of every cycle: maintains the slots, then writes the member key. */
   private void finishCycle(Observation seen) {
     boolean answers =
-        seen.server().isRunning() && seen.fromServer().silentSince().queries().isEmpty();
+        seen.server().isRunning()
+            && observer.hasNewAnswer()
+            && seen.fromServer().silentSince().queries().isEmpty();
     if (answers && seen.knowsSlots() && jobs.current().isEmpty()) {
       try {
         boolean leads = seen.leads() || seen.fromPeers().failsafeAgreed();

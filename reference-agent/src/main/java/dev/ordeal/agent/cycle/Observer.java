@@ -74,6 +74,8 @@ final class Observer {
   private final DuplicateMemberName duplicateName;
   private Moment serverAsked;
   private SilentSince silentSince = SilentSince.NOT;
+  private Optional<Moment> lastAnswer = Optional.empty();
+  private boolean hasNewAnswer;
   private long demotionsBefore;
   private boolean storeFailureLogged;
   private List<String> silentPeers = List.of();
@@ -140,7 +142,19 @@ final class Observer {
                 .filter(Duration::isPositive)
                 .map(parts.world().monotonic()::minus));
     demotionsBefore = inspection.demotions();
+    hasNewAnswer =
+        !inspection.ended().isBefore(serverAsked)
+            || !lastAnswer.equals(Optional.of(inspection.ended()));
+    lastAnswer = Optional.of(inspection.ended());
     return inspection;
+  }
+
+  /**
+   * Whether the last observation of the server is newer than the one before it. If not, the server
+   * may have frozen just now, and a statement would block the cycle.
+   */
+  boolean hasNewAnswer() {
+    return hasNewAnswer;
   }
 
   /** How often the server had been demoted before the last observation of it. */

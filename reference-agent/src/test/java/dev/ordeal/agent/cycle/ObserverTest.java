@@ -130,10 +130,17 @@ class ObserverTest {
           Node node = new Node(world, () -> StoreView.EMPTY, postgres);
           for (int cycle = 0; cycle < 10; cycle++) {
             assertThat(node.observes().fromServer().silentSince().queries()).isEmpty();
+            assertThat(node.observer.hasNewAnswer()).isTrue();
             world.sleep(Duration.ofSeconds(1));
           }
+          takesMillis.set(0);
+          node.observes();
+          world.sleep(Duration.ofSeconds(1));
           takesMillis.set(Duration.ofHours(1).toMillis());
           node.observes();
+          assertThat(node.observer.hasNewAnswer())
+              .as("in the first cycle after a freeze")
+              .isFalse();
           world.sleep(Duration.ofSeconds(1));
           assertThat(node.observes().fromServer().silentSince().queries()).isPresent();
         });
