@@ -28,12 +28,12 @@ public record EffectiveSettings(Optional<AgentTimes> agent, Optional<ProxyChecks
     }
     return new EffectiveSettings(
         Optional.of(AgentTimes.of(plan.agent())),
-        plan.route().proxies().stream().findFirst().map(EffectiveSettings::checks));
+        plan.route().proxies().stream().findFirst().map(proxy -> checks(proxy, plan)));
   }
 
-  private static ProxyChecks checks(ProxyPlan proxy) {
+  private static ProxyChecks checks(ProxyPlan proxy, EnvironmentPlan plan) {
     return new ProxyChecks(
-        seconds(proxy.checkInterval()),
+        seconds(proxy.checkIntervalWhileUp(plan.security())),
         seconds(proxy.checkIntervalWhileChanging()),
         seconds(proxy.checkIntervalWhileDown()),
         proxy.rise(),

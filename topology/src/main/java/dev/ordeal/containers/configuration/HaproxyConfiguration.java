@@ -45,7 +45,7 @@ public final class HaproxyConfiguration {
     boolean http = proxy.check() == ProxyPlan.Check.HTTP;
     String filled =
         withoutLines(template, "#")
-            .replace("${CHECK_INTERVAL}", milliseconds(proxy.checkInterval()))
+            .replace("${CHECK_INTERVAL}", milliseconds(proxy.checkIntervalWhileUp(plan.security())))
             .replace("${CHANGING_INTERVAL}", milliseconds(proxy.checkIntervalWhileChanging()))
             .replace("${DOWN_INTERVAL}", milliseconds(proxy.checkIntervalWhileDown()))
             .replace("${CHECK_LIMIT}", milliseconds(proxy.checkLimit()))

@@ -183,6 +183,7 @@ public record ProxyPlan(
     TCP
   }
 
+  private static final Duration LEAST_INTERVAL_WITH_TLS = Duration.ofMillis(500);
   private static final Duration LEAST_INTERVAL = Duration.ofMillis(100);
   private static final Duration LEAST_CHECK_TIMEOUT = Duration.ofMillis(500);
   private static final Duration PAUSE = Duration.ofMillis(50);
@@ -193,6 +194,17 @@ public record ProxyPlan(
    */
   public Duration checkIntervalWhileChanging() {
     return checkTimes.whileChanging().orElseGet(this::checkIntervalInDoubt);
+  }
+
+  /**
+   * The check interval for a server that is up: HAProxy's {@code inter}. It also limits the TLS
+   * handshake of every check, whatever the timeout of checks, so a short one marks a busy node
+   * down.
+   */
+  public Duration checkIntervalWhileUp(ConnectionSecurity security) {
+    return security.tls().isPresent() && checkInterval.compareTo(LEAST_INTERVAL_WITH_TLS) < 0
+        ? LEAST_INTERVAL_WITH_TLS
+        : checkInterval;
   }
 
   /** The check interval for a server that is down: HAProxy's {@code downinter}. */
