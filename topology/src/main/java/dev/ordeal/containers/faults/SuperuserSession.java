@@ -1,6 +1,7 @@
 package dev.ordeal.containers.faults;
 
 import dev.ordeal.containers.addresses.Endpoint;
+import dev.ordeal.containers.sessions.JdbcConnector;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.containers.sessions.JdbcSessions;
 import dev.ordeal.containers.sessions.SingleStatement;
@@ -8,9 +9,12 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Properties;
 
 /** Runs single statements as superuser. */
 final class SuperuserSession {
@@ -29,6 +33,28 @@ final class SuperuserSession {
       throws IOException {
     Login login = JdbcSessions.onLink(context.plan(), link, login(context));
     return query(context.links().listen(link), login, sql, limit);
+  }
+
+  /** Logs in through a link; empty if that fails. */
+  static Optional<Connection> open(FaultContext context, Link link, Duration limit) {
+    try {
+      Login login = JdbcSessions.onLink(context.plan(), link, login(context));
+      return Optional.of(
+          JdbcConnector.open(context.links().listen(link), login, new Properties(), limit));
+    } catch (IOException | SQLException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Runs a statement in a session of {@link #open}, and closes that. */
+  static void finish(Connection session, String sql, Duration limit) throws IOException {
+    try (session;
+        Statement statement = session.createStatement()) {
+      session.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
+      statement.execute(sql);
+    } catch (SQLException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   private static Login login(FaultContext context) throws IOException {

@@ -13,12 +13,18 @@ import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
 import dev.ordeal.environment.fault.Throttle;
 import java.io.IOException;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The faults that add one of Toxiproxy's toxics to both directions of links. */
 final class ToxicFaults {
+  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(2);
+  private static final Duration QUERY_LIMIT = Duration.ofSeconds(5);
+
   private ToxicFaults() {}
 
   static AppliedFault slow(FaultContext context, Slow fault) throws IOException {
@@ -45,7 +51,18 @@ final class ToxicFaults {
     }
     long rate = fault.bytesPerSecond() / Throttle.LEAST;
     Toxics.Kind bandwidth = (list, name, direction) -> list.bandwidth(name, direction, rate);
-    return apply(context, fault, "toxic bandwidth", bandwidth, () -> check(context, fault));
+    // A TLS handshake takes several seconds at the lowest rates, so the first check logs in before.
+    Queue<Connection> sessions = new ConcurrentLinkedQueue<>();
+    linkToServer(fault)
+        .filter(_ -> context.plan().security().tls().isPresent())
+        .flatMap(link -> SuperuserSession.open(context, link, LOGIN_LIMIT))
+        .ifPresent(sessions::add);
+    return apply(
+        context,
+        fault,
+        "toxic bandwidth",
+        bandwidth,
+        () -> check(context, fault, Optional.ofNullable(sessions.poll())));
   }
 
   /** The effect is confirmed by {@code check} on one link, and by Toxiproxy's list on all. */
@@ -106,12 +123,9 @@ final class ToxicFaults {
    * Reads half a second's worth of data through a link to a server; other links carry too little to
    * measure.
    */
-  private static Optional<String> check(FaultContext context, Throttle fault) throws IOException {
-    // A pooler may not admit the superuser, so a link to a server itself is preferred.
-    Optional<Link> server =
-        fault.links().stream()
-            .filter(link -> ServicePorts.carriesSql(link.port()))
-            .min(Comparator.comparing(link -> link.port() != ServicePorts.POSTGRESQL));
+  private static Optional<String> check(
+      FaultContext context, Throttle fault, Optional<Connection> session) throws IOException {
+    Optional<Link> server = linkToServer(fault);
     if (server.isEmpty()) {
       return answered(context, LinkCheck.best(context, fault.links()));
     }
@@ -119,8 +133,12 @@ final class ToxicFaults {
     Link link = server.get();
     long begin = System.nanoTime();
     try {
-      SuperuserSession.query(
-          context, link, "select repeat('x', " + bytes + ")", Duration.ofSeconds(5));
+      String sql = "select repeat('x', " + bytes + ")";
+      if (session.isPresent()) {
+        SuperuserSession.finish(session.get(), sql, QUERY_LIMIT);
+      } else {
+        SuperuserSession.query(context, link, sql, QUERY_LIMIT);
+      }
     } catch (IOException e) {
       if (link.port() == ServicePorts.POSTGRESQL || context.plan().compose().isEmpty()) {
         throw e;
@@ -131,6 +149,13 @@ final class ToxicFaults {
     return effectIf(
         bytes / seconds <= fault.bytesPerSecond(),
         "%d bytes took %.2f s on %s".formatted(bytes, seconds, link));
+  }
+
+  /** A pooler may not admit the superuser, so a link to a server itself is preferred. */
+  private static Optional<Link> linkToServer(Throttle fault) {
+    return fault.links().stream()
+        .filter(link -> ServicePorts.carriesSql(link.port()))
+        .min(Comparator.comparing(link -> link.port() != ServicePorts.POSTGRESQL));
   }
 
   private static Optional<String> answered(FaultContext context, Link link) throws IOException {
