@@ -14,6 +14,8 @@ steps:
     within: 20s
   - after: 5s
     slow: { between: node3, and: every-dcs-member, latency: 300ms }
+  # Before it competes, node3 then waits 2 s for an answer of the old leader.
+  - cut: { between: node3, and: node1, services: rest, by: silence }
   - stop: node1
   - expect: { leader: node3 }
     within: 15s
