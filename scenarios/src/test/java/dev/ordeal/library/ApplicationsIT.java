@@ -6,6 +6,7 @@ import dev.ordeal.cli.Called;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -23,6 +24,13 @@ class ApplicationsIT {
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
+
+  /** Does nothing where the machine has it. */
+  @BeforeAll
+  static void buildCompose() throws IOException, InterruptedException {
+    String script = HOME.resolve("docker/compose").toString();
+    assertThat(new ProcessBuilder(script).inheritIO().start().waitFor()).isZero();
+  }
 
   private String scenario(String container) throws IOException {
     return Files.writeString(
@@ -56,7 +64,8 @@ class ApplicationsIT {
             "certify",
             scenario("image: ordeal/postgres:local, command: [python3, -c, " + program + "]"),
             "--promise",
-            "service-restored: { within: 30s, in: 20% }",
+            "service-restored: { within: 30s, in: 50% }",
+            "--same-cluster",
             "--folder",
             certification.toString(),
             "--key",
