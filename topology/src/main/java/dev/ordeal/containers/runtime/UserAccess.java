@@ -6,6 +6,7 @@ import dev.ordeal.containers.application.ShellCommand;
 import dev.ordeal.containers.application.SqlCommand;
 import dev.ordeal.containers.sessions.ClientAddresses;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
+import dev.ordeal.containers.sessions.WorkloadTables;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
 import dev.ordeal.environment.EnvironmentFailed;
@@ -92,6 +93,10 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
   }
 
   private Login mightiest() {
-    return clients.logins().superuser().orElse(clients.logins().probes());
+    Login login = clients.logins().superuser().orElse(clients.logins().probes());
+    // In a copy, Ordeal's own sessions see only its schema; the user's need the usual search path.
+    var properties = new TreeMap<>(login.properties());
+    properties.remove(WorkloadTables.SCHEMA);
+    return new Login(login.database(), login.user(), login.password(), properties);
   }
 }
