@@ -1,6 +1,6 @@
 # Stores orders, floods its output, and refuses all calls for 8 s after any error of the database.
 # It speaks HTTP/1.0, so it closes every connection.
-import http.server, threading, time
+import http.server, os, threading, time
 import psycopg2
 
 lock = threading.Lock()
@@ -25,7 +25,7 @@ def execute(*statement):
 
 class Orders(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
-        print(("x" * 999 + "\n") * 100, flush=True)
+        print(("x" * 999 + "\n") * int(os.environ.get("FLOOD_KB", 100)), flush=True)
         self.send_response(execute("insert into orders values (%s)", [self.path[1:]]))
         self.end_headers()
 

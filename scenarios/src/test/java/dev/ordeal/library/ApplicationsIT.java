@@ -88,7 +88,7 @@ class ApplicationsIT {
                     image: ordeal/postgres:local
                     entrypoint: [tini, --, python3, /shop.py]
                     volumes: ["./ha/shop.py:/shop.py:ro"]
-                    environment: { PGHOST: lb, PGPORT: "6432", PGUSER: postgres, PGPASSWORD: test-superuser }
+                    environment: { PGHOST: lb, PGPORT: "6432", PGUSER: postgres, PGPASSWORD: test-superuser, FLOOD_KB: "400" }
                 """)
             .writeInto(Files.createDirectory(folder.resolve("project")));
     Called adopt = Called.with("adopt", project.toString(), "--start");
@@ -108,7 +108,7 @@ class ApplicationsIT {
     assertThat(RunFiles.text(runs, "events.jsonl"))
         .contains("status 503")
         .doesNotContain("IOException");
-    assertThat(RunFiles.text(runs, "shop.log").length()).isBetween(1_000_000, 12_000_000);
+    assertThat(RunFiles.text(runs, "shop.log").length()).isBetween(1_000_000, 67_000_000);
   }
 
   @Test

@@ -50,7 +50,12 @@ record HelperServices(
     settings.labels().forEach(labels::put);
     // A process that writes to a full log would block until the engine has read it.
     ObjectNode logging = service.putObject("logging").put("driver", "json-file");
-    logging.putObject("options").put("mode", "non-blocking").put("max-buffer-size", "8m");
+    logging
+        .putObject("options")
+        .put("mode", "non-blocking")
+        .put("max-buffer-size", "8m")
+        .put("max-size", "32m")
+        .put("max-file", "2");
   }
 
   private ObjectNode helper(String suffix, String purpose) {
