@@ -35,6 +35,10 @@ final class CommandLineProcess implements AutoCloseable {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
+                // As the launcher sets them for runs in containers.
+                "-XX:TieredStopAtLevel=1",
+                "-XX:MetaspaceSize=96m",
+                "-Djdk.virtualThreadScheduler.parallelism=8",
                 "-Dordeal.home=" + System.getProperty("ordeal.home"),
                 "-Dordeal.sockets=" + folder.resolve("doors"),
                 "-cp",
