@@ -12,7 +12,10 @@ import java.util.Optional;
 
 /** Checks that an environment admits the idle clients of a scenario. */
 record IdleClientRules(Values workload, int clients, EnvironmentPlan plan, Problems problems) {
-  /** For the other clients, the agent and the sensors. */
+  /** The fewest connections that the other clients, the agent and the sensors need. */
+  private static final int LEAST_RESERVE = 20;
+
+  /** What a hint recommends for them. */
   private static final int RESERVE = 100;
 
   private static final int USUAL_MAX_CONNECTIONS = 200;
@@ -58,7 +61,7 @@ record IdleClientRules(Values workload, int clients, EnvironmentPlan plan, Probl
       refuse("exceed the size of a pool in session mode", "use `pooler: { mode: transaction }`");
     } else if (pooler.isEmpty()
         && limit.matches("\\d{1,9}")
-        && Integer.parseInt(limit) < clients + RESERVE) {
+        && Integer.parseInt(limit) < clients + LEAST_RESERVE) {
       refuse(
           "are too many for the server's max_connections",
           "set `postgresql: { parameters: { max_connections: %d } }` or `pooler: on` in the environment"
@@ -68,7 +71,7 @@ record IdleClientRules(Values workload, int clients, EnvironmentPlan plan, Probl
 
   private void checkProxy(ProxyOptions options) {
     int needed = clients + RESERVE;
-    if (Math.min(options.maximumConnections(), options.serverConnections()) < needed) {
+    if (Math.min(options.maximumConnections(), options.serverConnections()) < clients + LEAST_RESERVE) {
       refuse(
           "exceed the proxy's connection limits",
           "set `proxy: { maximum-connections: %d, server-connections: %d }` in the environment"

@@ -67,4 +67,21 @@ class ProductionKeysTest {
         .isEmpty();
     assertThat(problems.notes()).contains("`versions.etcd` has no effect: the store is Consul");
   }
+
+  @Test
+  void a_version_of_patroni_that_does_not_apply_is_noted() {
+    plan("versions: { patroni: 3.3.0 }", "replication: { mode: quorum }");
+
+    assertThat(problems.notes()).anyMatch(note -> note.startsWith("`versions.patroni` has no effect")).anyMatch(note -> note.contains("quorum mode only since 4.0.0"));
+  }
+
+  @Test
+  void with_tls_a_node_that_is_up_is_checked_at_most_twice_a_second() {
+    EnvironmentPlan plan = plan("security: on", "proxy: { check-interval: 200ms }");
+    ProxyPlan proxy = plan.route().proxies().getFirst();
+
+    assertThat(proxy.checkIntervalWhileUp(plan.security())).hasMillis(500);
+    assertThat(proxy.checkIntervalWhileUp(ConnectionSecurity.NONE)).hasMillis(200);
+    assertThat(proxy.checkIntervalWhileDown()).hasMillis(100);
+  }
 }
