@@ -67,12 +67,17 @@ public record FaultSpan(
     return askedNs <= toNs && fromNs <= until;
   }
 
-  /**
-   * When it was applied, or else when it was requested. A command acts while it runs, and is marked
-   * as applied only afterwards.
-   */
+  /** When it was applied, or else when it was requested. */
   public long startNs() {
-    return fault.equals("exec") || fault.equals("sql") ? askedNs : appliedNs.orElse(askedNs);
+    return appliedNs.orElse(askedNs);
+  }
+
+  /**
+   * When it began to act. A command does so while it runs, and is marked as applied only
+   * afterwards.
+   */
+  public long firstEffectNs() {
+    return fault.equals("exec") || fault.equals("sql") ? askedNs : startNs();
   }
 
   /** {@code power-off node1}; many targets are abbreviated. */

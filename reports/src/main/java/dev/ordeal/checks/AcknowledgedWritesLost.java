@@ -104,9 +104,12 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
       Optional<FaultSpan> next =
           run.faults().stream().filter(f -> f.startNs() >= first.atNs()).findFirst();
       if (next.isPresent()) {
-        long before = next.get().startNs() - first.atNs();
+        long before = Math.max(0, next.get().firstEffectNs() - first.atNs());
         findings.figure("loss reaches back", before / 1e6, "ms");
-        sentence += ", the first %d ms before %s".formatted(before / 1_000_000, next.get().words());
+        sentence +=
+            next.get().firstEffectNs() < first.atNs()
+                ? ", the first during " + next.get().words()
+                : ", the first %d ms before %s".formatted(before / 1_000_000, next.get().words());
       }
       List<String> nodes = new ArrayList<>(first.servedBy().stream().toList());
       nodes.add(leader);

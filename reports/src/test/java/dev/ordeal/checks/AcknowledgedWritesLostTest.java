@@ -133,7 +133,6 @@ class AcknowledgedWritesLostTest {
             .rows(19_990, "node2", "w1", new Range(0, 9_490), new Range(13_400, 19_990));
 
     assertThat(new AcknowledgedWritesLost(0, 0).judge(run.build()).words())
-        .contains("before power-off")
-        .doesNotContain("before exec");
+        .contains("the first during exec node1");
   }
 }
