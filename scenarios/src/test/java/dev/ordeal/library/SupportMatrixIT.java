@@ -81,7 +81,9 @@ class SupportMatrixIT {
       return "fails";
     }
     assertThat(RunFiles.text(runs, "run.json")).contains("\"postgresql\" : \"" + major + ".");
-    return RunFiles.text(runs, ".log").contains("servers diverged")
+    // Every node streams again, and none was copied.
+    String logs = RunFiles.text(runs, ".log");
+    return logs.contains("running pg_rewind from") && !logs.contains("BASE_BACKUP")
         ? "switchover, failover, rewind"
         : "fails to rewind";
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.environment;
 
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.ProxyChecks;
@@ -23,17 +24,22 @@ public record EffectiveSettings(Optional<AgentTimes> agent, Optional<ProxyChecks
 
   /** The settings that {@code plan} prescribes. A Compose project has its own, so none for it. */
   public static EffectiveSettings of(EnvironmentPlan plan) {
+    return of(plan, plan.security());
+  }
+
+  /** The same with {@code security} in place of the plan's. */
+  public static EffectiveSettings of(EnvironmentPlan plan, ConnectionSecurity security) {
     if (plan.compose().isPresent()) {
       return new EffectiveSettings(Optional.empty(), Optional.empty());
     }
     return new EffectiveSettings(
         Optional.of(AgentTimes.of(plan.agent())),
-        plan.route().proxies().stream().findFirst().map(proxy -> checks(proxy, plan)));
+        plan.route().proxies().stream().findFirst().map(proxy -> checks(proxy, security)));
   }
 
-  private static ProxyChecks checks(ProxyPlan proxy, EnvironmentPlan plan) {
+  private static ProxyChecks checks(ProxyPlan proxy, ConnectionSecurity security) {
     return new ProxyChecks(
-        seconds(proxy.checkIntervalWhileUp(plan.security())),
+        seconds(proxy.checkIntervalWhileUp(security)),
         seconds(proxy.checkIntervalWhileChanging()),
         seconds(proxy.checkIntervalWhileDown()),
         proxy.rise(),

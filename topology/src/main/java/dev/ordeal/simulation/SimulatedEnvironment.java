@@ -3,6 +3,7 @@ package dev.ordeal.simulation;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.environment.Access;
 import dev.ordeal.environment.Baseline;
+import dev.ordeal.environment.EffectiveSettings;
 import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Faults;
@@ -15,6 +16,7 @@ import dev.ordeal.environment.SessionFailure;
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.SteadyStart;
 import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
@@ -169,6 +171,12 @@ public final class SimulatedEnvironment implements Environment {
   @Override
   public Probes probes() {
     return probes;
+  }
+
+  /** TLS is not simulated. */
+  @Override
+  public EffectiveSettings settings() {
+    return EffectiveSettings.of(plan(), ConnectionSecurity.NONE);
   }
 
   @Override

@@ -31,6 +31,7 @@ import dev.ordeal.environment.fault.UserFault;
 import dev.ordeal.environment.fault.Wipe;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Applies and heals faults in containers. */
@@ -90,7 +91,11 @@ public final class ContainerFaults implements Faults {
   public void healAll() {
     List<AppliedFault> latestFirst;
     synchronized (applied) {
-      latestFirst = List.copyOf(applied.reversed());
+      // A wiped store member can only return once the others are back.
+      latestFirst =
+          applied.reversed().stream()
+              .sorted(Comparator.comparing(each -> each.fault() instanceof Wipe))
+              .toList();
       applied.clear();
     }
     List<String> problems = new ArrayList<>();

@@ -57,6 +57,15 @@ final class SuperuserSession {
     }
   }
 
+  /** Closes a session of {@link #open} that is not needed after all. */
+  static void abandon(Connection session) {
+    try {
+      session.close();
+    } catch (SQLException e) {
+      // It is discarded anyway.
+    }
+  }
+
   private static Login login(FaultContext context) throws IOException {
     return context
         .superuser()

@@ -57,12 +57,17 @@ final class ToxicFaults {
         .filter(_ -> context.plan().security().tls().isPresent())
         .flatMap(link -> SuperuserSession.open(context, link, LOGIN_LIMIT))
         .ifPresent(sessions::add);
-    return apply(
-        context,
-        fault,
-        "toxic bandwidth",
-        bandwidth,
-        () -> check(context, fault, Optional.ofNullable(sessions.poll())));
+    try {
+      return apply(
+          context,
+          fault,
+          "toxic bandwidth",
+          bandwidth,
+          () -> check(context, fault, Optional.ofNullable(sessions.poll())));
+    } catch (IOException | RuntimeException e) {
+      sessions.forEach(SuperuserSession::abandon);
+      throw e;
+    }
   }
 
   /** The effect is confirmed by {@code check} on one link, and by Toxiproxy's list on all. */
