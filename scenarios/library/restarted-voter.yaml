@@ -2,7 +2,7 @@ scenario: a quorum voter with replay lag restarts before the election
 about: >-
   One standby alone has acknowledged the last commits, and has not replayed them. After its restart
   PostgreSQL reports no received position. If the replayed position counts as its vote, the other
-  standby is elected without those commits. The simulation does not delay replay.
+  standby is elected without those commits.
 incident: https://github.com/ClusterLabs/PAF/pull/227
 environment: { based-on: three-nodes-quorum, agent: { ttl: 12s } }
 workload: { writes: 100/s }

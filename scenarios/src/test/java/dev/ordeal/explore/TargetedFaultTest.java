@@ -29,7 +29,8 @@ final class TargetedFaultTest {
           RandomSteps.group("writes", "50/s"),
           List.of(
               step(500, "switchover", RandomSteps.group("to", "any-replica"), 0),
-              step(2_000, "kill", "any-replica", 3_000),
+              // A name, since a step waits until a role such as any-replica is filled.
+              step(2_000, "kill", "etcd3", 3_000),
               step(0, "wait", "5s", 0)),
           new LinkedHashMap<>(
               RandomSteps.group("leaders-at-once", RandomSteps.group("at-most", 1))));

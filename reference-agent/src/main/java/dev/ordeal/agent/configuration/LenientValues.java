@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * without a unit, lists as text with commas. Values are those of a YAML or JSON parser: texts,
  * numbers, booleans, lists, maps.
  */
-final class LenientValues {
+public final class LenientValues {
   private static final Pattern QUANTITY =
       Pattern.compile(
           "([-+]?(?:[0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(?:[eE][-+]?[0-9]{1,3})?)\\s*([a-zA-Z]*)");
@@ -56,7 +56,7 @@ final class LenientValues {
   }
 
   /** As {@link #real}, rounded half away from zero to a whole number that fits a long. */
-  static Optional<Long> whole(Object value, String unit) {
+  public static Optional<Long> whole(Object value, String unit) {
     return real(value, unit)
         .map(number -> number.setScale(0, RoundingMode.HALF_UP))
         .filter(number -> number.abs().compareTo(LONGEST) <= 0)

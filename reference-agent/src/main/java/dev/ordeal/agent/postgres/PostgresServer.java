@@ -15,35 +15,24 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
-import dev.ordeal.agent.policy.replication.PermanentSlots;
-import dev.ordeal.agent.postgres.configuration.KeptConfiguration;
-import dev.ordeal.agent.postgres.connection.LeaderConnection;
-import dev.ordeal.agent.postgres.connection.LocalSession;
-import dev.ordeal.agent.postgres.connection.ServerQuery;
 import dev.ordeal.agent.postgres.control.ConfigurationReload;
-import dev.ordeal.agent.postgres.control.LogicalSlotKeeping;
+import dev.ordeal.agent.postgres.control.Divergence;
+import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.control.ReplicaStreaming;
 import dev.ordeal.agent.postgres.control.ServerCheckpoint;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.control.ServerInspection;
+import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerPromotion;
 import dev.ordeal.agent.postgres.control.ServerStart;
 import dev.ordeal.agent.postgres.control.ServerStop;
-import dev.ordeal.agent.postgres.creation.BootstrapProcedure;
-import dev.ordeal.agent.postgres.creation.Divergence;
-import dev.ordeal.agent.postgres.creation.ReplicaCreation;
-import dev.ordeal.agent.postgres.process.ServerActivity;
+import dev.ordeal.agent.postgres.control.ServerTools;
+import dev.ordeal.agent.postgres.control.SlotUpkeep;
+import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
-import dev.ordeal.agent.postgres.process.UserScripts;
-import dev.ordeal.agent.postgres.slots.PhysicalSlots;
-import dev.ordeal.agent.postgres.slots.SlotQuery;
-import dev.ordeal.agent.postgres.storage.ArchiveCommand;
 import dev.ordeal.agent.postgres.storage.ControlData;
-import dev.ordeal.agent.postgres.storage.TimelineFork;
-import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.World;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -51,48 +40,46 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
 
 /**
- * Controls the local PostgreSQL server through its tools, its files and SQL. Operations of several
- * steps are in separate classes.
+ * Controls a PostgreSQL server through the ports to its processes, files and SQL, so that a real
+ * and a simulated one get the same treatment. Operations of several steps are in separate classes.
  */
 public final class PostgresServer implements Postgres, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PostgresServer.class);
-
   private final ServerComponents parts;
-  private final LocalSession work;
-  private final KeptConfiguration kept;
-  private final UserScripts scripts;
   private final ServerInspection inspection;
   private final ConfigurationReload reload;
   private final ServerStart serverStart;
   private final ServerStop serverStop;
-  private final BootstrapProcedure bootstrapProcedure;
-  private final ReplicaCreation replicaCreation;
+  private final ServerTools tools;
   private final ReplicaStreaming streaming;
   private final ServerPromotion promotion;
   private final ServerCheckpoint checkpoint;
-  private final LogicalSlotKeeping logicalSlots;
+  private final SlotUpkeep slots;
 
+  /** The server on this machine. */
   public PostgresServer(World world, ServerSettings settings) {
-    this.parts = ServerComponents.of(world, settings);
-    this.work = parts.sessions().work();
-    this.kept = new KeptConfiguration(settings.dataDirectory());
-    this.scripts = new UserScripts(settings::commands);
-    this.inspection = new ServerInspection(parts);
-    this.reload = new ConfigurationReload(parts);
-    this.logicalSlots = new LogicalSlotKeeping(parts, inspection);
-    this.serverStart = new ServerStart(parts, reload);
-    this.serverStop = new ServerStop(parts, scripts);
-    this.bootstrapProcedure = new BootstrapProcedure(parts, reload, serverStart, serverStop);
-    this.replicaCreation = new ReplicaCreation(parts);
+    this(LocalServer.of(world, settings));
+  }
+
+  private PostgresServer(LocalServer local) {
+    this(local.parts(), local::tools);
+  }
+
+  public PostgresServer(ServerComponents parts, Function<ServerOperations, ServerTools> tools) {
+    ServerOperations operations = ServerOperations.on(parts);
+    this.parts = parts;
+    this.inspection = operations.inspection();
+    this.reload = operations.reload();
+    this.serverStart = operations.start();
+    this.serverStop = operations.stop();
+    this.tools = tools.apply(operations);
     this.streaming = new ReplicaStreaming(parts, reload, inspection);
     this.promotion = new ServerPromotion(parts, inspection);
     this.checkpoint = new ServerCheckpoint(parts);
+    this.slots = new SlotUpkeep(parts, inspection);
     parts.postmaster().adopt();
     if (parts.postmaster().isAlive()) {
       parts.state().starting(ServerState.STARTING);
@@ -115,7 +102,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
       return Optional.empty();
     }
     try {
-      return Optional.of(parts.query(parts.sessions().rest()).status());
+      return Optional.of(parts.query(LocalQueries.Session.REST).status());
     } catch (SQLException e) {
       return Optional.empty();
     }
@@ -138,14 +125,14 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   public boolean keepConfiguration(Map<String, Object> configuration) {
     boolean valid = parts.directory().state() == Server.DataDirectory.VALID;
     if (valid) {
-      kept.write(configuration);
+      parts.directory().keep(configuration);
     }
     return valid;
   }
 
   @Override
   public Optional<Map<String, Object>> keptConfiguration() {
-    return kept.read();
+    return parts.directory().kept();
   }
 
   @Override
@@ -160,35 +147,35 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void bootstrap() {
-    bootstrapProcedure.bootstrap();
+    tools.bootstrap();
   }
 
   @Override
   public void abandonBootstrap() {
-    bootstrapProcedure.abandon();
+    tools.abandonBootstrap();
   }
 
   @Override
   public void copyFrom(Member source) {
     parts.written().forget();
-    replicaCreation.copyFrom(source);
+    tools.copyFrom(source);
   }
 
   @Override
   public void baseBackupFrom(Member source) {
     parts.written().forget();
-    replicaCreation.baseBackupFrom(source);
+    tools.baseBackupFrom(source);
   }
 
   @Override
   public boolean copiesWithoutLeader() {
-    return replicaCreation.worksWithoutLeader();
+    return tools.copiesWithoutLeader();
   }
 
   @Override
   public void copyFromRemote(StandbyCluster remote) {
     parts.written().forget();
-    replicaCreation.copyFrom(remote);
+    tools.copyFromRemote(remote);
   }
 
   @Override
@@ -203,29 +190,12 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public Optional<WalComparison> compareWal(Upstream leader) {
-    try {
-      return parts.postmaster().isAlive()
-          ? Divergence.ofRunning(parts, parts.query(work), leader)
-          : Divergence.ofStopped(parts, leader);
-    } catch (SQLException | IOException e) {
-      LOG.debug("could not compare timelines with {}: {}", leader.name(), e.toString());
-      return Optional.empty();
-    }
+    return Divergence.compare(parts, leader);
   }
 
   @Override
   public Optional<Boolean> isLeftBehind(Upstream source) {
-    try {
-      ServerQuery here = parts.query(work);
-      Optional<Lsn> next = here.received();
-      return next.isEmpty() || here.timeline().isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              !LeaderConnection.hasWal(
-                  parts.settings(), source, here.timeline().get(), next.get()));
-    } catch (SQLException e) {
-      return Optional.empty();
-    }
+    return Divergence.isLeftBehind(parts, source);
   }
 
   @Override
@@ -235,13 +205,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void rewind(Upstream leader) {
-    parts.postmaster().cleanUpAfterCrash(parts.configuration().socketLocks());
-    DynamicSettings dynamic = parts.configuration().dynamic();
-    if (dynamic.isArchiving()) {
-      new UnarchivedSegments(parts.directory().path())
-          .archive(parts.configuration().parameter("archive_command").orElse(""));
-    }
-    replicaCreation.rewind(leader);
+    tools.rewind(leader);
   }
 
   @Override
@@ -251,7 +215,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void beforePromotion() {
-    scripts.prePromote();
+    parts.scripts().prePromote();
   }
 
   @Override
@@ -262,23 +226,21 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   @Override
   public boolean endedInRecovery() {
     return !parts.postmaster().isAlive()
-        && parts.controlFile().read().filter(ControlData::wasReplica).isPresent();
+        && parts.directory().control().filter(ControlData::wasReplica).isPresent();
   }
 
   @Override
   public Optional<Progress> progress() {
-    if (scripts.isRunning()) {
+    if (parts.scripts().isRunning()) {
       return Optional.of(Progress.SCRIPT);
     }
     boolean stopping = parts.state().get() == ServerState.STOPPING;
-    return ServerActivity.LOCAL
-        .of(process().flatMap(ProcessHandle::of), stopping)
-        .map(activity -> new Progress(false, activity));
+    return parts.postmaster().activity(stopping).map(activity -> new Progress(false, activity));
   }
 
   @Override
   public void interrupt() {
-    if (!scripts.kill() && !serverStop.interrupt()) {
+    if (!parts.scripts().kill() && !serverStop.interrupt()) {
       checkpoint.cancel();
     }
   }
@@ -301,7 +263,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void endLastProcesses() {
-    if (!new UnarchivedSegments(parts.directory().path()).isAny()) {
+    if (!parts.directory().hasUnarchivedWal()) {
       serverStop.halt(StopMode.IMMEDIATE, Duration.ZERO);
     }
   }
@@ -313,12 +275,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void archiveLastSegment() {
-    String command = parts.configuration().parameter("archive_command").orElse("");
-    parts
-        .controlFile()
-        .ofShutDown()
-        .ifPresent(
-            end -> ArchiveCommand.run(command, parts.directory().path(), end.checkpointSegment()));
+    tools.archiveLastSegment();
   }
 
   @Override
@@ -335,11 +292,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   @Override
   public List<HistoryLine> timelineHistory() {
     try {
-      String text =
-          work.text(
-              "SELECT pg_read_file('pg_wal/' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)"
-                  + " || '.history', 0, 1000000, true)");
-      return TimelineFork.parse(text);
+      return parts.queries().timelineHistory();
     } catch (SQLException e) {
       throw new PortFailure.Unavailable(
           "could not read the timeline history: " + e.getMessage(), e);
@@ -348,38 +301,12 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public SortedMap<String, Lsn> keepSlots(StoreView store, boolean isLeader, Set<String> retained) {
-    DynamicSettings dynamic = parts.configuration().dynamic();
-    if (!dynamic.slots().used()) {
-      return new TreeMap<>();
-    }
-    String ownName = parts.settings().name();
-    Set<String> logical =
-        isLeader || PermanentSlots.keepsLogical(store, ownName)
-            ? dynamic.logicalSlots().keySet()
-            : Set.of();
-    Optional<Lsn> replayed =
-        isLeader ? Optional.empty() : inspection.last().flatMap(server -> server.wal().replayed());
-    boolean follows =
-        inspection
-            .last()
-            .filter(it -> PhysicalSlots.followsPrimary(store, ownName, it))
-            .isPresent();
-    try {
-      return SlotQuery.apply(
-          work,
-          PhysicalSlots.wanted(store, dynamic, ownName, isLeader, retained),
-          logical,
-          PhysicalSlots.ignored(dynamic, logical, follows),
-          replayed);
-    } catch (SQLException e) {
-      throw new PortFailure.Unavailable(
-          "could not update the replication slots: " + e.getMessage(), e);
-    }
+    return slots.keep(store, isLeader, retained);
   }
 
   @Override
   public boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader) {
-    return logicalSlots.keep(store, leader);
+    return tools.keepLogicalSlots(store, leader);
   }
 
   @Override
@@ -399,6 +326,6 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void close() {
-    parts.sessions().close();
+    parts.queries().close();
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.agent.cycle.Agent;
 import dev.ordeal.agent.cycle.AgentParts;
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.MemberIdentity;
+import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.cycle.Watchdog;
 import dev.ordeal.agent.peers.RestPeers;
 import dev.ordeal.agent.policy.rules.HaPolicy;
@@ -14,7 +15,6 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.Network;
@@ -76,15 +76,9 @@ public final class SimulatedAgent {
                     scope,
                     context.log(),
                     context.mistakes()));
-    SimulatedPostgres postgres =
-        new SimulatedPostgres(
-            world,
-            context.network(),
-            process,
-            context.server(),
-            context.servers(),
-            delays,
-            context.mistakes().include(Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE));
+    Postgres postgres =
+        new SimulatedPostgres(world, context.network(), process, group, context.servers(), delays)
+            .connect(context.mistakes());
     MemberIdentity identity =
         new MemberIdentity(scope, node.value(), MemberIdentity.CONTRACT_VERSION);
     RestSettings rest =

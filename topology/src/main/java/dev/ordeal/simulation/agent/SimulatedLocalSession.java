@@ -1,25 +1,27 @@
 package dev.ordeal.simulation.agent;
 
+import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.Supplier;
 
-/** The agent's own session to its server, with a time limit for each statement. */
+/** One session of the agent to its server, with a time limit for each statement. */
 final class SimulatedLocalSession {
+  static final String CONNECTION_FAILURE = "08006";
+  static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration LIMIT = Duration.ofSeconds(5);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+  private static final long CLOSED = -1;
 
   private final SimulatedWorld world;
   private final SimulatedServer server;
   private final DelaySampler delays;
 
   /** The incarnation of the server that the open session belongs to. */
-  private long openTo = -1;
+  private long openTo = CLOSED;
 
   SimulatedLocalSession(SimulatedWorld world, SimulatedServer server, DelaySampler delays) {
     this.world = world;
@@ -27,21 +29,30 @@ final class SimulatedLocalSession {
     this.delays = delays;
   }
 
-  /** Runs a query; empty where the connection is lost or refused. */
-  <T> Optional<T> ask(Supplier<T> statement) {
+  /** Returns at the instant at which the server executes a statement. */
+  SimulatedServer reach() throws SQLException {
     world.sleep(Duration.ofNanos(delays.nanos(Delays::local) * 2 + delays.nanos(Delays::query)));
     Moment end = world.monotonic().plus(LIMIT);
     while (server.isAlive() && !answers()) {
       if (!world.monotonic().isBefore(end)) {
-        return Optional.empty();
+        throw failed("the server does not answer", CONNECTION_FAILURE);
       }
       world.sleep(POLL_INTERVAL);
     }
     if (!server.acceptsConnections()) {
-      return Optional.empty();
+      throw server.isAlive()
+          ? failed(
+              "the database system is starting up or shutting down",
+              LocalQueries.CANNOT_CONNECT_NOW)
+          : failed("connection refused", CONNECTION_FAILURE);
     }
     openTo = server.incarnation();
-    return Optional.of(statement.get());
+    return server;
+  }
+
+  private SQLException failed(String message, String state) {
+    close();
+    return new SQLException(message, state);
   }
 
   /** An open session needs no postmaster, a new one does. */
@@ -49,13 +60,7 @@ final class SimulatedLocalSession {
     return openTo == server.incarnation() ? server.runs() : server.acceptsLogins();
   }
 
-  /** Runs a statement without a result; returns whether it succeeded. */
-  boolean run(Runnable statement) {
-    return ask(
-            () -> {
-              statement.run();
-              return true;
-            })
-        .isPresent();
+  void close() {
+    openTo = CLOSED;
   }
 }

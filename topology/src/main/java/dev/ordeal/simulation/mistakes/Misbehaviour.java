@@ -75,6 +75,9 @@ public enum Misbehaviour {
   /** A replica is promoted or started despite a partial segment that hides the end of its WAL. */
   KEEPS_FRAGMENTS,
 
+  /** A restarted standby reports its replayed position as the end of its WAL. */
+  VOTES_WITH_THE_REPLAYED_POSITION,
+
   // ---- the agent's use of Consul
 
   /** The agent reads the cluster state with the consistency {@code stale}. */

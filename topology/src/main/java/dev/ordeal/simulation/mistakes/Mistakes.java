@@ -3,8 +3,13 @@ package dev.ordeal.simulation.mistakes;
 import dev.ordeal.agent.cycle.AgentParts;
 import dev.ordeal.agent.policy.model.Policy;
 import dev.ordeal.agent.policy.rules.HaPolicy;
+import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.control.LocalQueries;
+import dev.ordeal.simulation.ports.InterceptedPort;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** The mistakes planted into an environment; usually none. */
@@ -47,6 +52,38 @@ public final class Mistakes {
         original.log(),
         original.reload(),
         original.onExit());
+  }
+
+  /** Adds the planted mistakes to one agent's queries of its server. */
+  public LocalQueries in(LocalQueries original) {
+    return include(Misbehaviour.VOTES_WITH_THE_REPLAYED_POSITION)
+        ? InterceptedPort.on(
+            LocalQueries.class,
+            original,
+            Map.of(
+                "status",
+                (_, invocation) ->
+                    receivedAsReplayed(
+                        (ServerAnswer) Objects.requireNonNull(invocation.proceed()))))
+        : original;
+  }
+
+  private static ServerAnswer receivedAsReplayed(ServerAnswer answer) {
+    return new ServerAnswer(
+        answer.instance(),
+        answer.recordedTimeline(),
+        answer.location(),
+        answer
+            .recovery()
+            .map(old ->
+                new ServerAnswer.Recovery(
+                    old.timeline(),
+                    old.received().or(answer::replayed),
+                    old.replay(),
+                    old.receiver(),
+                    old.sizes())),
+        answer.names(),
+        answer.clients());
   }
 
   /** The members of the store that an agent uses. */

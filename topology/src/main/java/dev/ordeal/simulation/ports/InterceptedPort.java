@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Creates proxies of ports that intercept some of their methods. */
@@ -39,9 +40,13 @@ public final class InterceptedPort {
         (proxy, method, passed) -> {
           Object[] arguments = passed == null ? NONE : passed;
           Interceptor interceptor = interceptors.get(method.getName());
-          return interceptor == null
-              ? call(method, target, arguments)
-              : interceptor.intercept(arguments, () -> call(method, target, arguments));
+          try {
+            return interceptor == null
+                ? call(method, target, arguments)
+                : interceptor.intercept(arguments, () -> call(method, target, arguments));
+          } catch (CheckedFailure e) {
+            throw e.failure;
+          }
         };
     return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
   }
@@ -56,9 +61,20 @@ public final class InterceptedPort {
       if (e.getCause() instanceof Error cause) {
         throw cause;
       }
-      throw new IllegalStateException(method + " failed", e.getCause());
+      throw new CheckedFailure(Objects.requireNonNull(e.getCause()));
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(method + " cannot be called", e);
+    }
+  }
+
+  /** Carries a checked exception of the port through an interceptor. */
+  private static final class CheckedFailure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private final Throwable failure;
+
+    CheckedFailure(Throwable failure) {
+      super(failure);
+      this.failure = failure;
     }
   }
 }

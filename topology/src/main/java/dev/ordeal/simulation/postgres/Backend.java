@@ -3,6 +3,7 @@ package dev.ordeal.simulation.postgres;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Connection;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The process that serves one connection of a server. */
@@ -59,7 +60,8 @@ final class Backend implements SqlPort {
   }
 
   /** Starts a walsender for a standby; {@code answer} gets an empty value where that is refused. */
-  void replicate(WalReceiver.Request request, Consumer<Optional<WalSender>> answer) {
+  void replicate(
+      WalReceiver.Request request, BiConsumer<Optional<Timelines>, Optional<WalSender>> answer) {
     instance.backends().startLogin(this);
     postmaster.fork(() -> {
       instance.backends().forget(this);
@@ -67,7 +69,10 @@ final class Backend implements SqlPort {
           ended || !instance.phase().acceptsConnections()
               ? Optional.empty()
               : instance.senders().begin(connection, request);
-      connection.answer(200, () -> answer.accept(sender));
+      Optional<Timelines> histories =
+          Optional.of(instance.timelines())
+              .filter(_ -> !ended && instance.phase().acceptsConnections());
+      connection.answer(200, () -> answer.accept(histories, sender));
       sender.ifPresent(WalSender::send);
     });
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
+import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Connection;
@@ -31,7 +32,10 @@ final class Instance implements Host.Listener {
   private final WalWriter wal;
   private final Checkpointer checkpointer;
   private final Statements statements;
+  private final Replay replay;
   private WalReceiver receiver;
+  private long loadedAt;
+  private boolean hasPromoteSignal;
   private ServerPhase phase = ServerPhase.STARTING;
   private boolean promoting;
 
@@ -58,11 +62,12 @@ final class Instance implements Host.Listener {
     this.wal = new WalWriter(postmaster, data, disk, commits, this::flushed);
     this.checkpointer = new Checkpointer(postmaster, data, disk, wal, this::isPrimary);
     this.statements = new Statements(this, postmaster.node(), data, disk, wal);
+    this.replay = new Replay(postmaster, data);
     this.receiver = newReceiver();
   }
 
   private WalReceiver newReceiver() {
-    return new WalReceiver(postmaster, data, wal, this::append);
+    return new WalReceiver(postmaster, data, wal, replay, this::append);
   }
 
   // Start, promotion, crash, end.
@@ -79,16 +84,23 @@ final class Instance implements Host.Listener {
     if (phase == ServerPhase.STOPPING) {
       return;
     }
-    data.replayAll();
+    if (data.files().hasStandbySignal()
+        && !data.state.equals(SimulatedDataDirectory.IN_PRODUCTION)) {
+      data.flushed = data.wal.end();
+    } else {
+      data.replayAll();
+    }
     if (data.files().hasStandbySignal()) {
       data.state = SimulatedDataDirectory.IN_RECOVERY;
-      if (data.fragment) {
+      if (data.fragment
+          || data.walFolder.newestForksBefore(data.control().orElseThrow().position())) {
         // FATAL: PostgreSQL expects already replayed WAL in the new timeline's partial segment.
+        // FATAL: the requested timeline is not a child of this server's history.
         onEnd.accept(this);
         return;
       }
       phase = ServerPhase.REPLICA;
-      receiver.follow(data.files().upstream());
+      configureRecovery();
       return;
     }
     phase = ServerPhase.PRIMARY;
@@ -100,19 +112,34 @@ final class Instance implements Host.Listener {
     }
   }
 
-  /** Promotes a replica to timeline {@code minimumTimeline} or a later one. */
-  void promote(int minimumTimeline) {
-    if (phase != ServerPhase.REPLICA || promoting) {
+  /**
+   * A WAL receiver outlives its setting until replay has reached the end of what it had received.
+   */
+  private void configureRecovery() {
+    Optional<Upstream> upstream = data.files().upstream();
+    replay.configure();
+    replay.whenOutOfWal(() -> receiver.follow(upstream));
+  }
+
+  /** Creates or removes the file that requests a promotion. */
+  void setPromoteSignal(boolean exists) {
+    hasPromoteSignal = exists;
+  }
+
+  /** Promotes a replica, unless the request has been cancelled. */
+  void promote() {
+    if (phase != ServerPhase.REPLICA || promoting || !hasPromoteSignal) {
       return;
     }
     promoting = true;
+    replay.end();
     receiver.stop();
     postmaster.after(
         postmaster.sample(Delays::promotion) + FSYNCS_OF_A_PROMOTION * disk.slowerFsyncNanos(),
-        () -> promoted(minimumTimeline));
+        this::promoted);
   }
 
-  private void promoted(int minimumTimeline) {
+  private void promoted() {
     if (phase != ServerPhase.REPLICA) {
       return;
     }
@@ -122,7 +149,7 @@ final class Instance implements Host.Listener {
       onEnd.accept(this);
       return;
     }
-    data.endRecovery(minimumTimeline);
+    data.endRecovery();
     promoting = false;
     phase = ServerPhase.PRIMARY;
     synchronous.readNames();
@@ -134,6 +161,7 @@ final class Instance implements Host.Listener {
     postmaster.replaceChildren();
     phase = ServerPhase.STARTING;
     wal.crash();
+    replay.end();
     promoting = false;
     receiver.stop();
     receiver = newReceiver();
@@ -156,6 +184,7 @@ final class Instance implements Host.Listener {
     }
     ServerPhase before = phase;
     phase = ServerPhase.STOPPING;
+    replay.end();
     receiver.stop();
     int sessions = backends.count();
     endSessions("57P01", "terminating connection due to administrator command");
@@ -175,8 +204,11 @@ final class Instance implements Host.Listener {
 
   private void stopAsReplica(ServerPhase before) {
     if (before == ServerPhase.REPLICA) {
-      data.replayAll();
-      data.recoveredTo(data.flushed);
+      data.flushed = data.wal.end();
+      if (data.files().applyDelay().isZero()) {
+        data.replayAll();
+      }
+      data.recoveredTo(data.replayedTo());
       data.state = SimulatedDataDirectory.SHUT_DOWN_IN_RECOVERY;
     }
     onEnd.accept(this);
@@ -206,7 +238,7 @@ final class Instance implements Host.Listener {
 
   private void flushed() {
     if (phase == ServerPhase.REPLICA) {
-      data.tables.applyTo(data.wal, data.flushed);
+      replay.advance();
       receiver.status();
     }
     senders.send();
@@ -231,6 +263,7 @@ final class Instance implements Host.Listener {
     }
     if (data.timelines.current() != batch.timelines().current()) {
       data.timelines = batch.timelines();
+      data.walFolder.addHistories(batch.timelines());
       senders.beginTimeline();
     }
     if (batch.flushed()) {
@@ -240,18 +273,15 @@ final class Instance implements Host.Listener {
     }
   }
 
-  void stopReceiving() {
-    receiver.follow(Optional.empty());
-  }
-
   /** Reloads the configuration files after the delay {@code reload}. */
   void reload() {
     postmaster.after(
         postmaster.sample(Delays::reload),
         () -> {
+          loadedAt = postmaster.now();
           synchronous.readNames();
           if (phase == ServerPhase.REPLICA && !promoting) {
-            receiver.follow(data.files().upstream());
+            configureRecovery();
           }
           synchronous.release();
         });
@@ -304,6 +334,23 @@ final class Instance implements Host.Listener {
   }
 
   // Components.
+
+  /** The virtual time of the last reload; 0 before the first. */
+  long loadedAt() {
+    return loadedAt;
+  }
+
+  Timelines timelines() {
+    return data.timelines;
+  }
+
+  WalReceiver receiver() {
+    return receiver;
+  }
+
+  Replay replay() {
+    return replay;
+  }
 
   SimulatedPostmaster postmaster() {
     return postmaster;

@@ -1,6 +1,7 @@
 package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.agent.policy.model.Upstream;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,16 +17,22 @@ public final class SimulatedConfigurationFiles {
   private SortedMap<String, String> parameters = new TreeMap<>();
   private Optional<Upstream> upstream = Optional.empty();
   private String synchronousNames = "";
+  private Duration applyDelay = Duration.ZERO;
   private boolean standbySignal;
   private Optional<Map<String, Object>> kept = Optional.empty();
 
   /** Writes the parameters; returns whether any has changed. */
   public boolean write(
-      SortedMap<String, String> newParameters, Optional<Upstream> newUpstream, String newNames) {
+      SortedMap<String, String> newParameters,
+      Optional<Upstream> newUpstream,
+      String newNames,
+      Duration newApplyDelay) {
     boolean changed =
         !parameters.equals(newParameters)
             || !upstream.equals(newUpstream)
-            || !synchronousNames.equals(newNames);
+            || !synchronousNames.equals(newNames)
+            || !applyDelay.equals(newApplyDelay);
+    applyDelay = newApplyDelay;
     parameters = new TreeMap<>(newParameters);
     upstream = newUpstream;
     synchronousNames = newNames;
@@ -44,6 +51,11 @@ public final class SimulatedConfigurationFiles {
   /** {@code synchronous_standby_names}. */
   public String synchronousNames() {
     return synchronousNames;
+  }
+
+  /** {@code recovery_min_apply_delay}. */
+  Duration applyDelay() {
+    return applyDelay;
   }
 
   public boolean hasStandbySignal() {

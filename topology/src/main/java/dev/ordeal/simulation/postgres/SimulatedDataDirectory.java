@@ -1,6 +1,7 @@
 package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.names.Lsn;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class SimulatedDataDirectory {
   private final ReplicationSlots slots = new ReplicationSlots();
   private final SimulatedConfigurationFiles files = new SimulatedConfigurationFiles();
 
+  final SimulatedWalFolder walFolder = new SimulatedWalFolder(this);
   String state = SHUT_DOWN;
   private long checkpoint = WriteAheadLog.FIRST_BYTE;
   private int checkpointTimeline = Timelines.FIRST.current();
@@ -64,9 +66,16 @@ public final class SimulatedDataDirectory {
     return files;
   }
 
-  /** Whether the segment of a timeline that the server has begun to follow is incomplete. */
-  public boolean hasFragment() {
-    return fragment;
+  public WalFolder walFolder() {
+    return walFolder;
+  }
+
+  /** The timeline of the last applied record, unless recovery has reached a newer one. */
+  public int replayedTimeline() {
+    int applied = tables.applied();
+    return applied == wal.size()
+        ? timelines.current()
+        : wal.at(Math.max(0, applied - 1)).timeline();
   }
 
   /** The output of pg_controldata; empty without a cluster. */
@@ -104,6 +113,7 @@ public final class SimulatedDataDirectory {
     tables.clear();
     flushed = WriteAheadLog.FIRST_BYTE;
     timelines = Timelines.FIRST;
+    walFolder.clear();
     slots.clear();
     files.empty();
     state = SHUT_DOWN;
@@ -127,10 +137,13 @@ public final class SimulatedDataDirectory {
     tables.clear();
     flushed = wal.end();
     timelines = source.timelines;
+    walFolder.clear();
+    walFolder.addHistories(timelines);
     files.copy(source.files);
     state = IN_RECOVERY;
     checkpoint = Math.min(source.checkpoint, end);
     checkpointTimeline = source.checkpointTimeline;
+    replayAll();
     recoveredTo(wal.end());
     fragment = false;
   }
@@ -155,7 +168,7 @@ public final class SimulatedDataDirectory {
   /** Records {@code position} as the minimum recovery point in the control file. */
   void recoveredTo(long position) {
     minimumRecoveryEnd = position;
-    minimumRecoveryTimeline = timelines.current();
+    minimumRecoveryTimeline = replayedTimeline();
   }
 
   /** Writes a checkpoint record and records its position in the control file. */
@@ -165,14 +178,15 @@ public final class SimulatedDataDirectory {
     checkpointTimeline = timelines.current();
   }
 
-  /** Ends recovery on a new timeline, {@code minimumTimeline} or a later one. */
-  void endRecovery(int minimumTimeline) {
+  /** Ends recovery on the next timeline that has no history file. */
+  void endRecovery() {
     long before = wal.end();
-    timelines = timelines.promotedAt(before, minimumTimeline);
+    timelines = timelines.promotedAt(before, walFolder.nextTimeline());
+    walFolder.addHistories(timelines);
     wal.write(timelines.current(), new WalChange.EndOfRecovery());
+    replayAll();
     recoveredTo(before);
     state = IN_PRODUCTION;
     files.setStandbySignal(false);
-    replayAll();
   }
 }

@@ -1,8 +1,5 @@
 package dev.ordeal.simulation.postgres;
 
-import dev.ordeal.agent.cycle.ServerStatus;
-import dev.ordeal.agent.policy.model.Server;
-import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Host;
@@ -12,7 +9,6 @@ import dev.ordeal.world.SimulatedWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  * Simulated: WAL positions in bytes, timelines with their history, streaming replication with slots
  * and timeouts, commits that wait for FIRST and ANY standbys (a cancelled wait leaves a visible
  * row), promotion, crash recovery, group commit, row locks, {@code max_connections}, a full and a
- * slow disk, a frozen postmaster with running children, the order of a fast shutdown, a standby
- * that can neither be promoted nor started while the segment of a new timeline is incomplete, nor
- * be promoted while its disk is full, and the disk space that an agent reserves for that case.
+ * slow disk, a frozen postmaster with running children, the order of a fast shutdown, delayed
+ * replay (see {@link Replay}), history files, a standby that can neither be promoted nor started
+ * while the segment of a new timeline is incomplete, nor be promoted while its disk is full, and
+ * the disk space that an agent reserves for that case.
  *
  * <p>Not simulated: SQL beyond the statements of {@link Query}; pages, buffers and vacuum; removal
  * of old WAL, hence no standby that is too far behind; archives; WAL or a checkpoint that cannot be
  * written because the disk is full (PANIC), even once the agent's reserve is used up; several
- * databases and roles; cancelled statements; delayed replay; queries on standbys that conflict with
- * it; memory; the files of an interrupted rewind or copy, which is never started; history files, of
- * which a standby also has those of other nodes' timelines.
+ * databases and roles; cancelled statements; queries on standbys that conflict with replay; memory;
+ * the files of an interrupted rewind or copy, which is never started.
  */
 public final class SimulatedServer {
   private final SimulatedWorld world;
@@ -176,14 +172,15 @@ public final class SimulatedServer {
     signalPostmaster(Instance::reload);
   }
 
-  /** {@code pg_promote()}, to the next free timeline. */
+  /** {@code pg_promote()}, to the next timeline that has no history file. */
   public void promote() {
-    promote(0);
+    running().setPromoteSignal(true);
+    signalPostmaster(Instance::promote);
   }
 
-  /** {@code pg_promote()} where history files exist for all timelines before {@code timeline}. */
-  public void promote(int timeline) {
-    signalPostmaster(now -> now.promote(timeline));
+  /** Removes the request of a promotion; one that has begun goes on. */
+  public void cancelPromotion() {
+    Optional.ofNullable(instance).ifPresent(now -> now.setPromoteSignal(false));
   }
 
   /** Writes a checkpoint, then runs {@code then}, but not if the server ends before. */
@@ -202,15 +199,6 @@ public final class SimulatedServer {
   /** The same for what the postmaster passes on to its children. */
   private void signalPostmaster(Consumer<Instance> work) {
     signal(now -> now.postmaster().parent().handle(() -> work.accept(now)));
-  }
-
-  /** Stops streaming, then removes the incomplete segment. */
-  public void removeFragment() {
-    Instance now = instance;
-    if (now != null) {
-      now.stopReceiving();
-    }
-    data.fragment = false;
   }
 
   // State.
@@ -282,19 +270,9 @@ public final class SimulatedServer {
     return answers.stream().findFirst();
   }
 
-  /** The parameters at its start; only while it runs. */
-  public SortedMap<String, String> startedWith() {
-    return running().startedWith();
-  }
-
-  /** The server as the agent sees it; only while it accepts connections. */
-  public Server describe(ServerState state) {
-    return new StatusQueries(running(), data, disk).describe(state);
-  }
-
-  /** The status for the agent's REST API; only while it accepts connections. */
-  public ServerStatus status() {
-    return new StatusQueries(running(), data, disk).status();
+  /** What SQL shows of it; only while it accepts connections. */
+  public SystemViews views() {
+    return new SystemViews(running(), data);
   }
 
   private Instance running() {

@@ -1,10 +1,12 @@
 package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.names.Lsn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The current timeline and the history of its predecessors.
@@ -20,16 +22,11 @@ public record Timelines(int current, List<HistoryLine> history) {
   }
 
   /**
-   * The timelines after a promotion to the next free one.
+   * The timelines after a promotion to {@code next}.
    *
    * @param end the end of the WAL
-   * @param minimumTimeline the minimum number of the new timeline
    */
-  Timelines promotedAt(long end, int minimumTimeline) {
-    int newest = current;
-    for (HistoryLine line : history) {
-      newest = Math.max(newest, line.timeline());
-    }
+  Timelines promotedAt(long end, int next) {
     List<HistoryLine> longer = new ArrayList<>(history);
     longer.add(
         new HistoryLine(
@@ -38,7 +35,7 @@ public record Timelines(int current, List<HistoryLine> history) {
             "no recovery target specified",
             Optional.empty(),
             Optional.empty()));
-    return new Timelines(Math.max(newest + 1, minimumTimeline), longer);
+    return new Timelines(next, longer);
   }
 
   /**
@@ -59,5 +56,16 @@ public record Timelines(int current, List<HistoryLine> history) {
         .filter(line -> line.timeline() == older)
         .map(line -> line.at().bytes())
         .findFirst();
+  }
+
+  /** The history file of {@code timeline}; a number that was skipped is only reserved. */
+  String historyFile(int timeline) {
+    if (timeline != current && endOf(timeline).isEmpty()) {
+      return TimelineFiles.RESERVED;
+    }
+    return history.stream()
+        .filter(line -> line.timeline() < timeline)
+        .map(line -> line.timeline() + "\t" + line.at() + "\t" + line.reason() + "\n")
+        .collect(Collectors.joining());
   }
 }

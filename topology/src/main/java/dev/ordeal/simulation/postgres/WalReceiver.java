@@ -30,6 +30,7 @@ final class WalReceiver {
   private final SimulatedPostmaster postmaster;
   private final SimulatedDataDirectory data;
   private final WalWriter wal;
+  private final Replay replay;
   private final Consumer<WalSender.Batch> onRecords;
   private Optional<Upstream> source = Optional.empty();
   private @Nullable Connection connection;
@@ -40,6 +41,7 @@ final class WalReceiver {
   private long lastStatusAt;
   private int attempt;
   private boolean stopped;
+  private boolean hasStarted;
 
   /**
    * @param onRecords receives the records
@@ -48,11 +50,23 @@ final class WalReceiver {
       SimulatedPostmaster postmaster,
       SimulatedDataDirectory data,
       WalWriter wal,
+      Replay replay,
       Consumer<WalSender.Batch> onRecords) {
     this.postmaster = postmaster;
     this.data = data;
     this.wal = wal;
+    this.replay = replay;
     this.onRecords = onRecords;
+  }
+
+  /** Whether a receiver has ever run, before which the server reports no received position. */
+  boolean hasStarted() {
+    return hasStarted;
+  }
+
+  /** Whether its process exists, which it does not between two attempts. */
+  boolean runs() {
+    return connection != null;
   }
 
   boolean streams() {
@@ -101,6 +115,7 @@ final class WalReceiver {
     if (stopped || source.isEmpty()) {
       return;
     }
+    hasStarted = true;
     int attemptNumber = ++attempt;
     Upstream upstream = source.get();
     Link link = new Link(postmaster.node(), upstream.host(), upstream.port());
@@ -138,7 +153,9 @@ final class WalReceiver {
         () ->
             opened
                 .service(Backend.class)
-                .replicate(request, started -> streamStarted(attemptNumber, started)));
+                .replicate(
+                    request,
+                    (histories, started) -> streamStarted(attemptNumber, histories, started)));
     checkTimeout(attemptNumber);
   }
 
@@ -151,10 +168,13 @@ final class WalReceiver {
       long position,
       boolean fragment) {}
 
-  private void streamStarted(int attemptNumber, Optional<WalSender> started) {
+  /** The history files are fetched first, even if the stream is then refused. */
+  private void streamStarted(
+      int attemptNumber, Optional<Timelines> histories, Optional<WalSender> started) {
     if (attemptNumber != attempt) {
       return;
     }
+    histories.ifPresent(data.walFolder::addHistories);
     lastMessageAt = postmaster.now();
     if (started.isEmpty()) {
       giveUp();
@@ -208,11 +228,12 @@ final class WalReceiver {
     lastFailure = postmaster.now() + wait;
     postmaster.after(
         wait,
-        () -> {
-          if (attemptNumber == attempt) {
-            connect();
-          }
-        });
+        () ->
+            replay.whenOutOfWal(() -> {
+              if (attemptNumber == attempt) {
+                connect();
+              }
+            }));
   }
 
   boolean isOnSlowDisk() {

@@ -1,9 +1,10 @@
 package dev.ordeal.simulation.postgres;
 
+import java.util.OptionalLong;
+
 /**
- * A WAL record.
+ * One record of the WAL, from {@code start} to {@code end} in bytes.
  *
- * @param start the position of its first byte
- * @param end the position after its last byte
+ * @param committedAt the virtual time of its commit in nanoseconds; empty if it is no commit
  */
-record WalRecord(int timeline, long start, long end, WalChange change) {}
+record WalRecord(int timeline, long start, long end, WalChange change, OptionalLong committedAt) {}

@@ -1,6 +1,7 @@
 package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.simulation.delays.Delays;
+import java.util.OptionalLong;
 
 /** Writes and flushes WAL, with one fsync at a time for all records written before it began. */
 final class WalWriter {
@@ -29,7 +30,8 @@ final class WalWriter {
 
   /** Writes a transaction; {@code committed} runs once the required servers have flushed it. */
   void write(WalChange change, Runnable committed) {
-    WalRecord record = data.wal.write(data.timelines.current(), change);
+    WalRecord record =
+        data.wal.write(data.timelines.current(), change, OptionalLong.of(postmaster.now()));
     commits.add(record.end(), committed);
     flush();
   }

@@ -2,6 +2,7 @@ package dev.ordeal.simulation.postgres;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The WAL records of one data directory. Old ones are never removed. */
 final class WriteAheadLog {
@@ -25,8 +26,12 @@ final class WriteAheadLog {
 
   /** Appends a record for a change. */
   WalRecord write(int timeline, WalChange change) {
+    return write(timeline, change, OptionalLong.empty());
+  }
+
+  WalRecord write(int timeline, WalChange change, OptionalLong committedAt) {
     long start = end();
-    var record = new WalRecord(timeline, start, start + change.bytes(), change);
+    var record = new WalRecord(timeline, start, start + change.bytes(), change, committedAt);
     add(record);
     return record;
   }

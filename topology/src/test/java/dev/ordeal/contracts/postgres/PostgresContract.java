@@ -11,5 +11,6 @@ public interface PostgresContract
         StreamingContract,
         PromotionContract,
         DivergenceContract,
+        DelayedReplayContract,
         SynchronousContract,
         SettingsContract {}

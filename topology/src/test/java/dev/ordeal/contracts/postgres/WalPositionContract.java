@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The position and timeline of a standby where PostgreSQL does not report them. Simulated servers
- * have neither WAL files nor delayed replay, so these run only on {@link RealServers}.
+ * have neither segments nor an archive, so these run only on {@link RealServers}.
  */
 interface WalPositionContract extends ServerFixture {
   /** Each step ends the WAL in another way; the standby replays none of it. */
@@ -23,16 +23,16 @@ interface WalPositionContract extends ServerFixture {
       RealNode one = (RealNode) Cluster.primary(place);
       RealNode two = (RealNode) place.two();
       Cluster.replica(place, two, one);
-      delayReplay(place, two);
+      DelayedReplayContract.delayReplay(place, two);
       Cluster.writes(one, 1);
       one.run(
           "INSERT INTO contract SELECT 2 FROM generate_series(1, 1000)",
           "SELECT pg_switch_wal()",
           "SELECT pg_logical_emit_message(true, 'longer than a segment', repeat('x', 17000000))",
           "SELECT pg_switch_wal()");
-      Lsn received = receivedAll(place, two, one);
+      Lsn received = DelayedReplayContract.receivedAll(place, two, one);
       one.kill();
-      restartAlone(place, two);
+      DelayedReplayContract.restartAlone(place, two);
 
       Server restarted = two.postgres().inspect();
       assertThat(restarted.wal().position()).contains(received);
@@ -41,30 +41,6 @@ interface WalPositionContract extends ServerFixture {
       two.postgres().promote(2);
       assertThat(two.postgres().timelineHistory().getLast().at()).isEqualTo(received);
       assertThat(two.rows()).hasSize(1001);
-    });
-  }
-
-  @Test
-  default void a_restarted_standby_reports_unreplayed_wal_of_a_new_timeline() {
-    at(place -> {
-      Node one = Cluster.primaryOfTwo(place);
-      Node two = place.two();
-      RealNode three = (RealNode) place.three();
-      delayReplay(place, three);
-      one.postgres().stop(StopMode.FAST, LIMIT);
-      two.postgres().promote(2);
-      three.postgres().follow(Optional.of(two.upstream()));
-      Cluster.writes(two, 1);
-      Lsn received = receivedAll(place, three, two);
-      two.kill();
-      place.until(() -> !three.postgres().inspect().replication().streaming());
-      assertThat(three.anotherAgent().inspect().wal().timeline()).contains(2);
-
-      restartAlone(place, three);
-      Server restarted = three.postgres().inspect();
-      assertThat(restarted.wal().position()).contains(received);
-      assertThat(restarted.wal().timeline()).contains(2);
-      assertThat(restarted.wal().replayed().orElseThrow()).isLessThan(received);
     });
   }
 
@@ -105,34 +81,5 @@ interface WalPositionContract extends ServerFixture {
       Cluster.catchesUp(place, one, two);
       assertThat(one.rows()).hasSize(1000).containsOnly(2L);
     });
-  }
-
-  private static void delayReplay(Place place, RealNode standby) {
-    standby
-        .postgres()
-        .configure(Settings.recovering(place.settings(), "recovery_min_apply_delay", "1h"));
-    place.world().sleep(SECOND);
-  }
-
-  /** Waits until {@code standby} has flushed the WAL of {@code source}, which is then frozen. */
-  private static Lsn receivedAll(Place place, Node standby, Node source) {
-    Lsn end = source.postgres().inspect().wal().position().orElseThrow();
-    place.until(() ->
-        standby
-            .postgres()
-            .inspect()
-            .wal()
-            .received()
-            .filter(at -> at.compareTo(end) >= 0)
-            .isPresent());
-    source.freeze();
-    place.world().sleep(SECOND);
-    return standby.postgres().inspect().wal().received().orElseThrow();
-  }
-
-  private static void restartAlone(Place place, Node standby) {
-    standby.kill();
-    place.until(() -> standby.postgres().inspect().isDown());
-    standby.postgres().startAsReplica(Optional.empty(), LIMIT);
   }
 }

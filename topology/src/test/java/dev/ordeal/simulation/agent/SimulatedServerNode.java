@@ -7,6 +7,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
+import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
@@ -45,7 +46,7 @@ record SimulatedServerNode(
         world,
         server,
         name,
-        agent(world, network, server, name, servers),
+        agent(world, network, name, servers),
         network,
         new OsProcess(network.host(Network.JUDGE), "client"),
         servers);
@@ -54,17 +55,17 @@ record SimulatedServerNode(
   private static Postgres agent(
       SimulatedWorld world,
       Network network,
-      SimulatedServer server,
       String name,
       Function<String, SimulatedServer> servers) {
     OsProcess process = new OsProcess(network.host(name), "agent");
     DelaySampler delays = new DelaySampler(Delays.shipped(), world.random("agent " + name));
-    return new SimulatedPostgres(world, network, process, server, servers, delays, false);
+    return new SimulatedPostgres(world, network, process, world.group("agent"), servers, delays)
+        .connect(Mistakes.NONE);
   }
 
   @Override
   public Postgres anotherAgent() {
-    return agent(world, network, server, name, servers);
+    return agent(world, network, name, servers);
   }
 
   /** Simulated servers keep all WAL. */
@@ -76,7 +77,7 @@ record SimulatedServerNode(
   /** Simulated servers have no history files. */
   @Override
   public boolean hasHistoryOf(int timeline) {
-    return true;
+    return server.data().walFolder().hasHistory(timeline);
   }
 
   @Override

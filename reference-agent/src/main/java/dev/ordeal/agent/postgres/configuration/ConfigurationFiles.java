@@ -12,6 +12,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.agent.postgres.process.SocketDirectory;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.world.AtomicFile;
@@ -28,7 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Writes the configuration files that the agent manages. */
-public final class ConfigurationFiles {
+public final class ConfigurationFiles implements ConfigurationWriter {
   private final ServerSettings settings;
   private final Path directory;
   private final ConfigurationFolder folder;
@@ -44,15 +45,8 @@ public final class ConfigurationFiles {
     this.refused = new RefusedParameters(settings);
   }
 
-  /**
-   * Writes all files.
-   *
-   * @param upstream the server that a replica streams from
-   * @param replica whether the server is one, or starts as one
-   * @param synchronousNames value set by the agent; empty if the user sets it
-   * @return whether any file changed
-   */
-  boolean write(
+  @Override
+  public boolean write(
       DynamicSettings dynamic,
       boolean replica,
       Optional<Upstream> upstream,
@@ -79,10 +73,7 @@ public final class ConfigurationFiles {
     }
   }
 
-  /**
-   * Writes all files for the first start after a custom bootstrap method. The server recovers as
-   * the method configures and then accepts writes.
-   */
+  @Override
   public void writeForRecovery(
       DynamicSettings dynamic, CustomMethod method, Optional<String> synchronousNames) {
     try {
@@ -109,13 +100,8 @@ public final class ConfigurationFiles {
     return folder.write(folder.main(), ServerParameters.text(include, written));
   }
 
-  /**
-   * Omits the parameters with which the server has just failed to start.
-   *
-   * @param commandLine the arguments of that start
-   * @return whether a parameter was omitted, so that another start may succeed
-   */
-  boolean omitRejected(List<String> commandLine) {
+  @Override
+  public boolean omitRejected(List<String> commandLine) {
     try {
       return refused.find(written, commandLine) && writeMain(written);
     } catch (IOException e) {
@@ -142,13 +128,8 @@ public final class ConfigurationFiles {
     original.restore();
   }
 
-  /**
-   * Arguments for {@code postgres}, which take precedence over ALTER SYSTEM.
-   *
-   * @param control pg_controldata's output, for a replica: some parameters must not be lower than
-   *     on its primary
-   */
-  List<String> commandLine(DynamicSettings dynamic, Optional<ControlData> control) {
+  @Override
+  public List<String> commandLine(DynamicSettings dynamic, Optional<ControlData> control) {
     ServerParameters.CommandLine wanted = onCommandLine(dynamic);
     return control
         .map(data -> ServerParameters.ofReplica(wanted, data.lines()))
@@ -161,7 +142,8 @@ public final class ConfigurationFiles {
    * configuration in the data directory. Before PostgreSQL 15 no other path can be given; an empty
    * file is enough.
    */
-  List<String> forRewind() {
+  @Override
+  public List<String> forRewind() {
     if (settings.isConfiguredInData()) {
       return List.of();
     }
@@ -176,8 +158,9 @@ public final class ConfigurationFiles {
     return List.of();
   }
 
-  /** All configured parameters, in the file or on the command line. */
-  SortedMap<String, String> wanted(DynamicSettings dynamic, Optional<String> synchronousNames) {
+  @Override
+  public SortedMap<String, String> wanted(
+      DynamicSettings dynamic, Optional<String> synchronousNames) {
     SortedMap<String, String> wanted = new TreeMap<>(onCommandLine(dynamic).values());
     wanted.putAll(
         ServerParameters.inFile(
@@ -191,6 +174,16 @@ public final class ConfigurationFiles {
       wanted.put("hot_standby_feedback", "on");
     }
     return refused.omitRejectedFrom(wanted);
+  }
+
+  @Override
+  public List<Path> socketLocks(Optional<String> directories) {
+    return SocketDirectory.lockFiles(directories, settings.address().port());
+  }
+
+  @Override
+  public Optional<String> missingCustomFile() {
+    return folder.missingCustom().map(String::valueOf);
   }
 
   private ServerParameters.CommandLine onCommandLine(DynamicSettings dynamic) {

@@ -3,8 +3,6 @@ package dev.ordeal.agent.postgres.configuration;
 import dev.ordeal.agent.configuration.CustomMethod;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.postgres.process.ServerSettings;
-import dev.ordeal.agent.postgres.process.SocketDirectory;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,8 +16,7 @@ import java.util.SortedMap;
  * tasks write the files: the HA loop and those that start, promote or re-point the server.
  */
 public final class ServerConfiguration {
-  private final ServerSettings settings;
-  private final ConfigurationFiles files;
+  private final ConfigurationWriter files;
 
   private volatile DynamicSettings dynamic = DynamicSettings.DEFAULTS;
   private volatile Optional<Upstream> upstream = Optional.empty();
@@ -27,9 +24,8 @@ public final class ServerConfiguration {
   private volatile boolean upstreamIsKnown;
   private boolean unread;
 
-  public ServerConfiguration(ServerSettings settings) {
-    this.settings = settings;
-    this.files = new ConfigurationFiles(settings);
+  public ServerConfiguration(ConfigurationWriter files) {
+    this.files = files;
   }
 
   public DynamicSettings dynamic() {
@@ -97,7 +93,12 @@ public final class ServerConfiguration {
 
   /** The lock files of the server's sockets. */
   public List<Path> socketLocks() {
-    return SocketDirectory.lockFiles(socketDirectories(), settings.address().port());
+    return files.socketLocks(socketDirectories());
+  }
+
+  /** The file of {@code custom_conf}, if it does not exist. */
+  public Optional<String> missingCustomFile() {
+    return files.missingCustomFile();
   }
 
   /** All configured parameters, in the file or on the command line, except those for recovery. */

@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres.connection;
 
 import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.agent.postgres.storage.WalEnd;
+import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.names.Lsn;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -40,27 +41,27 @@ public final class StandbyPosition {
   private int replaying;
   private Optional<Lsn> queriedAt = Optional.empty();
   private Optional<Integer> received = Optional.empty();
-  private WalEnd walEnd;
+  private WalFolder.Search walEnd;
   private String lastProblem = "";
 
   public StandbyPosition(TimelineFiles files, ReplayedTimeline replayedTimeline) {
     this.files = files;
     this.replayedTimeline = replayedTimeline;
-    this.walEnd = new WalEnd(files.folder());
+    this.walEnd = files.folder().newSearch();
   }
 
   /** Completes the status of a standby; returns that of a primary unchanged. */
-  public synchronized ServerQuery complete(ServerQuery answer) {
+  public synchronized ServerAnswer complete(ServerAnswer answer) {
     Optional<Lsn> replayed = answer.replayed();
     if (replayed.isEmpty()) {
       return answer;
     }
-    if (!answer.startTime().equals(started)) {
-      started = answer.startTime();
+    if (!answer.instance().startTime().equals(started)) {
+      started = answer.instance().startTime();
       replaying = 0;
       queriedAt = Optional.empty();
       received = Optional.empty();
-      walEnd = new WalEnd(files.folder());
+      walEnd = files.folder().newSearch();
     }
     replaying = Math.max(replaying, answer.recordedTimeline());
     received = answer.receivedTimeline().or(() -> received);
@@ -75,7 +76,8 @@ public final class StandbyPosition {
     }
   }
 
-  private ServerQuery complete(ServerQuery answer, Lsn replayed) throws IOException, SQLException {
+  private ServerAnswer complete(ServerAnswer answer, Lsn replayed)
+      throws IOException, SQLException {
     List<Integer> passed = files.startedBefore(replaying, replayed);
     if (!passed.isEmpty() && !queriedAt.equals(Optional.of(replayed))) {
       replaying = replayedTimeline.query();
@@ -89,20 +91,21 @@ public final class StandbyPosition {
     if (answer.received().isPresent()) {
       return answer.withWal(Optional.of(timeline), answer.received());
     }
-    if (answer.waitsForWal()) {
+    ServerAnswer.Recovery recovery = answer.recovery().orElseThrow();
+    if (recovery.replay().waitsForWal()) {
       return answer.withWal(Optional.of(timeline), Optional.of(replayed));
     }
-    Optional<WalEnd.Point> end = walEnd.find(replaying, replayed, answer.walSizes());
+    Optional<WalEnd.Point> end = walEnd.find(replaying, replayed, recovery.sizes().orElseThrow());
     return answer.withWal(
         Optional.of(end.map(WalEnd.Point::timeline).orElse(replaying)),
         end.map(WalEnd.Point::position));
   }
 
   /** Whether recovery tries to continue on a timeline whose fork it has passed. */
-  private boolean followsOneOf(List<Integer> passed, ServerQuery answer) throws IOException {
+  private boolean followsOneOf(List<Integer> passed, ServerAnswer answer) throws IOException {
     if (passed.isEmpty() || answer.receivedTimeline().equals(Optional.of(replaying))) {
       return false;
     }
-    return received.filter(passed::contains).isPresent() || files.hasSegmentOf(passed);
+    return received.filter(passed::contains).isPresent() || files.folder().hasSegmentOf(passed);
   }
 }

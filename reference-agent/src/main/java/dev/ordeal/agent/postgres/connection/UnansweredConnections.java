@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * When the next new connection to the server is due, and for how long the last ones have gone
  * unanswered. That is the sum of the waits and not the time since the first, in which the agent or
- * the machine may have been stopped. The simulated server uses this class too.
+ * the machine may have been stopped.
  */
 public final class UnansweredConnections {
   /** The wait for an answer. A loaded machine may take seconds to start a process. */

@@ -1,12 +1,11 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.configuration.ParameterChanges;
-import dev.ordeal.agent.configuration.SettingRow;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
-import dev.ordeal.agent.postgres.connection.LocalSession;
+import dev.ordeal.agent.postgres.process.ServerProcess;
 import dev.ordeal.world.Moment;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * restart.
  */
 public final class ConfigurationReload {
-  private static final String LOADED_AT = "SELECT pg_conf_load_time()";
   private static final Duration RELOAD_TIME = Duration.ofSeconds(1);
 
   private final ServerComponents parts;
@@ -79,7 +77,7 @@ public final class ConfigurationReload {
 
   /** A server that has ended meanwhile reads its files at the next start. */
   private void requestReload() {
-    if (!parts.postmaster().signal(parts.settings(), "HUP") && parts.postmaster().isAlive()) {
+    if (!parts.postmaster().signal(ServerProcess.Signal.HUP) && parts.postmaster().isAlive()) {
       throw new PortFailure.Unavailable(
           "could not send SIGHUP to PostgreSQL to reload its configuration; check that the agent"
               + " runs as the owner of the server");
@@ -89,7 +87,7 @@ public final class ConfigurationReload {
   /** Time of the server's last reload; empty if it is unavailable. */
   private String loadedAt() {
     try {
-      return parts.sessions().work().text(LOADED_AT);
+      return parts.queries().loadedAt();
     } catch (SQLException e) {
       return "";
     }
@@ -109,15 +107,14 @@ public final class ConfigurationReload {
     if (due != null
         && !parts.world().monotonic().isBefore(due)
         && parts.state().get() == ServerState.RUNNING) {
-      LocalSession work = parts.sessions().work();
       try {
-        if (work.text(LOADED_AT).equals(loadedBefore)) {
+        if (parts.queries().loadedAt().equals(loadedBefore)) {
           nextPendingCheck = parts.world().monotonic().plus(RELOAD_TIME);
           return pending;
         }
         pending =
             ParameterChanges.pendingRestart(
-                parts.configuration().wanted(), work.rows(SettingRow.QUERY, SettingRow::read));
+                parts.configuration().wanted(), parts.queries().settings());
         nextPendingCheck = null;
       } catch (SQLException e) {
         nextPendingCheck = parts.world().monotonic().plus(RELOAD_TIME);

@@ -2,7 +2,7 @@ package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.postgres.storage.PartialSegments;
+import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.world.Moment;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -11,8 +11,6 @@ import java.util.Optional;
 
 /** Changes the upstream of a replica and removes incomplete WAL segments. */
 public final class ReplicaStreaming {
-  private static final String RECEIVERS =
-      "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'walreceiver'";
   private static final Duration RECEIVER_STOP_LIMIT = Duration.ofSeconds(10);
 
   private final ServerComponents parts;
@@ -37,7 +35,7 @@ public final class ReplicaStreaming {
       inspection
           .last()
           .flatMap(server -> server.wal().timeline())
-          .ifPresent(parts.directory()::removeReservedTimelines);
+          .ifPresent(parts.directory().timelineFiles()::removeReservedTimelines);
       reload.rewrite(true);
     } catch (PortFailure e) {
       parts.configuration().streamFrom(before);
@@ -45,16 +43,16 @@ public final class ReplicaStreaming {
     }
   }
 
-  /** Removes the segments found by {@link PartialSegments} and returns their names. */
+  /** Removes the segments of {@link WalFolder#hasFragments} and returns their names. */
   public List<String> removeFragments() {
-    PartialSegments fragments = parts.directory().partialSegments();
-    if (fragments.find().isEmpty()) {
+    WalFolder wal = parts.directory().timelineFiles().folder();
+    if (!wal.hasFragments()) {
       return List.of();
     }
     if (parts.postmaster().isAlive()) {
       stopReceiving();
     }
-    return fragments.remove();
+    return wal.removeFragments();
   }
 
   /**
@@ -65,7 +63,7 @@ public final class ReplicaStreaming {
     follow(Optional.empty());
     Moment end = parts.world().monotonic().plus(RECEIVER_STOP_LIMIT);
     try {
-      while (!parts.sessions().work().text(RECEIVERS).equals("0")) {
+      while (parts.queries().hasWalReceiver()) {
         if (parts.world().monotonic().isAfter(end)) {
           throw new PortFailure.Unavailable(
               "timed out waiting for the WAL receiver to stop; see the PostgreSQL log");

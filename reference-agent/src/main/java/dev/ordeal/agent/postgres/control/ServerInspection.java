@@ -2,10 +2,8 @@ package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
-import dev.ordeal.agent.postgres.configuration.StandbyParameters;
-import dev.ordeal.agent.postgres.connection.ServerQuery;
+import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.storage.ControlData;
-import dev.ordeal.agent.postgres.storage.DataDirectory;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +13,6 @@ import java.util.Optional;
  * Keeps the last result.
  */
 public final class ServerInspection {
-  private static final String CANNOT_CONNECT_NOW = "57P03";
 
   private final ServerComponents parts;
 
@@ -53,13 +50,13 @@ public final class ServerInspection {
 
   private Server running() {
     try {
-      ServerQuery answer = parts.query(parts.sessions().heartbeat());
+      ServerAnswer answer = parts.query(LocalQueries.Session.HEARTBEAT);
       parts.state().answered();
       parts.probe().connectIfDue();
       parts.configuration().adoptSynchronousNames(answer.names());
-      systemIdentifier = answer.systemIdentifier();
+      systemIdentifier = answer.instance().systemIdentifier();
       replayPaused = answer.replayPaused();
-      parts.reserve().grow();
+      parts.directory().growReserve();
       Server seen =
           new Server(
               parts.state().get(),
@@ -79,7 +76,7 @@ public final class ServerInspection {
                   answer.names()));
       return parts.written().in(seen);
     } catch (SQLException e) {
-      if (CANNOT_CONNECT_NOW.equals(e.getSQLState())) {
+      if (LocalQueries.CANNOT_CONNECT_NOW.equals(e.getSQLState())) {
         parts.state().rejected(parts.world().monotonic());
       }
       return unanswered();
@@ -102,11 +99,11 @@ public final class ServerInspection {
   }
 
   private Server down() {
-    parts.sessions().close();
+    parts.queries().close();
     if (parts.state().isBeingCreated()) {
       return withoutAnswer(parts.state().get(), Optional.empty());
     }
-    Optional<ControlData> control = parts.controlFile().read();
+    Optional<ControlData> control = parts.directory().control();
     parts.state().ended(control.map(ControlData::isCleanlyStopped).orElse(true));
     return withoutAnswer(parts.state().get(), control);
   }
@@ -114,7 +111,7 @@ public final class ServerInspection {
   /** The status of a server without an answer. */
   private Server withoutAnswer(ServerState state, Optional<ControlData> control) {
     control.map(ControlData::systemIdentifier).ifPresent(id -> systemIdentifier = Optional.of(id));
-    DataDirectory directory = parts.directory();
+    DataFiles directory = parts.directory();
     return new Server(
         state,
         Optional.empty(),
@@ -134,10 +131,9 @@ public final class ServerInspection {
 
   /** A user may also have paused the replay; the agent must not end that. */
   public boolean replayWaitsForRestart() {
-    Optional<ControlData> control = replayPaused ? parts.controlFile().read() : Optional.empty();
+    Optional<ControlData> control = replayPaused ? parts.directory().control() : Optional.empty();
     try {
-      return control.isPresent()
-          && !StandbyParameters.tooSmall(parts.sessions().work(), control.get()).isEmpty();
+      return control.isPresent() && parts.queries().hasTooSmallParameters(control.get());
     } catch (SQLException e) {
       return false;
     }

@@ -1,7 +1,6 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.postgres.connection.LocalSession;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -24,10 +23,10 @@ public final class ServerPromotion {
   public void promote(int timeline) {
     int ownTimeline =
         inspection.last().flatMap(server -> server.wal().timeline()).orElse(timeline - 1);
-    parts.reserve().releaseIfFull();
-    parts.directory().reserveTimelines(ownTimeline, timeline);
+    parts.directory().releaseReserveIfFull();
+    parts.directory().timelineFiles().reserveTimelines(ownTimeline, timeline);
     try {
-      awaitEndOfRecovery(parts.sessions().work());
+      awaitEndOfRecovery();
     } catch (SQLException e) {
       parts.directory().removePromoteSignal();
       throw new PortFailure.Unavailable("could not promote PostgreSQL: " + e.getMessage(), e);
@@ -42,17 +41,17 @@ public final class ServerPromotion {
   }
 
   /** A changed backend PID shows that the server has restarted its processes. */
-  private void awaitEndOfRecovery(LocalSession work) throws SQLException {
-    String backend = work.text("SELECT CASE WHEN pg_promote(false) THEN pg_backend_pid() END");
+  private void awaitEndOfRecovery() throws SQLException {
+    Optional<Long> backend = parts.queries().requestPromotion();
     if (backend.isEmpty()) {
       throw new SQLException("pg_promote() could not signal the postmaster");
     }
-    String inRecovery = backend;
+    Optional<Long> inRecovery = backend;
     while (inRecovery.equals(backend)) {
       parts.pauseBetweenChecks();
-      inRecovery = work.text("SELECT CASE WHEN pg_is_in_recovery() THEN pg_backend_pid() END");
+      inRecovery = parts.queries().backendInRecovery();
     }
-    if (!inRecovery.isEmpty()) {
+    if (inRecovery.isPresent()) {
       throw new SQLException("PostgreSQL restarted its processes during the promotion");
     }
   }

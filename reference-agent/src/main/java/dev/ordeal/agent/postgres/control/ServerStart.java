@@ -4,7 +4,6 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.postgres.configuration.ConfigurationFolder;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -32,17 +31,20 @@ public final class ServerStart {
     requireStopped();
     parts.configuration().streamFrom(source);
     parts
-        .controlFile()
-        .read()
+        .directory()
+        .control()
         .ifPresent(control ->
-            parts.directory().removeForkedTimelines(control.latestTimeline(), control.position()));
-    parts.slotCopies().install();
+            parts
+                .directory()
+                .timelineFiles()
+                .removeForkedTimelines(control.latestTimeline(), control.position()));
+    parts.directory().installSlotCopies();
     start(true, limit);
   }
 
   /**
    * A second server would fail to start, but its process would replace the running one in {@link
-   * Postmaster}.
+   * ServerProcess}.
    */
   private void requireStopped() {
     if (parts.postmaster().isAlive()) {
@@ -57,14 +59,14 @@ public final class ServerStart {
 
   private void start(boolean replica, Duration limit, BooleanSupplier mayStart) {
     parts.postmaster().cleanUpAfterCrash(parts.configuration().socketLocks());
-    parts.reserve().releaseIfFull();
+    parts.directory().releaseReserveIfFull();
     parts.directory().writeStandbySignal(replica);
     parts.configuration().write(replica);
     if (!mayStart.getAsBoolean()) {
       throw new PortFailure.Refused(
           "did not start PostgreSQL as a primary: this node has lost the leader key");
     }
-    launch(replica ? parts.controlFile().read() : Optional.empty(), ServerState.STARTING, limit);
+    launch(replica ? parts.directory().control() : Optional.empty(), ServerState.STARTING, limit);
     parts.state().become(ServerState.RUNNING);
     parts.callbacks().run("on_start", replica ? MemberRole.REPLICA : MemberRole.PRIMARY);
   }
@@ -75,15 +77,12 @@ public final class ServerStart {
    * @param control control data of a replica: some parameters must not be lower than on its primary
    */
   public void launch(Optional<ControlData> control, ServerState starting, Duration limit) {
-    List<String> command =
-        parts.settings().command("postgres", "-D", parts.directory().path().toString());
     List<String> commandLine = parts.configuration().commandLine(control);
-    command.addAll(commandLine);
     reload.onServerStart();
     // A connection to the previous server process would fail once and look like a missing answer.
-    parts.sessions().close();
+    parts.queries().close();
     parts.state().starting(starting);
-    parts.postmaster().start(command);
+    parts.postmaster().start(commandLine);
     Moment end = parts.world().monotonic().plus(limit);
     while (!parts.postmaster().takesConnections()) {
       if (!parts.postmaster().isAlive()) {
@@ -105,8 +104,9 @@ public final class ServerStart {
   }
 
   private String missingFile() {
-    return new ConfigurationFolder(parts.settings())
-        .missingCustom()
+    return parts
+        .configuration()
+        .missingCustomFile()
         .map(file -> ": custom_conf file " + file + " does not exist")
         .orElse("; see the PostgreSQL log");
   }

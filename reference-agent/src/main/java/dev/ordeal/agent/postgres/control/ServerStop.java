@@ -2,14 +2,13 @@ package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
-import dev.ordeal.agent.postgres.process.UserScripts;
+import dev.ordeal.agent.postgres.process.ServerProcess;
 import dev.ordeal.world.Moment;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,17 +22,11 @@ public final class ServerStop {
    */
   private static final Duration LOGICAL_CLIENTS = Duration.ofSeconds(3);
 
-  private static final String LOGICAL_SENDERS =
-      "SELECT string_agg(pid::text, ' ') FROM pg_stat_activity"
-          + " WHERE backend_type = 'walsender' AND datid IS NOT NULL";
-
   private final ServerComponents parts;
-  private final UserScripts scripts;
   private volatile boolean interrupted;
 
-  public ServerStop(ServerComponents parts, UserScripts scripts) {
+  public ServerStop(ServerComponents parts) {
     this.parts = parts;
-    this.scripts = scripts;
   }
 
   /** Runs {@code before_stop}, then {@link #halt} within the rest of {@code limit}. */
@@ -41,9 +34,9 @@ public final class ServerStop {
     Moment end = parts.world().monotonic().plus(limit);
     parts.state().stopping();
     // A pre_promote that goes on could fence the next leader.
-    scripts.kill();
+    parts.scripts().kill();
     if (parts.postmaster().isAlive()) {
-      scripts.beforeStop(mode, limit);
+      parts.scripts().beforeStop(mode, limit);
     }
     halt(mode, end.since(parts.world().monotonic()));
   }
@@ -58,17 +51,17 @@ public final class ServerStop {
     if (mode == StopMode.FAST) {
       Moment end = parts.world().monotonic().plus(limit);
       boolean patient = limit.compareTo(LOGICAL_CLIENTS) > 0;
-      List<ProcessHandle> senders = patient ? logicalSenders() : List.of();
+      Map<Long, ServerProcess.Child> senders = patient ? logicalSenders() : Map.of();
       // Close the sessions first: if the server hangs, a session blocks until it gets an answer.
-      parts.sessions().close();
-      parts.reserve().releaseIfFull();
-      parts.postmaster().signal(parts.settings(), "INT");
+      parts.queries().close();
+      parts.directory().releaseReserveIfFull();
+      parts.postmaster().signal(ServerProcess.Signal.INT);
       if (awaitFastStop(end.since(parts.world().monotonic()), senders)) {
         parts.state().become(ServerState.STOPPED);
         return;
       }
     }
-    parts.postmaster().signal(parts.settings(), "QUIT");
+    parts.postmaster().signal(ServerProcess.Signal.QUIT);
     if (!awaitEnd(Duration.ofMillis(500), () -> false)) {
       parts.postmaster().killAll();
       awaitEnd(Duration.ofSeconds(10), () -> false);
@@ -83,33 +76,30 @@ public final class ServerStop {
   }
 
   /** Queried beforehand, since a server that is stopping answers no query. */
-  private List<ProcessHandle> logicalSenders() {
+  private Map<Long, ServerProcess.Child> logicalSenders() {
+    Map<Long, ServerProcess.Child> senders = new TreeMap<>();
     try {
-      return Pattern.compile("\\d+")
-          .matcher(parts.sessions().heartbeat().text(LOGICAL_SENDERS))
-          .results()
-          .map(pid -> ProcessHandle.of(Long.parseLong(pid.group())))
-          .flatMap(Optional::stream)
-          .toList();
+      for (long pid : parts.queries().logicalSenders()) {
+        parts.postmaster().child(pid).ifPresent(child -> senders.put(pid, child));
+      }
     } catch (SQLException e) {
       // The stop still ends at its limit, or when it is interrupted.
-      return List.of();
     }
+    return senders;
   }
 
-  private boolean awaitFastStop(Duration limit, List<ProcessHandle> senders) {
+  private boolean awaitFastStop(Duration limit, Map<Long, ServerProcess.Child> senders) {
     if (senders.isEmpty() || limit.compareTo(LOGICAL_CLIENTS) <= 0) {
       return awaitEnd(limit, () -> interrupted);
     }
     if (awaitEnd(LOGICAL_CLIENTS, () -> interrupted)) {
       return true;
     }
-    for (ProcessHandle sender : senders) {
-      // SIGTERM, as by pg_terminate_backend().
-      if (sender.isAlive() && sender.destroy()) {
-        LOG.warn("terminated logical WAL sender {}, which delays the shutdown", sender.pid());
+    senders.forEach((pid, sender) -> {
+      if (sender.terminate()) {
+        LOG.warn("terminated logical WAL sender {}, which delays the shutdown", pid);
       }
-    }
+    });
     return awaitEnd(limit.minus(LOGICAL_CLIENTS), () -> interrupted);
   }
 

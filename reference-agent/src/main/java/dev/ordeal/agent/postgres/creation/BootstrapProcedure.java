@@ -9,6 +9,7 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.postgres.connection.FirstLogin;
 import dev.ordeal.agent.postgres.control.ConfigurationReload;
 import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerStart;
 import dev.ordeal.agent.postgres.control.ServerStop;
 import java.sql.SQLException;
@@ -20,22 +21,21 @@ public final class BootstrapProcedure {
   private static final Duration RECOVERY = Duration.ofDays(1);
   private static final Duration START = Duration.ofSeconds(60);
 
+  private final Installation installation;
   private final ServerComponents parts;
   private final ConfigurationReload reload;
   private final ServerStart serverStart;
   private final ServerStop serverStop;
   private final NewCluster cluster;
 
-  public BootstrapProcedure(
-      ServerComponents parts,
-      ConfigurationReload reload,
-      ServerStart serverStart,
-      ServerStop serverStop) {
-    this.parts = parts;
-    this.reload = reload;
-    this.serverStart = serverStart;
-    this.serverStop = serverStop;
-    this.cluster = new NewCluster(parts.settings(), parts.directory(), parts.address());
+  public BootstrapProcedure(Installation installation, ServerOperations operations) {
+    this.installation = installation;
+    this.parts = operations.parts();
+    this.reload = operations.reload();
+    this.serverStart = operations.start();
+    this.serverStop = operations.stop();
+    this.cluster =
+        new NewCluster(installation.settings(), installation.directory(), installation.address());
   }
 
   public void bootstrap() {
@@ -50,8 +50,8 @@ public final class BootstrapProcedure {
       } else {
         serverStart.start(false, START);
       }
-      logIn(() -> parts.sessions().work().execute("SELECT 1"));
-      cluster.finish(parts.sessions().work());
+      logIn(() -> installation.work().execute("SELECT 1"));
+      cluster.finish(installation.work());
     } catch (PortFailure e) {
       failed(isCustom);
       throw e;
@@ -76,8 +76,8 @@ public final class BootstrapProcedure {
   private void startRestored(CustomMethod method) throws SQLException {
     parts.postmaster().cleanUpAfterCrash(parts.configuration().socketLocks());
     parts.configuration().writeForRecovery(method);
-    serverStart.launch(parts.controlFile().read(), ServerState.BOOTSTRAP_STARTING, RECOVERY);
-    while (!parts.directory().isInProduction()) {
+    serverStart.launch(parts.directory().control(), ServerState.BOOTSTRAP_STARTING, RECOVERY);
+    while (!installation.directory().isInProduction()) {
       if (!parts.postmaster().isAlive()) {
         throw new PortFailure.Refused(
             "PostgreSQL exited before it finished recovery; see the PostgreSQL log");
@@ -85,7 +85,7 @@ public final class BootstrapProcedure {
       parts.pauseBetweenChecks();
     }
     try {
-      logIn(() -> cluster.updateSuperuser(parts.sessions().work()));
+      logIn(() -> cluster.updateSuperuser(installation.work()));
     } catch (SQLException e) {
       if (!NewCluster.isLoginRejected(e)) {
         throw e;
@@ -110,8 +110,8 @@ public final class BootstrapProcedure {
       serverStop.halt(StopMode.IMMEDIATE, Duration.ZERO);
     }
     parts.state().become(failed);
-    if (parts.directory().state() != Server.DataDirectory.EMPTY) {
-      parts.directory().setAside();
+    if (installation.directory().state() != Server.DataDirectory.EMPTY) {
+      installation.directory().setAside();
     }
   }
 }

@@ -45,10 +45,10 @@ public final class ReplicaCreation {
   private final ServerStateTracker state;
   private final ServerConfiguration configuration;
 
-  public ReplicaCreation(ServerComponents parts) {
-    this.settings = parts.settings();
-    this.directory = parts.directory();
-    this.slotCopies = parts.slotCopies();
+  public ReplicaCreation(Installation installation, ServerComponents parts) {
+    this.settings = installation.settings();
+    this.directory = installation.directory();
+    this.slotCopies = installation.slotCopies();
     this.state = parts.state();
     this.configuration = parts.configuration();
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,13 +20,15 @@ import org.slf4j.LoggerFactory;
 public final class Callbacks {
   private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
 
-  private final ServerSettings settings;
+  private final String scope;
+  private final Supplier<ServerSettings.Commands> commands;
   private final Map<String, Process> running = new HashMap<>();
   private @Nullable Thread restarting;
   private @Nullable MemberRole stoppedAs;
 
-  public Callbacks(ServerSettings settings) {
-    this.settings = settings;
+  public Callbacks(String scope, Supplier<ServerSettings.Commands> commands) {
+    this.scope = scope;
+    this.commands = commands;
   }
 
   /**
@@ -66,7 +69,7 @@ public final class Callbacks {
   }
 
   private void launch(String action, MemberRole role) {
-    String script = settings.commands().callbacks().get(action);
+    String script = commands.get().callbacks().get(action);
     if (script == null || script.isBlank()) {
       return;
     }
@@ -78,7 +81,7 @@ public final class Callbacks {
       }
     });
     List<String> command = new ArrayList<>(ShellWords.of(script));
-    command.addAll(List.of(action, role.text(), settings.scope()));
+    command.addAll(List.of(action, role.text(), scope));
     try {
       running.put(action, PostgresTool.builder(command).inheritIO().start());
     } catch (IOException e) {

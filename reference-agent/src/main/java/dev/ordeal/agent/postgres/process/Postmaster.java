@@ -15,32 +15,33 @@ import org.jspecify.annotations.Nullable;
  * Controls the postmaster, started by this agent or adopted from a previous one. A zombie counts as
  * ended.
  */
-public final class Postmaster {
+public final class Postmaster implements ServerProcess {
   private static final Duration ADOPTED_POLL_INTERVAL = Duration.ofMillis(50);
 
+  private final ServerSettings settings;
   private final Path pidFile;
   private final ServerProcesses processes;
   private final World world;
   private volatile @Nullable ProcessHandle handle;
   private volatile Runnable onEnd = () -> {};
 
-  public Postmaster(Path dataDirectory, World world) {
-    this.pidFile = dataDirectory.resolve("postmaster.pid");
-    this.processes = new ServerProcesses(dataDirectory);
+  public Postmaster(ServerSettings settings, World world) {
+    this.settings = settings;
+    this.pidFile = settings.dataDirectory().resolve("postmaster.pid");
+    this.processes = new ServerProcesses(settings.dataDirectory());
     this.world = world;
   }
 
+  @Override
   public void whenItEnds(Runnable action) {
     onEnd = action;
   }
 
   /**
-   * Cleans up after a killed server: kills its remaining processes, which may still write and whose
-   * shared memory prevents another start, and deletes its lock files. PostgreSQL refuses to start
-   * while any process has the recorded number, which another process may have after a reboot.
-   *
-   * @param sockets the lock files of its sockets
+   * PostgreSQL refuses to start while any process has the recorded number, which another process
+   * may have after a reboot.
    */
+  @Override
   public void cleanUpAfterCrash(List<Path> sockets) {
     if (deleteIfStale(pidFile)) {
       processes.killAll();
@@ -65,8 +66,15 @@ public final class Postmaster {
     return !alive;
   }
 
+  @Override
+  public void start(List<String> arguments) {
+    List<String> command = settings.command("postgres", "-D", settings.dataDirectory().toString());
+    command.addAll(arguments);
+    run(command);
+  }
+
   /** Starts the server as a child process with the agent's output streams. */
-  public synchronized void start(List<String> command) {
+  public synchronized void run(List<String> command) {
     try {
       Process process =
           PostgresTool.builder(command)
@@ -81,7 +89,7 @@ public final class Postmaster {
     }
   }
 
-  /** Adopts a server that is already running. */
+  @Override
   public void adopt() {
     if (isAlive()) {
       return;
@@ -123,11 +131,13 @@ public final class Postmaster {
     }
   }
 
+  @Override
   public Optional<Long> pid() {
     ProcessHandle kept = handle;
     return kept == null || !isAlive() ? Optional.empty() : Optional.of(kept.pid());
   }
 
+  @Override
   public boolean isAlive() {
     ProcessHandle kept = handle;
     return kept != null && kept.isAlive() && ServerProcesses.isServer(kept.pid());
@@ -146,28 +156,38 @@ public final class Postmaster {
     return lines().filter(lines -> lines.size() >= 5).map(lines -> lines.get(4).strip());
   }
 
-  /** Whether the server accepts connections, perhaps read-only. */
+  @Override
   public boolean takesConnections() {
     return status()
         .filter(status -> status.equals("ready") || status.equals("standby"))
         .isPresent();
   }
 
-  /** Sends a signal to the postmaster only; returns whether it was sent. */
-  public boolean signal(ServerSettings settings, String name) {
+  @Override
+  public boolean signal(Signal signal) {
     return pid()
         .filter(pid ->
             PostgresTool.run(
-                    settings.command("pg_ctl", "kill", name, Long.toString(pid)),
+                    settings.command("pg_ctl", "kill", signal.name(), Long.toString(pid)),
                     java.util.Map.of(),
                     Duration.ofSeconds(5))
                 .ok())
         .isPresent();
   }
 
-  /** Kills every process of the server. */
+  @Override
   public void killAll() {
     processes.killAll();
+  }
+
+  @Override
+  public Optional<Child> child(long pid) {
+    return ProcessHandle.of(pid).map(found -> () -> found.isAlive() && found.destroy());
+  }
+
+  @Override
+  public Optional<Long> activity(boolean stopping) {
+    return ServerActivity.LOCAL.of(pid().flatMap(ProcessHandle::of), stopping);
   }
 
   private Optional<List<String>> lines() {

@@ -50,12 +50,12 @@ public final class PhysicalSlots {
       boolean lost,
       boolean synchronizedByServer,
       boolean synced) {
-    boolean isPhysical() {
+    public boolean isPhysical() {
       return type.equals(PHYSICAL);
     }
 
     /** The position that the leader publishes: the next leader must retain WAL from there. */
-    Optional<Lsn> position() {
+    public Optional<Lsn> position() {
       return isPhysical() ? restart : confirmed;
     }
   }
@@ -68,15 +68,39 @@ public final class PhysicalSlots {
    */
   public record Wanted(Optional<Lsn> position, boolean usedElsewhere) {}
 
-  /** One statement with its values. */
-  record Step(String sql, List<String> values) {}
+  /**
+   * A change of one slot.
+   *
+   * @param position only for {@link Kind#ADVANCE}
+   */
+  public record Step(Kind kind, String name, Optional<Lsn> position) {
+    /** What happens to the slot. */
+    public enum Kind {
+      CREATE,
+      DROP,
+      ADVANCE
+    }
+
+    public String sql() {
+      return switch (kind) {
+        case CREATE -> "SELECT pg_create_physical_replication_slot(?, true)";
+        case DROP -> "SELECT pg_drop_replication_slot(?)";
+        case ADVANCE -> "SELECT pg_replication_slot_advance(?, ?::pg_lsn)";
+      };
+    }
+
+    /** The parameters of {@link #sql}. */
+    public List<String> values() {
+      return position.map(to -> List.of(name, to.toString())).orElse(List.of(name));
+    }
+  }
 
   /**
    * @param wanted physical slots by name
    * @param ignored whether to keep a slot that is not required
    * @param replayed a replica's replay position; empty on the leader
    */
-  static List<Step> steps(
+  public static List<Step> steps(
       List<Slot> present,
       SortedMap<String, Wanted> wanted,
       Predicate<Slot> ignored,
@@ -110,11 +134,11 @@ public final class PhysicalSlots {
   }
 
   static Step drop(String name) {
-    return new Step("SELECT pg_drop_replication_slot(?)", List.of(name));
+    return new Step(Step.Kind.DROP, name, Optional.empty());
   }
 
   private static Step create(String name) {
-    return new Step("SELECT pg_create_physical_replication_slot(?, true)", List.of(name));
+    return new Step(Step.Kind.CREATE, name, Optional.empty());
   }
 
   private static Optional<Step> advance(Slot slot, Optional<Lsn> target, Optional<Lsn> replayed) {
@@ -123,10 +147,7 @@ public final class PhysicalSlots {
     }
     Lsn to = replayed.filter(end -> end.compareTo(target.get()) < 0).orElse(target.get());
     return to.compareTo(slot.restart().get()) > 0
-        ? Optional.of(
-            new Step(
-                "SELECT pg_replication_slot_advance(?, ?::pg_lsn)",
-                List.of(slot.name(), to.toString())))
+        ? Optional.of(new Step(Step.Kind.ADVANCE, slot.name(), Optional.of(to)))
         : Optional.empty();
   }
 

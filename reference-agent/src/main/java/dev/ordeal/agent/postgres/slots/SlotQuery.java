@@ -5,51 +5,10 @@ import dev.ordeal.names.Lsn;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
-/** Reads {@code pg_replication_slots} and applies the required changes. */
+/** Reads {@code pg_replication_slots}. */
 public final class SlotQuery {
   private SlotQuery() {}
-
-  /**
-   * Creates, drops and advances slots; see {@link PhysicalSlots#steps}. An error for one slot does
-   * not prevent the other changes.
-   *
-   * @param logical names of permanent logical slots, which are only read here
-   * @return positions from which the required slots retain WAL, and the confirmed positions of
-   *     logical slots
-   */
-  public static SortedMap<String, Lsn> apply(
-      LocalSession session,
-      SortedMap<String, PhysicalSlots.Wanted> wanted,
-      Set<String> logical,
-      Predicate<PhysicalSlots.Slot> ignored,
-      Optional<Lsn> replayed)
-      throws SQLException {
-    List<PhysicalSlots.Slot> present = read(session);
-    @Nullable SQLException failure = null;
-    for (PhysicalSlots.Step step : PhysicalSlots.steps(present, wanted, ignored, replayed)) {
-      try {
-        session.text(step.sql(), step.values().toArray(String[]::new));
-      } catch (SQLException e) {
-        failure = failure == null ? e : failure;
-      }
-    }
-    if (failure != null) {
-      throw failure;
-    }
-    SortedMap<String, Lsn> positions = new TreeMap<>();
-    for (PhysicalSlots.Slot slot : present) {
-      if (slot.isPhysical() ? wanted.containsKey(slot.name()) : logical.contains(slot.name())) {
-        slot.position().ifPresent(lsn -> positions.put(slot.name(), lsn));
-      }
-    }
-    return positions;
-  }
 
   /** All slots except temporary ones. */
   public static List<PhysicalSlots.Slot> read(LocalSession session) throws SQLException {

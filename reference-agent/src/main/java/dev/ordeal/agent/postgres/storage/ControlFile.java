@@ -31,9 +31,4 @@ public final class ControlFile {
             settings.command("pg_controldata", directory.path().toString()), Map.of(), LIMIT);
     return result.ok() ? ControlData.parse(result.output()) : Optional.empty();
   }
-
-  /** As {@link #read}, but only after a clean shutdown of a primary. */
-  public Optional<ControlData> ofShutDown() {
-    return read().filter(ControlData::isShutDown);
-  }
 }

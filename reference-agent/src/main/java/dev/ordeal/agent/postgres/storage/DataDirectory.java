@@ -4,13 +4,11 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.names.Lsn;
-import dev.ordeal.world.AtomicFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Inspects and changes the data directory. */
@@ -38,7 +35,6 @@ public record DataDirectory(Path path) {
   private static final long SEGMENT = 16L << 20;
 
   private static final String STANDBY = "standby.signal";
-  private static final String RESERVED = "# promoted to by another node, see the key history\n";
 
   public Server.DataDirectory state() {
     if (isEmpty()) {
@@ -193,61 +189,6 @@ public record DataDirectory(Path path) {
   }
 
   /**
-   * Makes a promotion choose timeline {@code next} by reserving the numbers in between. The history
-   * files have no entries, so PostgreSQL treats none of them as a child of the current timeline.
-   */
-  public void reserveTimelines(int ownTimeline, int next) {
-    for (int taken = ownTimeline + 1; taken < next; taken++) {
-      Path file = history(taken);
-      try {
-        if (!Files.exists(file)) {
-          // No fsync: nothing may block between the last check of the leader key and the promotion.
-          AtomicFile.writeWithoutFsync(file, RESERVED.getBytes(StandardCharsets.UTF_8), null);
-        }
-      } catch (IOException e) {
-        throw FileFailure.of("write " + file, e);
-      }
-    }
-  }
-
-  /**
-   * Removes the files of {@link #reserveTimelines} beyond {@code ownTimeline} after a promotion
-   * that did not happen: a replica does not fetch a history file that it already has.
-   */
-  public void removeReservedTimelines(int ownTimeline) {
-    remove(ownTimeline, RESERVED::equals);
-  }
-
-  /**
-   * As {@link #removeReservedTimelines}, and removes the histories of timelines that forked from
-   * {@code ownTimeline} before {@code end}. A starting replica selects the newest known timeline
-   * and refuses to start if its own WAL is past the fork. The leader sends the history of its
-   * timeline again.
-   *
-   * @param end end of the consistent WAL on this member
-   */
-  public void removeForkedTimelines(int ownTimeline, Lsn end) {
-    remove(ownTimeline, file -> file.equals(RESERVED) || forksBefore(file, ownTimeline, end));
-  }
-
-  private void remove(int ownTimeline, Predicate<String> obsolete) {
-    try {
-      for (int taken = ownTimeline + 1; Files.exists(history(taken)); taken++) {
-        if (obsolete.test(Files.readString(history(taken)))) {
-          Files.delete(history(taken));
-        }
-      }
-    } catch (IOException e) {
-      throw FileFailure.of("remove a timeline history file", e);
-    }
-  }
-
-  private static boolean forksBefore(String history, int ownTimeline, Lsn end) {
-    return TimelineFork.parse(history).stream()
-        .anyMatch(line -> line.timeline() == ownTimeline && line.at().compareTo(end) < 0);
-  }
-
-  /**
    * Cancels a requested promotion that has not begun; otherwise the server could act on it after
    * its agent has lost the leader key ({@code PROMOTE_SIGNAL_FILE} in PostgreSQL's {@code xlog.h}).
    */
@@ -281,20 +222,12 @@ public record DataDirectory(Path path) {
     }
   }
 
-  public PartialSegments partialSegments() {
-    return new PartialSegments(path.resolve("pg_wal"));
-  }
-
   public TimelineFiles timelineFiles() {
-    return new TimelineFiles(path.resolve("pg_wal"));
+    return new TimelineFiles(new LocalWalFolder(path.resolve("pg_wal")));
   }
 
   public UndoneTimelines undoneTimelines() {
     return new UndoneTimelines(path.resolve("pg_wal"));
-  }
-
-  private Path history(int timeline) {
-    return timelineFiles().historyFile(timeline);
   }
 
   /** Moves the data of a failed bootstrap aside, with its external folders. */

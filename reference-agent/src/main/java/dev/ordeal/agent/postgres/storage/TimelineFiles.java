@@ -1,38 +1,22 @@
 package dev.ordeal.agent.postgres.storage;
 
 import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.names.Lsn;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
-/**
- * Reads what {@code pg_wal} has of each timeline. A file that cannot be read is an error, not a
- * missing file.
- *
- * @param folder {@code pg_wal}
- */
-public record TimelineFiles(Path folder) {
-  Path historyFile(int timeline) {
-    return folder.resolve(String.format(Locale.ROOT, "%08X.history", timeline));
-  }
+/** Reads and changes the history files of timelines. */
+public record TimelineFiles(WalFolder folder) {
+  /** The history file of a number that is only reserved. */
+  public static final String RESERVED = "# promoted to by another node, see the key history\n";
 
   /** Where the ancestors of {@code timeline} ended; empty without a history file. */
   List<HistoryLine> history(int timeline) throws IOException {
-    try {
-      // The reason in a line may name a restore point, in any encoding.
-      return TimelineFork.parse(
-          Files.readString(historyFile(timeline), StandardCharsets.ISO_8859_1));
-    } catch (NoSuchFileException e) {
-      return List.of();
-    }
+    return folder.history(timeline).map(TimelineFork::parse).orElse(List.of());
   }
 
   /** Where {@code timeline} starts; empty without a history file. */
@@ -47,7 +31,7 @@ public record TimelineFiles(Path folder) {
    */
   List<Integer> after(int timeline) throws IOException {
     List<Integer> later = new ArrayList<>();
-    for (int next = timeline + 1; !Files.notExists(historyFile(next)); next++) {
+    for (int next = timeline + 1; folder.hasHistory(next); next++) {
       if (!history(next).isEmpty()) {
         later.add(next);
       }
@@ -66,13 +50,57 @@ public record TimelineFiles(Path folder) {
     return started;
   }
 
-  /** Whether there is a segment of one of {@code timelines}. */
-  public boolean hasSegmentOf(List<Integer> timelines) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .map(file -> String.valueOf(file.getFileName()))
-          .filter(name -> name.matches(WalSegmentName.PATTERN))
-          .anyMatch(name -> timelines.contains(WalSegmentName.timeline(name)));
+  /**
+   * Makes a promotion choose timeline {@code next} by reserving the numbers in between. The history
+   * files have no entries, so PostgreSQL treats none of them as a child of the current timeline.
+   */
+  public void reserveTimelines(int ownTimeline, int next) {
+    for (int taken = ownTimeline + 1; taken < next; taken++) {
+      try {
+        if (!folder.hasHistory(taken)) {
+          // No fsync: nothing may block between the last check of the leader key and the promotion.
+          folder.writeHistory(taken, RESERVED);
+        }
+      } catch (IOException e) {
+        throw FileFailure.of("write the history file of timeline " + taken, e);
+      }
     }
+  }
+
+  /**
+   * Removes the files of {@link #reserveTimelines} beyond {@code ownTimeline} after a promotion
+   * that did not happen: a replica does not fetch a history file that it already has.
+   */
+  public void removeReservedTimelines(int ownTimeline) {
+    remove(ownTimeline, RESERVED::equals);
+  }
+
+  /**
+   * As {@link #removeReservedTimelines}, and removes the histories of timelines that forked from
+   * {@code ownTimeline} before {@code end}. A starting replica selects the newest known timeline
+   * and refuses to start if its own WAL is past the fork. The leader sends the history of its
+   * timeline again.
+   *
+   * @param end end of the consistent WAL on this member
+   */
+  public void removeForkedTimelines(int ownTimeline, Lsn end) {
+    remove(ownTimeline, file -> file.equals(RESERVED) || forksBefore(file, ownTimeline, end));
+  }
+
+  private void remove(int ownTimeline, Predicate<String> obsolete) {
+    try {
+      for (int taken = ownTimeline + 1; folder.hasHistory(taken); taken++) {
+        if (folder.history(taken).filter(obsolete).isPresent()) {
+          folder.deleteHistory(taken);
+        }
+      }
+    } catch (IOException e) {
+      throw FileFailure.of("remove a timeline history file", e);
+    }
+  }
+
+  private static boolean forksBefore(String history, int ownTimeline, Lsn end) {
+    return TimelineFork.parse(history).stream()
+        .anyMatch(line -> line.timeline() == ownTimeline && line.at().compareTo(end) < 0);
   }
 }

@@ -56,7 +56,7 @@ public final class WalEnd {
     // The timelines that recovery is going to follow, and where each but the last one ends.
     List<Integer> timelines = new ArrayList<>(List.of(from.timeline()));
     List<Lsn> forks = new ArrayList<>();
-    var files = new TimelineFiles(folder);
+    var files = new TimelineFiles(new LocalWalFolder(folder));
     List<Integer> later = files.after(from.timeline());
     List<HistoryLine> history = later.isEmpty() ? List.of() : files.history(later.getLast());
     List<HistoryLine> ahead =

@@ -34,11 +34,12 @@ final class ConfiguredElsewhereTest {
 
   private ServerConfiguration including(Optional<String> custom) {
     return new ServerConfiguration(
-        Servers.in(
-            folder,
-            Servers.by("true", false, Map.of()),
-            configurationFolder.resolve("main.conf"),
-            custom));
+        new ConfigurationFiles(
+            Servers.in(
+                folder,
+                Servers.by("true", false, Map.of()),
+                configurationFolder.resolve("main.conf"),
+                custom)));
   }
 
   private Path data(String name) {

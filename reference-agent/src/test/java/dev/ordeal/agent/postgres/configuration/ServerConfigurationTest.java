@@ -34,7 +34,8 @@ final class ServerConfigurationTest {
     Files.createDirectories(folder.resolve("data"));
     Files.writeString(folder.resolve("data/PG_VERSION"), "17\n");
     configuration =
-        new ServerConfiguration(Servers.in(folder, Servers.by("true", false, Map.of())));
+        new ServerConfiguration(
+            new ConfigurationFiles(Servers.in(folder, Servers.by("true", false, Map.of()))));
   }
 
   private static DynamicSettings settings(Map<String, Object> dynamic) {

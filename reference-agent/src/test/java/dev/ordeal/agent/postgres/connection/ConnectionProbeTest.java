@@ -40,8 +40,9 @@ final class ConnectionProbeTest {
 
   private ConnectionProbe withLimit(Duration limit) {
     ServerSettings settings = Servers.onSocket(folder, Servers.by("true", false, Map.of()));
-    return new ConnectionProbe(
-        RealWorld.of(1), new LocalAddress(settings, () -> folder), state, limit);
+    var world = RealWorld.of(1);
+    var request = new StartupRequest(world, new LocalAddress(settings, () -> folder));
+    return new ConnectionProbe(world, world.group("probe"), request::isAnswered, state, limit);
   }
 
   @AfterEach

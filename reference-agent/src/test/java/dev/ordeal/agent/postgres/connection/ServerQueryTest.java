@@ -9,7 +9,7 @@ class ServerQueryTest {
   /** An agent connects like this to compare timelines; as a standby it would get a slot. */
   @Test
   void a_client_without_a_flush_position_is_no_standby_but_appears_in_the_status() {
-    ServerQuery primary =
+    ServerAnswer primary =
         ServerQuery.parse(
             """
             {"recovery": false, "standbys": [

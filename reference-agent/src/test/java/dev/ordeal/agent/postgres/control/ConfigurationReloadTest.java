@@ -8,6 +8,7 @@ import dev.ordeal.agent.configuration.ReadingLocal;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.postgres.Servers;
+import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,11 +34,12 @@ final class ConfigurationReloadTest {
     Files.writeString(folder.resolve("data/PG_VERSION"), "17\n");
     Files.writeString(folder.resolve("data/global/pg_control"), "");
     Path program = Files.createSymbolicLink(folder.resolve("postgres"), Path.of("/bin/sleep"));
-    parts =
-        ServerComponents.of(
+    var local =
+        LocalServer.of(
             RealWorld.of(1), Servers.onSocket(folder, Servers.by("true", false, Map.of())));
+    parts = local.parts();
     reload = new ConfigurationReload(parts);
-    parts.postmaster().start(List.of(program.toString(), "60"));
+    local.postmaster().run(List.of(program.toString(), "60"));
   }
 
   @AfterEach

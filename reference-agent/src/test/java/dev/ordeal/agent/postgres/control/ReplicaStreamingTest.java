@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.Servers;
+import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +27,8 @@ final class ReplicaStreamingTest {
     Files.createDirectories(folder.resolve("data"));
     Files.writeString(folder.resolve("data/PG_VERSION"), "17\n");
     ServerComponents parts =
-        ServerComponents.of(
-            RealWorld.of(1), Servers.in(folder, Servers.by("true", false, Map.of())));
+        LocalServer.of(RealWorld.of(1), Servers.in(folder, Servers.by("true", false, Map.of())))
+            .parts();
     ReplicaStreaming streaming =
         new ReplicaStreaming(parts, new ConfigurationReload(parts), new ServerInspection(parts));
     Path obstacle = Servers.blockPasswordFile(folder);

@@ -9,6 +9,7 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.postgres.Servers;
+import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,8 +37,8 @@ final class ServerStartTest {
     Files.createDirectories(folder.resolve("bin"));
     Files.createSymbolicLink(folder.resolve("bin/postgres"), Path.of("/bin/false"));
     parts =
-        ServerComponents.of(
-            RealWorld.of(1), Servers.in(folder, Servers.by("true", false, Map.of())));
+        LocalServer.of(RealWorld.of(1), Servers.in(folder, Servers.by("true", false, Map.of())))
+            .parts();
     parts.configuration().use(socketsIn(folder));
     serverStart = new ServerStart(parts, new ConfigurationReload(parts));
   }
@@ -69,10 +70,11 @@ final class ServerStartTest {
   void a_missing_custom_conf_is_named_when_the_server_does_not_start() throws IOException {
     Path main = folder.resolve("data/postgresql.conf");
     ServerComponents including =
-        ServerComponents.of(
-            RealWorld.of(1),
-            Servers.in(
-                folder, Servers.by("true", false, Map.of()), main, Optional.of("mine.conf")));
+        LocalServer.of(
+                RealWorld.of(1),
+                Servers.in(
+                    folder, Servers.by("true", false, Map.of()), main, Optional.of("mine.conf")))
+            .parts();
     including.configuration().use(socketsIn(folder));
     ServerStart start = new ServerStart(including, new ConfigurationReload(including));
     assertThatThrownBy(() -> start.asPrimary(HOUR, () -> true))

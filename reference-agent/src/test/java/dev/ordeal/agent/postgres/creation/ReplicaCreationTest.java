@@ -13,6 +13,8 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.Servers;
 import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.local.LocalServer;
+import dev.ordeal.agent.postgres.slots.SlotCopies;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
@@ -41,17 +43,20 @@ final class ReplicaCreationTest {
 
   @TempDir Path folder;
   private ServerComponents parts;
+  private SlotCopies slotCopies;
   private DataDirectory directory;
   private ReplicaCreation replicaCreation;
 
   @BeforeEach
   void createCluster() throws IOException {
-    parts = ServerComponents.of(RealWorld.of(1), Servers.in(folder, NOTHING));
-    directory = parts.directory();
+    var local = LocalServer.of(RealWorld.of(1), Servers.in(folder, NOTHING));
+    parts = local.parts();
+    slotCopies = local.installation().slotCopies();
+    directory = local.installation().directory();
     Files.createDirectories(directory.path().resolve("global"));
     Files.writeString(directory.path().resolve("PG_VERSION"), "17\n");
     Files.writeString(directory.path().resolve("global/pg_control"), "");
-    replicaCreation = new ReplicaCreation(parts);
+    replicaCreation = new ReplicaCreation(local.installation(), parts);
   }
 
   /** Sets the timeline in the control file. */
@@ -141,12 +146,12 @@ final class ReplicaCreationTest {
     Path slots = Files.createDirectories(directory.path().resolve("pg_replslot"));
     SortedMap<String, byte[]> changes = new TreeMap<>(Map.of("changes", new byte[] {1}));
     tool("pg_rewind", WRITES);
-    parts.slotCopies().hold(changes);
+    slotCopies.hold(changes);
     replicaCreation.rewind(LEADER);
-    parts.slotCopies().install();
+    slotCopies.install();
     assertThat(slots).isEmptyDirectory();
-    parts.slotCopies().hold(changes);
-    parts.slotCopies().install();
+    slotCopies.hold(changes);
+    slotCopies.install();
     assertThat(slots.resolve("changes/state")).hasBinaryContent(new byte[] {1});
   }
 
@@ -155,8 +160,8 @@ final class ReplicaCreationTest {
   void a_logical_slot_that_cannot_be_written_is_not_installed() throws IOException {
     Path slots = directory.path().resolve("pg_replslot");
     Files.createDirectories(slots.resolve("changes.tmp/state/in-the-way"));
-    parts.slotCopies().hold(new TreeMap<>(Map.of("changes", new byte[] {1})));
-    assertThatThrownBy(parts.slotCopies()::install).hasMessageContaining("logical slots");
+    slotCopies.hold(new TreeMap<>(Map.of("changes", new byte[] {1})));
+    assertThatThrownBy(slotCopies::install).hasMessageContaining("logical slots");
     assertThat(slots.resolve("changes")).doesNotExist();
   }
 
@@ -243,8 +248,8 @@ final class ReplicaCreationTest {
   }
 
   private ReplicaCreation replicaCreationWith(CustomMethod... methods) {
-    return new ReplicaCreation(
-        ServerComponents.of(RealWorld.of(1), Servers.in(folder, NOTHING, List.of(methods))));
+    var local = LocalServer.of(RealWorld.of(1), Servers.in(folder, NOTHING, List.of(methods)));
+    return new ReplicaCreation(local.installation(), local.parts());
   }
 
   @Test

@@ -33,7 +33,7 @@ class CallbacksTest {
   void start() throws IOException {
     Files.createFile(folder.resolve("called"));
     settings = Servers.in(folder, BootstrapSection.NONE);
-    callbacks = new Callbacks(settings);
+    callbacks = new Callbacks(settings.scope(), settings::commands);
   }
 
   /** A command that records its arguments after {@code first}. */

@@ -68,13 +68,13 @@ class DataDirectoryTest {
 
   @Test
   void the_next_timeline_needs_no_reservation() throws IOException {
-    directory.reserveTimelines(4, 5);
+    directory.timelineFiles().reserveTimelines(4, 5);
     assertThat(histories()).isEmpty();
   }
 
   @Test
   void timelines_in_between_are_reserved_by_history_files_without_entries() throws IOException {
-    directory.reserveTimelines(9, 12);
+    directory.timelineFiles().reserveTimelines(9, 12);
     assertThat(histories()).containsExactly("0000000A.history", "0000000B.history");
     assertThat(Files.readAllLines(folder.resolve("pg_wal/0000000A.history")))
         .allMatch(line -> line.startsWith("#"));
@@ -84,16 +84,16 @@ class DataDirectoryTest {
   void an_existing_history_file_is_not_changed() throws IOException {
     Path existing = folder.resolve("pg_wal/00000005.history");
     Files.writeString(existing, "4\t0/3000000\tno recovery target specified\n");
-    directory.reserveTimelines(4, 7);
-    directory.removeReservedTimelines(4);
+    directory.timelineFiles().reserveTimelines(4, 7);
+    directory.timelineFiles().removeReservedTimelines(4);
     assertThat(histories()).containsExactly("00000005.history");
     assertThat(Files.readString(existing)).startsWith("4\t0/3000000");
   }
 
   @Test
   void a_replica_keeps_the_reservations_before_its_own_timeline() throws IOException {
-    directory.reserveTimelines(1, 4);
-    directory.removeReservedTimelines(2);
+    directory.timelineFiles().reserveTimelines(1, 4);
+    directory.timelineFiles().removeReservedTimelines(2);
     assertThat(histories()).containsExactly("00000002.history");
   }
 
@@ -105,9 +105,9 @@ class DataDirectoryTest {
         folder.resolve("pg_wal/00000017.history"),
         "21\t0/17000000\tno recovery target specified\n"
             + "22\t0/182898C0\tno recovery target specified\n");
-    directory.removeForkedTimelines(22, new Lsn(0x182898C0));
+    directory.timelineFiles().removeForkedTimelines(22, new Lsn(0x182898C0));
     assertThat(histories()).containsExactly("00000017.history");
-    directory.removeForkedTimelines(22, new Lsn(0x18289AD0));
+    directory.timelineFiles().removeForkedTimelines(22, new Lsn(0x18289AD0));
     assertThat(histories()).isEmpty();
   }
 

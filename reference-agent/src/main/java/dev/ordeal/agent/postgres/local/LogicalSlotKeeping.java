@@ -1,12 +1,14 @@
-package dev.ordeal.agent.postgres.control;
+package dev.ordeal.agent.postgres.local;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.LocalSession;
+import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.control.ServerInspection;
+import dev.ordeal.agent.postgres.creation.Installation;
 import dev.ordeal.agent.postgres.slots.LogicalSlots;
 import dev.ordeal.agent.postgres.slots.PhysicalSlots;
-import dev.ordeal.agent.postgres.slots.SlotQuery;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +18,14 @@ import java.util.SortedMap;
  * Runs the plan of {@link LogicalSlots}. Each step has its own session, since it needs a particular
  * database and may take long.
  */
-public final class LogicalSlotKeeping {
+final class LogicalSlotKeeping {
+  private final Installation installation;
   private final ServerComponents parts;
   private final ServerInspection inspection;
 
-  public LogicalSlotKeeping(ServerComponents parts, ServerInspection inspection) {
+  LogicalSlotKeeping(
+      Installation installation, ServerComponents parts, ServerInspection inspection) {
+    this.installation = installation;
     this.parts = parts;
     this.inspection = inspection;
   }
@@ -29,22 +34,25 @@ public final class LogicalSlotKeeping {
    * @param leader empty on the leader
    * @return whether copied slots need a restart as a replica
    */
-  public boolean keep(StoreView store, Optional<Upstream> leader) {
+  boolean keep(StoreView store, Optional<Upstream> leader) {
     SortedMap<String, LogicalSlots.Wanted> wanted =
         LogicalSlots.wanted(parts.configuration().dynamic());
     try {
-      List<PhysicalSlots.Slot> present = SlotQuery.read(parts.sessions().work());
+      List<PhysicalSlots.Slot> present = parts.queries().slots();
       LogicalSlots.Plan plan = LogicalSlots.plan(present, wanted, leader.map(_ -> replica(store)));
       for (LogicalSlots.Step step : plan.steps()) {
         try (LocalSession session =
             LocalSession.withoutTimeout(
-                parts.settings(), parts.address(), "Patroni heartbeat", step.database())) {
+                installation.settings(),
+                installation.address(),
+                "Patroni heartbeat",
+                step.database())) {
           session.text(step.sql(), step.values().toArray(String[]::new));
         }
       }
       return !plan.toCopy().isEmpty()
           && hasLogicalWalLevel()
-          && parts.slotCopies().fetch(leader.orElseThrow(), plan.toCopy());
+          && installation.slotCopies().fetch(leader.orElseThrow(), plan.toCopy());
     } catch (SQLException e) {
       throw new PortFailure.Unavailable(
           "could not update the logical replication slots: " + e.getMessage(), e);

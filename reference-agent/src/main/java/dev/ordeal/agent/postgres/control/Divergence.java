@@ -1,0 +1,92 @@
+package dev.ordeal.agent.postgres.control;
+
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.model.WalComparison;
+import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.agent.postgres.storage.TimelineFork;
+import dev.ordeal.agent.postgres.storage.WrittenTimeline;
+import dev.ordeal.names.Lsn;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares this member's WAL with the leader's timeline history. */
+public final class Divergence {
+  private static final Logger LOG = LoggerFactory.getLogger(Divergence.class);
+
+  /** The end of a crashed primary's WAL is unknown: treat it as beyond any fork. */
+  private static final Lsn BEYOND_ANY_FORK = new Lsn(-1);
+
+  private Divergence() {}
+
+  /** Empty if it cannot be found out now. */
+  public static Optional<WalComparison> compare(ServerComponents parts, Upstream leader) {
+    try {
+      Optional<TimelineFork.Here> here =
+          parts.postmaster().isAlive() ? ofRunning(parts) : ofStopped(parts);
+      return here.isEmpty()
+          ? Optional.empty()
+          : Optional.of(TimelineFork.compare(here.get(), parts.upstream().timelines(leader)));
+    } catch (SQLException | IOException e) {
+      LOG.debug("could not compare timelines with {}: {}", leader.name(), e.toString());
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Whether {@code source} no longer has the next WAL that this running replica needs; empty if
+   * unknown.
+   */
+  public static Optional<Boolean> isLeftBehind(ServerComponents parts, Upstream source) {
+    try {
+      ServerAnswer here = parts.query(LocalQueries.Session.WORK);
+      Optional<Lsn> next = here.received();
+      return next.isEmpty() || here.timeline().isEmpty()
+          ? Optional.empty()
+          : Optional.of(!parts.upstream().hasWal(source, here.timeline().get(), next.get()));
+    } catch (SQLException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<TimelineFork.Here> ofRunning(ServerComponents parts)
+      throws SQLException, IOException {
+    ServerAnswer here = parts.query(LocalQueries.Session.WORK);
+    Optional<Lsn> end = here.replayed().or(here::position);
+    if (end.isEmpty() || here.timeline().isEmpty()) {
+      return Optional.empty();
+    }
+    int timeline = here.timeline().get();
+    Optional<Lsn> begin = parts.directory().timelineFiles().startOf(timeline);
+    return Optional.of(
+        new TimelineFork.Here(timeline, begin, end.get(), false, parts.written().is(timeline)));
+  }
+
+  private static Optional<TimelineFork.Here> ofStopped(ServerComponents parts) throws IOException {
+    Optional<ControlData> control = parts.directory().control();
+    if (control.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Lsn> begin = parts.directory().timelineFiles().startOf(control.get().latestTimeline());
+    return Optional.of(whereItEnded(control.get(), begin, parts.written()));
+  }
+
+  /**
+   * The end of a stopped server's WAL according to its control file.
+   *
+   * @param begin where its timeline begins
+   */
+  private static TimelineFork.Here whereItEnded(
+      ControlData data, Optional<Lsn> begin, WrittenTimeline written) {
+    boolean crashedPrimary = !data.isCleanlyStopped() && !data.wasReplica();
+    return new TimelineFork.Here(
+        data.latestTimeline(),
+        begin,
+        crashedPrimary ? BEYOND_ANY_FORK : data.position(),
+        data.isShutDown(),
+        written.is(data.latestTimeline()));
+  }
+}

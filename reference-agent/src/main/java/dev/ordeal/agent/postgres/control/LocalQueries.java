@@ -1,0 +1,76 @@
+package dev.ordeal.agent.postgres.control;
+
+import dev.ordeal.agent.configuration.SettingRow;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.slots.PhysicalSlots;
+import dev.ordeal.agent.postgres.storage.ControlData;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The port to SQL on the local server. Each statement has a time limit, unless it says otherwise.
+ */
+public interface LocalQueries {
+  /** The SQL state of a server that is starting, stopping or recovering from a crash. */
+  String CANNOT_CONNECT_NOW = "57P03";
+
+  /** The agent's connections, separate so that none blocks another. */
+  enum Session {
+    /** For the cycle's inspection. */
+    HEARTBEAT,
+    /** For changes, and for all methods that name no session. */
+    WORK,
+    /** For the REST API. */
+    REST
+  }
+
+  ServerAnswer status(Session session) throws SQLException;
+
+  /** The timeline that a standby is replaying; needs a new connection. */
+  int replayedTimeline() throws SQLException;
+
+  /** Whether a new connection gets any answer within {@code limit}, even a refusal. */
+  boolean answersNewConnection(Duration limit);
+
+  /** When the configuration was last loaded, in any form. */
+  String loadedAt() throws SQLException;
+
+  List<SettingRow> settings() throws SQLException;
+
+  /** Whether a parameter is smaller than the WAL requires, according to {@code control}. */
+  boolean hasTooSmallParameters(ControlData control) throws SQLException;
+
+  boolean hasWalReceiver() throws SQLException;
+
+  /** The process ids of logical WAL senders; asked in {@link Session#HEARTBEAT}. */
+  List<Long> logicalSenders() throws SQLException;
+
+  /**
+   * Requests a promotion without waiting for it; returns the session's process id, or nothing if
+   * the postmaster was not signalled.
+   */
+  Optional<Long> requestPromotion() throws SQLException;
+
+  /** The session's process id while the server is in recovery. */
+  Optional<Long> backendInRecovery() throws SQLException;
+
+  /** Writes a checkpoint in a session of its own, without a time limit. */
+  void checkpoint() throws SQLException;
+
+  /** Makes {@link #checkpoint} fail; the checkpointer itself goes on. */
+  void cancelCheckpoint() throws SQLException;
+
+  /** Where the ancestors of a primary's timeline ended. */
+  List<HistoryLine> timelineHistory() throws SQLException;
+
+  /** All replication slots except temporary ones. */
+  List<PhysicalSlots.Slot> slots() throws SQLException;
+
+  void change(PhysicalSlots.Step step) throws SQLException;
+
+  /** Closes all connections; the next use reconnects. */
+  void close();
+}

@@ -1,0 +1,31 @@
+package dev.ordeal.agent.postgres.control;
+
+import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Upstream;
+import java.util.Optional;
+
+/**
+ * The port to work that PostgreSQL's programs or the user's do. Each method is that of {@code
+ * Postgres} with the same name.
+ */
+public interface ServerTools {
+  void bootstrap();
+
+  void abandonBootstrap();
+
+  void copyFrom(Member source);
+
+  void baseBackupFrom(Member source);
+
+  boolean copiesWithoutLeader();
+
+  void copyFromRemote(StandbyCluster remote);
+
+  void rewind(Upstream leader);
+
+  void archiveLastSegment();
+
+  boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader);
+}

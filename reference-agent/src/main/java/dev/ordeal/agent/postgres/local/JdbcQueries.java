@@ -1,0 +1,136 @@
+package dev.ordeal.agent.postgres.local;
+
+import dev.ordeal.agent.configuration.SettingRow;
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.postgres.configuration.StandbyParameters;
+import dev.ordeal.agent.postgres.connection.LocalAddress;
+import dev.ordeal.agent.postgres.connection.LocalSession;
+import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.connection.ServerQuery;
+import dev.ordeal.agent.postgres.connection.ServerSessions;
+import dev.ordeal.agent.postgres.connection.StartupRequest;
+import dev.ordeal.agent.postgres.control.LocalQueries;
+import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.agent.postgres.slots.PhysicalSlots;
+import dev.ordeal.agent.postgres.slots.SlotQuery;
+import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.agent.postgres.storage.TimelineFork;
+import dev.ordeal.world.World;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The statements for the local server. */
+record JdbcQueries(
+    World world, ServerSettings server, LocalAddress address, ServerSessions sessions)
+    implements LocalQueries {
+  private static final String RECEIVERS =
+      "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'walreceiver'";
+
+  private static final String LOGICAL_SENDERS =
+      "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walsender' AND datid IS NOT NULL";
+
+  private static final String CANCEL_CHECKPOINT =
+      "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE state = 'active'"
+          + " AND application_name = 'Patroni heartbeat' AND query = 'CHECKPOINT'";
+
+  private static final String HISTORY =
+      "SELECT pg_read_file('pg_wal/' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)"
+          + " || '.history', 0, 1000000, true)";
+
+  @Override
+  public ServerAnswer status(Session session) throws SQLException {
+    LocalSession chosen =
+        switch (session) {
+          case HEARTBEAT -> sessions.heartbeat();
+          case WORK -> sessions.work();
+          case REST -> sessions.rest();
+        };
+    return ServerQuery.parse(chosen.text(ServerQuery.SQL));
+  }
+
+  @Override
+  public int replayedTimeline() throws SQLException {
+    return LocalSession.replayedTimeline(server, address);
+  }
+
+  @Override
+  public boolean answersNewConnection(Duration limit) {
+    return new StartupRequest(world, address).isAnswered(limit);
+  }
+
+  @Override
+  public String loadedAt() throws SQLException {
+    return sessions.work().text("SELECT pg_conf_load_time()");
+  }
+
+  @Override
+  public List<SettingRow> settings() throws SQLException {
+    return sessions.work().rows(SettingRow.QUERY, SettingRow::read);
+  }
+
+  @Override
+  public boolean hasTooSmallParameters(ControlData control) throws SQLException {
+    return !StandbyParameters.tooSmall(sessions.work(), control).isEmpty();
+  }
+
+  @Override
+  public boolean hasWalReceiver() throws SQLException {
+    return !sessions.work().text(RECEIVERS).equals("0");
+  }
+
+  @Override
+  public List<Long> logicalSenders() throws SQLException {
+    return sessions.heartbeat().rows(LOGICAL_SENDERS, row -> row.getLong(1));
+  }
+
+  @Override
+  public Optional<Long> requestPromotion() throws SQLException {
+    return backendIf("pg_promote(false)");
+  }
+
+  @Override
+  public Optional<Long> backendInRecovery() throws SQLException {
+    return backendIf("pg_is_in_recovery()");
+  }
+
+  private Optional<Long> backendIf(String condition) throws SQLException {
+    return Optional.of(
+            sessions.work().text("SELECT CASE WHEN " + condition + " THEN pg_backend_pid() END"))
+        .filter(pid -> !pid.isEmpty())
+        .map(Long::valueOf);
+  }
+
+  @Override
+  public void checkpoint() throws SQLException {
+    try (LocalSession session = LocalSession.withoutTimeout(server, address, "Patroni heartbeat")) {
+      session.execute("CHECKPOINT");
+    }
+  }
+
+  @Override
+  public void cancelCheckpoint() throws SQLException {
+    sessions.work().execute(CANCEL_CHECKPOINT);
+  }
+
+  @Override
+  public List<HistoryLine> timelineHistory() throws SQLException {
+    return TimelineFork.parse(sessions.work().text(HISTORY));
+  }
+
+  @Override
+  public List<PhysicalSlots.Slot> slots() throws SQLException {
+    return SlotQuery.read(sessions.work());
+  }
+
+  @Override
+  public void change(PhysicalSlots.Step step) throws SQLException {
+    sessions.work().text(step.sql(), step.values().toArray(String[]::new));
+  }
+
+  @Override
+  public void close() {
+    sessions.close();
+  }
+}

@@ -1,0 +1,61 @@
+package dev.ordeal.agent.postgres.local;
+
+import dev.ordeal.agent.postgres.configuration.ConfigurationFiles;
+import dev.ordeal.agent.postgres.configuration.ServerConfiguration;
+import dev.ordeal.agent.postgres.connection.LocalAddress;
+import dev.ordeal.agent.postgres.connection.ServerSessions;
+import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.control.ServerOperations;
+import dev.ordeal.agent.postgres.control.ServerTools;
+import dev.ordeal.agent.postgres.creation.Installation;
+import dev.ordeal.agent.postgres.process.Postmaster;
+import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.agent.postgres.process.SocketDirectory;
+import dev.ordeal.agent.postgres.slots.SlotCopies;
+import dev.ordeal.agent.postgres.storage.ControlFile;
+import dev.ordeal.agent.postgres.storage.DataDirectory;
+import dev.ordeal.agent.postgres.storage.DiskReserve;
+import dev.ordeal.world.World;
+
+/** The PostgreSQL server on this machine, behind its ports. */
+public record LocalServer(
+    Installation installation, Postmaster postmaster, ServerComponents parts) {
+  public static LocalServer of(World world, ServerSettings settings) {
+    var postmaster = new Postmaster(settings, world);
+    var directory = new DataDirectory(settings.dataDirectory());
+    var configuration = new ServerConfiguration(new ConfigurationFiles(settings));
+    var address =
+        new LocalAddress(
+            settings,
+            () ->
+                SocketDirectory.of(
+                    postmaster.socketDirectory(), configuration.socketDirectories()));
+    var sessions = ServerSessions.to(settings, address);
+    var slotCopies = new SlotCopies(settings, directory);
+    var ports =
+        new ServerComponents.Ports(
+            postmaster,
+            new LocalDataFiles(
+                directory,
+                DiskReserve.beside(directory),
+                new ControlFile(settings, directory),
+                slotCopies),
+            configuration,
+            new JdbcQueries(world, settings, address, sessions),
+            new ReplicationQueries(settings));
+    return new LocalServer(
+        new Installation(settings, directory, address, sessions.work(), slotCopies),
+        postmaster,
+        ServerComponents.of(
+            world,
+            world.group("new connections"),
+            settings.scope(),
+            settings.name(),
+            settings::commands,
+            ports));
+  }
+
+  public ServerTools tools(ServerOperations operations) {
+    return new LocalTools(installation, operations);
+  }
+}

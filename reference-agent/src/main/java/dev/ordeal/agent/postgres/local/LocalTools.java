@@ -1,0 +1,92 @@
+package dev.ordeal.agent.postgres.local;
+
+import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.control.ServerOperations;
+import dev.ordeal.agent.postgres.control.ServerTools;
+import dev.ordeal.agent.postgres.creation.BootstrapProcedure;
+import dev.ordeal.agent.postgres.creation.Installation;
+import dev.ordeal.agent.postgres.creation.ReplicaCreation;
+import dev.ordeal.agent.postgres.storage.ArchiveCommand;
+import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
+import java.util.Optional;
+
+/** PostgreSQL's programs and the user's methods on this machine. */
+final class LocalTools implements ServerTools {
+  private final Installation installation;
+  private final ServerComponents parts;
+  private final BootstrapProcedure bootstrap;
+  private final ReplicaCreation replicas;
+  private final LogicalSlotKeeping logicalSlots;
+
+  LocalTools(Installation installation, ServerOperations operations) {
+    this.installation = installation;
+    parts = operations.parts();
+    bootstrap = new BootstrapProcedure(installation, operations);
+    replicas = new ReplicaCreation(installation, parts);
+    logicalSlots = new LogicalSlotKeeping(installation, parts, operations.inspection());
+  }
+
+  @Override
+  public void bootstrap() {
+    bootstrap.bootstrap();
+  }
+
+  @Override
+  public void abandonBootstrap() {
+    bootstrap.abandon();
+  }
+
+  @Override
+  public void copyFrom(Member source) {
+    replicas.copyFrom(source);
+  }
+
+  @Override
+  public void baseBackupFrom(Member source) {
+    replicas.baseBackupFrom(source);
+  }
+
+  @Override
+  public boolean copiesWithoutLeader() {
+    return replicas.worksWithoutLeader();
+  }
+
+  @Override
+  public void copyFromRemote(StandbyCluster remote) {
+    replicas.copyFrom(remote);
+  }
+
+  @Override
+  public boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader) {
+    return logicalSlots.keep(store, leader);
+  }
+
+  @Override
+  public void rewind(Upstream leader) {
+    parts.postmaster().cleanUpAfterCrash(parts.configuration().socketLocks());
+    if (parts.configuration().dynamic().isArchiving()) {
+      new UnarchivedSegments(installation.directory().path()).archive(archiveCommand());
+    }
+    replicas.rewind(leader);
+  }
+
+  @Override
+  public void archiveLastSegment() {
+    parts
+        .directory()
+        .control()
+        .filter(ControlData::isShutDown)
+        .ifPresent(end ->
+            ArchiveCommand.run(
+                archiveCommand(), installation.directory().path(), end.checkpointSegment()));
+  }
+
+  private String archiveCommand() {
+    return parts.configuration().parameter("archive_command").orElse("");
+  }
+}

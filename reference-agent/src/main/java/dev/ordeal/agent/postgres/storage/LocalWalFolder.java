@@ -1,0 +1,75 @@
+package dev.ordeal.agent.postgres.storage;
+
+import dev.ordeal.world.AtomicFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The files in {@code pg_wal}.
+ *
+ * @param folder {@code pg_wal}
+ */
+public record LocalWalFolder(Path folder) implements WalFolder {
+  Path historyFile(int timeline) {
+    return folder.resolve(String.format(Locale.ROOT, "%08X.history", timeline));
+  }
+
+  @Override
+  public boolean hasHistory(int timeline) {
+    return !Files.notExists(historyFile(timeline));
+  }
+
+  @Override
+  public Optional<String> history(int timeline) throws IOException {
+    Path file = historyFile(timeline);
+    try {
+      // The reason in a line may name a restore point, in any encoding.
+      return Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void writeHistory(int timeline, String text) throws IOException {
+    AtomicFile.writeWithoutFsync(
+        historyFile(timeline), text.getBytes(StandardCharsets.ISO_8859_1), null);
+  }
+
+  @Override
+  public void deleteHistory(int timeline) throws IOException {
+    Files.delete(historyFile(timeline));
+  }
+
+  @Override
+  public boolean hasSegmentOf(List<Integer> timelines) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> name.matches(WalSegmentName.PATTERN))
+          .anyMatch(name -> timelines.contains(WalSegmentName.timeline(name)));
+    }
+  }
+
+  @Override
+  public boolean hasFragments() {
+    return !new PartialSegments(folder).find().isEmpty();
+  }
+
+  @Override
+  public List<String> removeFragments() {
+    return new PartialSegments(folder).remove();
+  }
+
+  @Override
+  public Search newSearch() {
+    return new WalEnd(folder)::find;
+  }
+}

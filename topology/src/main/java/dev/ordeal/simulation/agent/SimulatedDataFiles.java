@@ -1,0 +1,91 @@
+package dev.ordeal.simulation.agent;
+
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.postgres.control.DataFiles;
+import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.agent.postgres.storage.TimelineFiles;
+import dev.ordeal.names.Lsn;
+import dev.ordeal.simulation.delays.DelaySampler;
+import dev.ordeal.simulation.delays.Delays;
+import dev.ordeal.simulation.postgres.SimulatedServer;
+import dev.ordeal.world.SimulatedWorld;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** The data directory of a simulated server. */
+record SimulatedDataFiles(SimulatedWorld world, SimulatedServer server, DelaySampler delays)
+    implements DataFiles {
+  @Override
+  public Server.DataDirectory state() {
+    if (server.data().isUnfinished()) {
+      return Server.DataDirectory.UNFINISHED;
+    }
+    return server.data().hasCluster() ? Server.DataDirectory.VALID : Server.DataDirectory.EMPTY;
+  }
+
+  @Override
+  public Optional<ControlData> control() {
+    if (server.data().hasCluster()) {
+      world.sleep(Duration.ofNanos(delays.nanos(Delays::tool)));
+    }
+    return server.data().control();
+  }
+
+  /** The reserve is back as soon as the disk is freed. */
+  @Override
+  public void growReserve() {}
+
+  @Override
+  public void installSlotCopies() {}
+
+  @Override
+  public boolean isDiskFull() {
+    return server.disk().isFull();
+  }
+
+  @Override
+  public void releaseReserveIfFull() {
+    server.disk().useReserveIfFull();
+  }
+
+  @Override
+  public boolean hasStandbySignal() {
+    return server.data().files().hasStandbySignal();
+  }
+
+  @Override
+  public void writeStandbySignal(boolean wanted) {
+    server.data().files().setStandbySignal(wanted);
+  }
+
+  @Override
+  public void removePromoteSignal() {
+    server.cancelPromotion();
+  }
+
+  @Override
+  public Optional<Lsn> shutdownCheckpoint() {
+    return server.data().control().filter(ControlData::isShutDown).map(ControlData::checkpoint);
+  }
+
+  @Override
+  public TimelineFiles timelineFiles() {
+    return new TimelineFiles(server.data().walFolder());
+  }
+
+  @Override
+  public boolean hasUnarchivedWal() {
+    return false;
+  }
+
+  @Override
+  public void keep(Map<String, Object> configuration) {
+    server.data().files().keep(configuration);
+  }
+
+  @Override
+  public Optional<Map<String, Object>> kept() {
+    return server.data().files().kept();
+  }
+}

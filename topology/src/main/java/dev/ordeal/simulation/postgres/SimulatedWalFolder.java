@@ -1,0 +1,96 @@
+package dev.ordeal.simulation.postgres;
+
+import dev.ordeal.agent.postgres.storage.TimelineFork;
+import dev.ordeal.agent.postgres.storage.WalEnd;
+import dev.ordeal.agent.postgres.storage.WalFolder;
+import dev.ordeal.names.Lsn;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The history files and segments of a simulated data directory. */
+final class SimulatedWalFolder implements WalFolder {
+  private final SimulatedDataDirectory data;
+  private final SortedMap<Integer, String> histories = new TreeMap<>();
+
+  SimulatedWalFolder(SimulatedDataDirectory data) {
+    this.data = data;
+  }
+
+  /** The number that a promotion takes: the first after the current one without a history file. */
+  int nextTimeline() {
+    int next = data.timelines.current() + 1;
+    while (histories.containsKey(next)) {
+      next++;
+    }
+    return next;
+  }
+
+  /** Adds the missing history files of {@code source}; one that exists is never replaced. */
+  void addHistories(Timelines source) {
+    for (int timeline = 2; timeline <= source.current(); timeline++) {
+      histories.computeIfAbsent(timeline, source::historyFile);
+    }
+  }
+
+  /**
+   * Whether the newest known timeline, which a starting standby aims at, forked before {@code
+   * position}.
+   */
+  boolean newestForksBefore(Lsn position) {
+    int own = data.timelines.current();
+    return TimelineFork.parse(histories.getOrDefault(nextTimeline() - 1, "")).stream()
+        .anyMatch(line -> line.timeline() == own && line.at().compareTo(position) < 0);
+  }
+
+  void clear() {
+    histories.clear();
+  }
+
+  @Override
+  public List<String> removeFragments() {
+    boolean had = data.fragment;
+    data.fragment = false;
+    return had ? List.of("of timeline " + data.timelines.current()) : List.of();
+  }
+
+  @Override
+  public boolean hasHistory(int timeline) {
+    return histories.containsKey(timeline);
+  }
+
+  @Override
+  public Optional<String> history(int timeline) {
+    return Optional.ofNullable(histories.get(timeline));
+  }
+
+  @Override
+  public void writeHistory(int timeline, String text) {
+    histories.put(timeline, text);
+  }
+
+  @Override
+  public void deleteHistory(int timeline) {
+    histories.remove(timeline);
+  }
+
+  @Override
+  public boolean hasSegmentOf(List<Integer> timelines) {
+    return timelines.contains(data.timelines.current());
+  }
+
+  @Override
+  public boolean hasFragments() {
+    return data.fragment;
+  }
+
+  @Override
+  public Search newSearch() {
+    return (_, _, _) ->
+        Optional.of(
+            new WalEnd.Point(
+                data.timelines.current(), new Lsn(data.flushed), OptionalLong.empty()));
+  }
+}

@@ -1,0 +1,133 @@
+package dev.ordeal.simulation.postgres;
+
+import dev.ordeal.agent.configuration.SettingRow;
+import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.slots.PhysicalSlots;
+import dev.ordeal.agent.postgres.storage.WalRecords;
+import dev.ordeal.names.Lsn;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** What the system views and functions of a running server show. */
+public final class SystemViews {
+  private static final int VERSION = 170_000;
+  private static final WalRecords.Sizes SIZES = new WalRecords.Sizes(16L << 20, 8192);
+  private static final List<String> NEED_RESTART =
+      List.of(
+          "max_connections",
+          "max_locks_per_transaction",
+          "max_prepared_transactions",
+          "max_replication_slots",
+          "max_wal_senders",
+          "max_worker_processes",
+          "shared_buffers",
+          "wal_level",
+          "wal_log_hints");
+
+  private final Instance instance;
+  private final SimulatedDataDirectory data;
+
+  SystemViews(Instance instance, SimulatedDataDirectory data) {
+    this.instance = instance;
+    this.data = data;
+  }
+
+  public ServerAnswer status() {
+    boolean isPrimary = instance.isPrimary();
+    return new ServerAnswer(
+        new ServerAnswer.Instance(
+            "2026-01-01 00:00:00." + instance.startedAt() / 1000 + "+00:00",
+            VERSION,
+            Optional.of(data.systemIdentifier)),
+        isPrimary ? data.timelines.current() : data.replayedTimeline(),
+        isPrimary ? Optional.of(new Lsn(data.flushed)) : Optional.empty(),
+        isPrimary ? Optional.empty() : Optional.of(recovery()),
+        instance.synchronous().names(),
+        clients());
+  }
+
+  private ServerAnswer.Recovery recovery() {
+    Optional<Lsn> received =
+        instance.receiver().hasStarted() ? Optional.of(new Lsn(data.flushed)) : Optional.empty();
+    return new ServerAnswer.Recovery(
+        Optional.empty(),
+        received,
+        new ServerAnswer.Replay(
+            Optional.of(new Lsn(data.replayedTo())),
+            Optional.empty(),
+            false,
+            received.isEmpty() && instance.replay().isOutOfWal(),
+            false),
+        instance.streams()
+            ? new ServerAnswer.Receiver(true, Optional.of(data.timelines.current()), received)
+            : ServerAnswer.Receiver.NONE,
+        Optional.of(SIZES));
+  }
+
+  private List<ServerAnswer.Client> clients() {
+    List<ServerAnswer.Client> clients = new ArrayList<>();
+    for (WalSender sender : instance.senders().all()) {
+      Optional<Lsn> flushed = Optional.of(new Lsn(sender.flushed()));
+      clients.add(
+          new ServerAnswer.Client(
+              new ServerStatus.Replica(
+                  "replicator",
+                  sender.name(),
+                  Optional.of(sender.name()),
+                  sender.streams() ? "streaming" : "catchup",
+                  instance.synchronous().state(sender),
+                  instance.synchronous().priority(sender)),
+              flushed,
+              flushed,
+              Optional.of(new Lsn(sender.replayed()))));
+    }
+    clients.sort(Comparator.comparing(client -> client.connection().applicationName()));
+    return clients;
+  }
+
+  public boolean hasWalReceiver() {
+    return instance.receiver().runs();
+  }
+
+  /** Differs after each reload. */
+  public String loadedAt() {
+    return Long.toString(instance.loadedAt());
+  }
+
+  /** Only the parameters that need a restart; their values are compared as text. */
+  public List<SettingRow> settings() {
+    List<SettingRow> rows = new ArrayList<>();
+    for (String name : NEED_RESTART) {
+      String current = instance.startedWith().getOrDefault(name, "?");
+      rows.add(
+          new SettingRow(
+              name,
+              current,
+              Optional.empty(),
+              "string",
+              !current.equals(data.files().parameters().getOrDefault(name, current))));
+    }
+    return rows;
+  }
+
+  public List<PhysicalSlots.Slot> slots() {
+    return data.slots().names().stream()
+        .map(name ->
+            new PhysicalSlots.Slot(
+                name,
+                "physical",
+                instance.senders().use(name),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                false,
+                false))
+        .toList();
+  }
+}
