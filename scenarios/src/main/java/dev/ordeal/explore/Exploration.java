@@ -31,6 +31,12 @@ import java.util.function.Consumer;
  * interrupts. One in a hundred is run twice: the same seed must give the same evidence.
  */
 public final class Exploration {
+  /** The version of the schedule generator that a bare seed refers to. */
+  public static final int FIRST_GENERATOR = 1;
+
+  /** The version that new explorations use. */
+  public static final int LATEST_GENERATOR = 2;
+
   private static final int REPEAT_EVERY = 100;
 
   /** The promise that is reported as broken if the second run gave other evidence. */
@@ -70,6 +76,7 @@ public final class Exploration {
    * @param keepsGoing whether it continues after a broken promise
    * @param shrinkingLimit the maximum number of simulations for shrinking one schedule
    * @param folder the folder for the state and the results
+   * @param generator the version of the schedule generator, unless an exploration is continued
    */
   public record Settings(
       List<String> environments,
@@ -82,9 +89,38 @@ public final class Exploration {
       int jobs,
       boolean keepsGoing,
       int shrinkingLimit,
-      Path folder) {
+      Path folder,
+      int generator) {
     public Settings {
       environments = List.copyOf(environments);
+    }
+
+    /** With the first version of the generator. */
+    public Settings(
+        List<String> environments,
+        StoreKind store,
+        long first,
+        long runs,
+        Optional<Duration> time,
+        int shard,
+        int shards,
+        int jobs,
+        boolean keepsGoing,
+        int shrinkingLimit,
+        Path folder) {
+      this(
+          environments,
+          store,
+          first,
+          runs,
+          time,
+          shard,
+          shards,
+          jobs,
+          keepsGoing,
+          shrinkingLimit,
+          folder,
+          FIRST_GENERATOR);
     }
 
     private boolean isInShard(long seed) {
@@ -113,9 +149,12 @@ public final class Exploration {
             : ExplorationState.started(
                 settings.environments(),
                 settings.store(),
+                settings.generator(),
                 settings.first(),
                 settings.shard() + "/" + settings.shards());
-    this.generator = new ScheduleGenerator(settings.environments(), previous.storeKind());
+    this.generator =
+        new ScheduleGenerator(
+            settings.environments(), previous.storeKind(), previous.generatorVersion());
     this.states = new TreeSet<>(previous.states());
     this.rules = new TreeMap<>(previous.rules());
     this.found = new ArrayList<>(previous.found());
@@ -128,11 +167,14 @@ public final class Exploration {
    * schedule is simulated, since the times of added faults depend on the run.
    */
   public static Path writeScenario(
-      List<String> environments, StoreKind store, long seed, Path folder) {
+      List<String> environments, StoreKind store, int generator, long seed, Path folder) {
     Path file = folder.resolve(onStore("drawn-" + seed, store) + ".yaml");
     write(
         file,
-        SeedRun.of(new ScheduleGenerator(environments, store).generate(seed), seed, Set.of())
+        SeedRun.of(
+                new ScheduleGenerator(environments, store, generator).generate(seed),
+                seed,
+                Set.of())
             .draft()
             .text());
     return file;
@@ -304,6 +346,7 @@ public final class Exploration {
     return new ExplorationState(
         previous.environments(),
         previous.store(),
+        previous.generator(),
         previous.first(),
         next,
         previous.shard(),

@@ -26,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param environments the environments of the schedules; with another list the seeds give other
  *     schedules
  * @param store the store of all environments; empty for the default one
+ * @param generator the version of the schedule generator; empty for the first
  * @param first the first seed of the exploration
  * @param next the next seed; no later one was run
  * @param shard the shard of all seeds, such as {@code 2/8}, or {@code 1/1} for all; after a merge
@@ -43,6 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record ExplorationState(
     List<String> environments,
     Optional<StoreKind> store,
+    Optional<Integer> generator,
     long first,
     long next,
     String shard,
@@ -56,9 +58,10 @@ public record ExplorationState(
     List<Found> found) {
   /**
    * The newest version of the file; a reader refuses a newer one. Files of version 1 may have none.
-   * Only a file that names a store has version 2, so older releases still continue all others.
+   * Only a file that names a store has version 2, and one that names a generator version 3, so
+   * older releases still continue all others.
    */
-  private static final int SCHEMA = 2;
+  private static final int SCHEMA = 3;
 
   private static final String FILE = "exploration.json";
   private static final JsonMapper JSON =
@@ -76,10 +79,11 @@ public record ExplorationState(
       long seed, String promise, String words, String file, String command, int steps) {}
 
   static ExplorationState started(
-      List<String> environments, StoreKind store, long first, String shard) {
+      List<String> environments, StoreKind store, int generator, long first, String shard) {
     return new ExplorationState(
         environments,
         Optional.of(store).filter(kind -> kind != StoreKind.DEFAULT),
+        Optional.of(generator).filter(version -> version != Exploration.FIRST_GENERATOR),
         first,
         first,
         shard,
@@ -114,7 +118,8 @@ public record ExplorationState(
       Files.createDirectories(folder);
 
       ObjectNode file =
-          JSON.createObjectNode().put(StoredJson.VERSION, store.isPresent() ? SCHEMA : 1);
+          JSON.createObjectNode()
+              .put(StoredJson.VERSION, generator.isPresent() ? SCHEMA : store.isPresent() ? 2 : 1);
       file.setAll((ObjectNode) JSON.valueToTree(this));
       AtomicFile.write(
           folder.resolve(FILE), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(file));
@@ -126,6 +131,11 @@ public record ExplorationState(
   /** The store on which the schedules run. */
   public StoreKind storeKind() {
     return store.orElse(StoreKind.DEFAULT);
+  }
+
+  /** The version of the generator of its schedules. */
+  public int generatorVersion() {
+    return generator.orElse(Exploration.FIRST_GENERATOR);
   }
 
   /** Whether this is the sum of several shards. */
@@ -144,6 +154,7 @@ public record ExplorationState(
     return new ExplorationState(
         environments,
         store,
+        generator,
         Math.min(first, other.first),
         Math.max(next, other.next),
         shard + " " + other.shard,

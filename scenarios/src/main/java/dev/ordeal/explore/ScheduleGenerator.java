@@ -20,6 +20,9 @@ import java.util.random.RandomGenerator;
 final class ScheduleGenerator {
   private static final int KIND_CASES = 9;
 
+  /** Since version 2, one of so many schedules has replay lag. */
+  private static final int LAG_CASES = 6;
+
   /**
    * The number of elections that the store may need after losing its leader, during which no lease
    * may expire.
@@ -40,18 +43,21 @@ final class ScheduleGenerator {
   static final String TIMELINES_LOST = "timelines-lost";
 
   private final List<DraftEnvironment> environments;
+  private final int version;
 
   /**
    * @param environments names or files of environments, at least one
    */
   ScheduleGenerator(List<String> environments) {
-    this(environments, StoreKind.DEFAULT);
+    this(environments, StoreKind.DEFAULT, Exploration.FIRST_GENERATOR);
   }
 
   /**
    * @param store replaces the default store, which all shipped environments have
+   * @param version a seed gives the same schedule under the same version in every release
    */
-  ScheduleGenerator(List<String> environments, StoreKind store) {
+  ScheduleGenerator(List<String> environments, StoreKind store, int version) {
+    this.version = version;
     Optional<StoreKind> other = Optional.of(store).filter(kind -> kind != StoreKind.DEFAULT);
     this.environments =
         environments.stream().map(name -> new DraftEnvironment(name, other)).toList();
@@ -68,7 +74,8 @@ final class ScheduleGenerator {
     RandomGenerator random = RealWorld.of(seed).random("schedule");
     DraftEnvironment environment = environments.get(random.nextInt(environments.size()));
     EnvironmentPlan plan = environment.plan();
-    ScheduleKind kind = chooseKind(random, plan);
+    boolean lags = version >= 2 && RealWorld.of(seed).random("replay lag").nextInt(LAG_CASES) == 0;
+    ScheduleKind kind = lags ? new ReplayLag() : chooseKind(random, plan);
     RandomSteps randomSteps = RandomSteps.of(random, plan);
     List<DraftStep> steps = kind.steps(randomSteps);
     SequencedMap<String, Object> promises = promises(plan);

@@ -22,6 +22,7 @@ class MergedExplorationTest {
     new ExplorationState(
             List.of("three-nodes"),
             Optional.empty(),
+            Optional.empty(),
             1,
             next,
             number + "/2",

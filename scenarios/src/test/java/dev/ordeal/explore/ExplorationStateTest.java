@@ -30,6 +30,7 @@ class ExplorationStateTest {
       new ExplorationState(
           List.of("three-nodes", "three-nodes-quorum"),
           Optional.empty(),
+          Optional.empty(),
           1,
           41,
           "1/1",
@@ -102,7 +103,7 @@ class ExplorationStateTest {
         "'\"next\" : 41', '\"next\" : \"soon\"', ':4:', '`next`'",
         "'\"next\" : 41,', '', ':', '`next` is missing'",
         "'\"steps\" : 3\n  } ]\n}', '', ':23:', 'end-of-input'",
-        "'\"first\" : 1,', '\"schema\" : 3, \"first\" : 1,', ':1:1:', 'version 3'",
+        "'\"first\" : 1,', '\"schema\" : 4, \"first\" : 1,', ':1:1:', 'version 4'",
         "'\"first\" : 1,', '\"store\" : \"redis\", \"first\" : 1,', ':3:', '`store`'"
       })
   void a_damaged_file_is_reported_with_its_position_and_stays_unchanged(

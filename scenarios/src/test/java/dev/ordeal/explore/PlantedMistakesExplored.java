@@ -56,7 +56,8 @@ final class PlantedMistakesExplored {
               2,
               false,
               100,
-              folder);
+              folder,
+              Exploration.LATEST_GENERATOR);
       ExplorationState state = new Exploration(settings, Set.of(planted)).explore(progress -> {});
       Optional<ExplorationState.Found> found = state.found().stream().findFirst();
       System.out.printf(

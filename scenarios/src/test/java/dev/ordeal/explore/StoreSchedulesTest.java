@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Generated schedules on ZooKeeper and Consul. */
 final class StoreSchedulesTest {
   private static ScheduleGenerator threeNodes(StoreKind store) {
-    return new ScheduleGenerator(List.of("three-nodes"), store);
+    return new ScheduleGenerator(List.of("three-nodes"), store, 1);
   }
 
   @ParameterizedTest
@@ -43,7 +43,7 @@ final class StoreSchedulesTest {
   @Test
   void a_shrunk_schedule_stays_on_its_store() {
     DraftScenario draft =
-        new ScheduleGenerator(List.of("five-stores"), StoreKind.CONSUL).generate(1).draft();
+        new ScheduleGenerator(List.of("five-stores"), StoreKind.CONSUL, 1).generate(1).draft();
 
     DraftScenario simpler = draft.withEnvironment(draft.environment().named("three-nodes"));
 

@@ -37,6 +37,7 @@ public final class ExploreCommand extends Subcommand {
   @Mixin private ShippedEnvironments environments = new ShippedEnvironments();
 
   @Mixin private ExploredStore store = new ExploredStore();
+  @Mixin private GeneratorOption generator = new GeneratorOption();
 
   @Option(
       names = "--runs",
@@ -83,6 +84,8 @@ public final class ExploreCommand extends Subcommand {
     var printer = new ExplorationPrinter(out);
     var exploration = new Exploration(settings, Set.of());
     out.println("first seed: " + seed + ", folder: " + settings.folder());
+    out.println(
+        "To run one schedule again: ordeal replay SEED --generator " + settings.generator());
     try (var _ = SignalHandler.install(exploration::interrupt, () -> {})) {
       return printer.print(exploration.explore(printer::line));
     }
@@ -97,6 +100,7 @@ public final class ExploreCommand extends Subcommand {
             ? Path.of("runs", Exploration.onStore("exploration", kind))
             : chosenFolder;
     chosen.ifPresent(_ -> checkSameStore(folder, kind));
+    int version = generatorFor(folder);
     Optional<Duration> limit = Optional.ofNullable(time).flatMap(Quantity::duration);
     if (time != null && limit.isEmpty()) {
       errors.add(InputErrors.invalidTime(time));
@@ -119,7 +123,23 @@ public final class ExploreCommand extends Subcommand {
         jobs,
         keepGoing,
         SHRINKING_RUNS,
-        folder);
+        folder,
+        version);
+  }
+
+  /** An exploration continues with its own version. */
+  private int generatorFor(Path folder) {
+    Optional<Integer> chosen = generator.read(errors);
+    if (!ExplorationState.isIn(folder)) {
+      return chosen.orElse(Exploration.LATEST_GENERATOR);
+    }
+    int stored = ExplorationState.read(folder).generatorVersion();
+    if (chosen.filter(other -> other != stored).isPresent()) {
+      errors.add(
+          "--generator: the exploration in %s uses version %d; omit --generator to continue it, or use another --folder"
+              .formatted(folder, stored));
+    }
+    return stored;
   }
 
   private void checkSameStore(Path folder, StoreKind chosen) {

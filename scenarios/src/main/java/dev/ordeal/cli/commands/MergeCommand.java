@@ -74,6 +74,15 @@ public final class MergeCommand extends Subcommand {
                     folders.getFirst(),
                     store.title()));
       }
+      if (shards.get(i).generatorVersion() != shards.getFirst().generatorVersion()) {
+        errors.add(
+            "%s: the exploration used generator %d, but that in %s used %d; merge only shards of one version"
+                .formatted(
+                    folders.get(i),
+                    shards.get(i).generatorVersion(),
+                    folders.getFirst(),
+                    shards.getFirst().generatorVersion()));
+      }
     }
     requireValidInput();
     ExplorationState sum = shards.stream().reduce(ExplorationState::and).orElseThrow();

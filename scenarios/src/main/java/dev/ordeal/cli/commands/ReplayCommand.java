@@ -27,6 +27,7 @@ public final class ReplayCommand extends Subcommand {
   @Mixin private ShippedEnvironments environments = new ShippedEnvironments();
 
   @Mixin private ExploredStore store = new ExploredStore();
+  @Mixin private GeneratorOption generator = new GeneratorOption();
 
   @Mixin private RunsOption runs = new RunsOption();
 
@@ -34,9 +35,10 @@ public final class ReplayCommand extends Subcommand {
   ExitCode run() {
     environments.check(errors);
     StoreKind kind = store.read(errors).orElse(StoreKind.DEFAULT);
+    int version = generator.read(errors).orElse(Exploration.FIRST_GENERATOR);
     runs.check(errors);
     requireValidInput();
-    Path file = Exploration.writeScenario(environments.names(), kind, seed, runs.path());
+    Path file = Exploration.writeScenario(environments.names(), kind, version, seed, runs.path());
     CommandLine ordeal = spec.commandLine().getParent();
     return ExitCode.of(
         ordeal.execute(

@@ -1,0 +1,64 @@
+package dev.ordeal.explore;
+
+import static dev.ordeal.explore.RandomSteps.group;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Standbys replay late, so that they have acknowledged commits which they have not applied. Then
+ * either any faults follow, or the leader fails while one standby is cut off and another restarts.
+ */
+final class ReplayLag implements ScheduleKind {
+  private static final String SETTING = "postgresql.recovery_conf.recovery_min_apply_delay";
+  private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
+  private static final int LONGEST_LAG_MILLIS = 15_000;
+
+  @Override
+  public List<DraftStep> steps(RandomSteps randomSteps) {
+    List<DraftStep> steps = new ArrayList<>();
+    steps.add(
+        new DraftStep(
+            Duration.ZERO,
+            "reconfigure",
+            group(SETTING, randomSteps.between(200, LONGEST_LAG_MILLIS) + "ms"),
+            Optional.empty()));
+    steps.addAll(
+        randomSteps.random().nextBoolean()
+            ? new RandomFaults().steps(randomSteps)
+            : restartAroundElection(randomSteps));
+    // A standby counts as streaming again only without lag, and the change needs a running cluster.
+    steps.add(new DraftStep(Duration.ZERO, "heal", "everything", Optional.empty()));
+    steps.add(
+        new DraftStep(
+            Duration.ZERO,
+            DraftStep.AWAIT,
+            group("writes", "flowing"),
+            Optional.of(RECOVERY_LIMIT)));
+    steps.add(new DraftStep(Duration.ZERO, "reconfigure", group(SETTING, 0), Optional.empty()));
+    steps.add(DraftStep.waiting(2));
+    return steps;
+  }
+
+  private static List<DraftStep> restartAroundElection(RandomSteps randomSteps) {
+    return List.of(
+        FaultKind.CUT_REPLICATION.generate(randomSteps).lasting(downtime(randomSteps)),
+        new DraftStep(
+            randomSteps.after(),
+            randomSteps.pick("power-off", "kill"),
+            "leader",
+            Optional.of(downtime(randomSteps))),
+        new DraftStep(
+            randomSteps.soon(),
+            "kill",
+            group("server", randomSteps.pick(randomSteps.plan().nodes()).value()),
+            Optional.empty()),
+        DraftStep.waiting(randomSteps.between(10, 20)));
+  }
+
+  private static Duration downtime(RandomSteps randomSteps) {
+    return Duration.ofMillis(randomSteps.between(10_000, 30_000));
+  }
+}
