@@ -107,6 +107,9 @@ public interface DelayedReplayContract extends ServerFixture {
   static void restartAlone(Place place, Node standby) {
     standby.kill();
     place.until(() -> standby.postgres().inspect().isDown());
+    // A second agent that had adopted the server polls for its end, and then kills what is left of
+    // it.
+    place.world().sleep(SECOND);
     standby.postgres().startAsReplica(Optional.empty(), LIMIT);
   }
 }
