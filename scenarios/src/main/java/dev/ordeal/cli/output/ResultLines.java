@@ -53,10 +53,12 @@ public final class ResultLines {
   }
 
   void print(List<SafetyFinding> safety) {
-    safety.forEach(finding -> line(finding.name(), finding.text()));
+    // The full name of that finding is wider than the column.
+    safety.forEach(
+        finding -> line(finding.name().replace("degraded service", "degraded"), finding.text()));
   }
 
   public void line(String label, String text) {
-    out.printf("%-13s%s%n", label, TerminalText.line(text));
+    out.printf("%-12s %s%n", label, TerminalText.line(text));
   }
 }
