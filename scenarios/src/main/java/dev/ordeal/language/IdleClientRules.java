@@ -71,7 +71,8 @@ record IdleClientRules(Values workload, int clients, EnvironmentPlan plan, Probl
 
   private void checkProxy(ProxyOptions options) {
     int needed = clients + RESERVE;
-    if (Math.min(options.maximumConnections(), options.serverConnections()) < clients + LEAST_RESERVE) {
+    if (Math.min(options.maximumConnections(), options.serverConnections())
+        < clients + LEAST_RESERVE) {
       refuse(
           "exceed the proxy's connection limits",
           "set `proxy: { maximum-connections: %d, server-connections: %d }` in the environment"

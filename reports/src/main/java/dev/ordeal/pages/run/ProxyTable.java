@@ -51,7 +51,14 @@ final class ProxyTable {
             .map(process -> " Threads of %s: %d.".formatted(process.proxy(), process.threads()))
             .distinct()
             .collect(Collectors.joining());
-    html.append(Html.element("small", "The counters are read when the load has ended, and include Ordeal's own probes before it; a restart of a proxy resets them. A client is denied by a limit per address, a request by a filter. Connections are counted as failed between the proxy and a node." + threads));
+    html.append(
+        Html.element(
+            "small",
+            "The counters are read when the load has ended, and include Ordeal's own probes before"
+                + " it; a restart of a proxy resets them. A client is denied by a limit per"
+                + " address, a request by a filter. Connections are counted as failed between the"
+                + " proxy and a node."
+                + threads));
     return html.append("\n</section>\n").toString();
   }
 }

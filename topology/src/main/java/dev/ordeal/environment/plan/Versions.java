@@ -65,12 +65,20 @@ public record Versions(
   /** Notes the versions of programs that {@code plan} does not run. */
   void noteUnused(EnvironmentPlan plan, Problems problems) {
     if (etcd.isPresent() && of(plan.store().kind()).isEmpty()) {
-      problems.note("`versions.etcd` has no effect: the store is " + plan.store().kind().title()); }
-    if (patroni.isPresent() && plan.nodes().stream().noneMatch(node -> plan.agent().kindOf(node) == AgentPlan.Kind.PATRONI)) {
-      problems.note("`versions.patroni` has no effect unless Patroni is the agent; set `agent: { kind: patroni }`, or pass --agent patroni");
+      problems.note("`versions.etcd` has no effect: the store is " + plan.store().kind().title());
     }
-    if (patroni.filter(version -> version.startsWith("3.")).isPresent() && plan.replication().mode() == Replication.Mode.QUORUM) {
-      problems.note("Patroni has quorum mode only since 4.0.0; an older release does not replicate in that mode");
+    if (patroni.isPresent()
+        && plan.nodes().stream()
+            .noneMatch(node -> plan.agent().kindOf(node) == AgentPlan.Kind.PATRONI)) {
+      problems.note(
+          "`versions.patroni` has no effect unless Patroni is the agent; set `agent: { kind:"
+              + " patroni }`, or pass --agent patroni");
+    }
+    if (patroni.filter(version -> version.startsWith("3.")).isPresent()
+        && plan.replication().mode() == Replication.Mode.QUORUM) {
+      problems.note(
+          "Patroni has quorum mode only since 4.0.0; an older release does not replicate in that"
+              + " mode");
     }
   }
 }

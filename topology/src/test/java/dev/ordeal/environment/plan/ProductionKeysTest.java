@@ -72,7 +72,9 @@ class ProductionKeysTest {
   void a_version_of_patroni_that_does_not_apply_is_noted() {
     plan("versions: { patroni: 3.3.0 }", "replication: { mode: quorum }");
 
-    assertThat(problems.notes()).anyMatch(note -> note.startsWith("`versions.patroni` has no effect")).anyMatch(note -> note.contains("quorum mode only since 4.0.0"));
+    assertThat(problems.notes())
+        .anyMatch(note -> note.startsWith("`versions.patroni` has no effect"))
+        .anyMatch(note -> note.contains("quorum mode only since 4.0.0"));
   }
 
   @Test
