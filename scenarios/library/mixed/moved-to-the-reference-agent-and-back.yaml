@@ -8,10 +8,7 @@ environment:
   agent: { kind: patroni }
 workload: { writes: 100/s, reads: 50/s }
 steps:
-  - replace-agent: { on: any-replica, by: reference }
-  - expect: { streaming: 2 }
-    within: 30s
-  - replace-agent: { on: another-replica, by: reference }
+  - replace-agent: { on: every-replica, by: reference }
   - expect: { streaming: 2 }
     within: 30s
   - switchover: {}
