@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
 import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.AgentMemory;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.HistoryLine;
@@ -30,6 +31,10 @@ final class ActionExecutor {
 
   private final AgentParts parts;
   private final AgentState agentState;
+
+  /** For the work of jobs, which must not use the state. */
+  private final CycleChannel cycle;
+
   private final LeaseKeeper keeper;
   private final JobRunner jobs;
   private final PendingRequests pending;
@@ -47,6 +52,7 @@ final class ActionExecutor {
       ServerJobs work) {
     this.parts = parts;
     this.agentState = agentState;
+    this.cycle = agentState.channel();
     this.keeper = keeper;
     this.jobs = jobs;
     this.pending = pending;
@@ -91,7 +97,7 @@ final class ActionExecutor {
       case Action.TakeLeaderKey() -> took(seen, takes(seen, decision.promotes()));
       case Action.MoveLeaderKey() -> took(seen, dcs.moveLeaderKey(me, lease(seen)));
       case Action.ReleaseLeaderKey() -> {
-        if (seen.server().isDown() && agentState.role.current() == MemberRole.PRIMARY) {
+        if (seen.server().isDown() && cycle.role().current() == MemberRole.PRIMARY) {
           work.giveUp(me, seen.settings().paused());
         } else {
           work.releaseKey(me);
@@ -113,10 +119,24 @@ final class ActionExecutor {
       case Action.WriteStatus() -> status(seen);
       case Action.SetSynchronousNames(String names) -> {
         // Recorded first: the write may take effect even if it fails.
-        agentState.memory = agentState.memory.withNamesWritten(names);
+        agentState.remember(memory -> memory.withNamesWritten(names));
         yield done(() -> postgres.setSynchronousNames(names));
       }
       case Action.Follow(var upstream) -> done(() -> postgres.follow(upstream));
+      case Action.RequestRestartOfReplica() -> {
+        parts.log().warning(decision.reason());
+        pending.restartOfReplica();
+        yield wake(true);
+      }
+      case Action.GuardServer(LeaseId lease) ->
+          done(() ->
+              Optional.of(lease)
+                  .filter(keeper::guardServer)
+                  .ifPresent(_ -> keeper.activateWatchdog()));
+      case Action.ReleaseServer() -> done(keeper::releaseServer);
+      case Action.FreezeDeadline() -> done(keeper::anotherLeads);
+      case Action.ExtendByFailsafe() ->
+          done(() -> agentState.failsafeAgreedAt().ifPresent(keeper::failsafeAgreed));
       case Action.WakeUp() -> wake(true);
       case Action.Exit(int code) -> done(() -> parts.onExit().accept(code));
       case Action.Bootstrap() ->
@@ -171,7 +191,7 @@ final class ActionExecutor {
           yield false;
         }
         boolean guarded = keeper.activateWatchdog();
-        agentState.checkpointAfterPromote = false;
+        agentState.promotionBegins();
         yield begin(
             Job.Kind.PROMOTE,
             ProgressWatch.PROMOTE,
@@ -182,7 +202,7 @@ final class ActionExecutor {
       case Action.AbortPromotion() -> begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
       case Action.InterruptJob() -> done(postgres::interrupt);
       case Action.HandOver(List<String> candidates) -> {
-        agentState.memory = agentState.memory.withSteppedDown();
+        agentState.remember(AgentMemory::withSteppedDown);
         yield begin(
             Job.Kind.HAND_OVER,
             "switchover",
@@ -231,7 +251,7 @@ final class ActionExecutor {
   private void demote(Observation seen, Action.Demote demotion, JobRunner.RunningJob job) {
     work.demote(seen.me(), demotion.mode(), beforeFence(), demotion.release());
     boolean down = parts.postgres().process().isEmpty();
-    if (demotion.serveReads() && down && !agentState.storeReachable && job.isCurrent()) {
+    if (demotion.serveReads() && down && !cycle.published().storeReachable() && job.isCurrent()) {
       job.changeKind(Job.Kind.REJOIN);
       // Or the guardian would kill the replica at the deadline of the lease.
       keeper.releaseServer();
@@ -263,7 +283,7 @@ final class ActionExecutor {
           : dcs.takeLeaderKey(seen.me(), lease(seen), seen.store().timelines().claim());
     } catch (PortFailure.Unavailable e) {
       // The store may still apply the request later.
-      agentState.memory = agentState.memory.withTakeUnanswered();
+      agentState.remember(AgentMemory::withTakeUnanswered);
       throw e;
     }
   }
@@ -274,7 +294,7 @@ final class ActionExecutor {
   private boolean took(Observation seen, boolean won) {
     wakes.put(new WakeReason.Requested());
     if (won) {
-      agentState.keyMayPass = false;
+      agentState.keyRewritten();
       if (mayTakeWrites(seen.server()) && !seen.settings().paused()) {
         // The deadline of the key's previous lease may be near or have passed.
         keeper.guardServer(lease(seen));
@@ -290,10 +310,10 @@ final class ActionExecutor {
    * longer take effect, since it compares the key's revision.
    */
   private boolean isKeyMine(Observation seen) {
-    if (agentState.keyMayPass && !parts.dcs().moveLeaderKey(seen.me(), lease(seen))) {
+    if (agentState.keyMayPass() && !parts.dcs().moveLeaderKey(seen.me(), lease(seen))) {
       return false;
     }
-    agentState.keyMayPass = false;
+    agentState.keyRewritten();
     return true;
   }
 
@@ -323,7 +343,7 @@ final class ActionExecutor {
           .filter(keeper::guardServer)
           .isPresent();
     } catch (PortFailure.Unavailable e) {
-      return agentState.store.isLeader(me);
+      return cycle.store().isLeader(me);
     }
   }
 
@@ -371,7 +391,7 @@ final class ActionExecutor {
         parts
             .dcs()
             .replaceConfiguration(
-                agentState.configuration.orElse(parts.bootstrapConfiguration()),
+                agentState.configuration().orElse(parts.bootstrapConfiguration()),
                 seen.store().configuration().revision());
     if (restored) {
       parts.log().warning("invalid /config in the DCS; restored the last valid configuration");
@@ -383,8 +403,8 @@ final class ActionExecutor {
     ClusterStatus status =
         new ClusterStatus(
             seen.server().wal().position(),
-            SlotPositions.of(seen, agentState.slots),
-            agentState.retention.published(seen));
+            SlotPositions.of(seen, agentState.slots()),
+            agentState.retention().published(seen));
     return status.equals(seen.store().status()) || parts.dcs().writeStatus(status, seen.me());
   }
 

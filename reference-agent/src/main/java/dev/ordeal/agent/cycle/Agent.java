@@ -5,11 +5,9 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
-import dev.ordeal.agent.policy.model.Job;
-import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
-import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -17,10 +15,8 @@ import dev.ordeal.world.TaskFailed;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The main loop: observe, decide, act. Woken by its timer, a change in the store, the end of the
@@ -29,18 +25,16 @@ import java.util.Set;
 public final class Agent {
   private static final Duration RELEASE_POLL = Duration.ofMillis(10);
   private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
-  private static final Set<Job.Kind> GUARDED_JOBS =
-      EnumSet.of(
-          Job.Kind.START, Job.Kind.PROMOTE, Job.Kind.RESTART, Job.Kind.HAND_OVER, Job.Kind.DEMOTE);
 
   private final AgentParts parts;
   private final World world;
   private final TaskGroup group;
   private final Mailbox<WakeReason> wakes;
+  private final CycleChannel channel = new CycleChannel();
   private final AgentState agentState;
   private final LeaseKeeper keeper;
   private final JobRunner jobs;
-  private final ServerJobs work;
+  private final PromotionCheckpoint checkpoint;
   private final PendingRequests pending = new PendingRequests();
   private final Observer observer;
   private final ActionExecutor actor;
@@ -61,14 +55,8 @@ public final class Agent {
     this.world = parts.world();
     this.group = group;
     this.wakes = world.mailbox();
-    this.agentState = new AgentState(world.wallClock(), world.monotonic());
-    parts
-        .postgres()
-        .keptConfiguration()
-        .ifPresent(kept -> {
-          agentState.store = StoreView.onlyConfigured(kept);
-          agentState.configuration = Optional.of(kept);
-        });
+    this.agentState = new AgentState(channel, world.wallClock(), world.monotonic());
+    parts.postgres().keptConfiguration().ifPresent(agentState::startWith);
     this.keeper =
         new LeaseKeeper(
             world,
@@ -79,7 +67,7 @@ public final class Agent {
             () -> wakes.put(new WakeReason.LeaseChanged()));
     this.jobs = new JobRunner(world, group, wakes, parts.log());
     this.observer = new Observer(parts, agentState, keeper, jobs, pending, group);
-    this.requests = new AgentRequests(parts, agentState, jobs, pending, wakes, group);
+    this.requests = new AgentRequests(parts, channel, jobs, pending, wakes, group);
     this.memberKey = new MemberKey(parts, agentState, keeper, pending);
     this.cycleSleep =
         new CycleSleep(
@@ -97,11 +85,12 @@ public final class Agent {
               pending.restartOfReplica();
               wakes.put(new WakeReason.Requested());
             });
-    this.work =
+    this.checkpoint = new PromotionCheckpoint(parts, group, agentState);
+    var work =
         new ServerJobs(
             parts,
             group,
-            agentState,
+            channel,
             new ServerJobs.RoleListener(requests::steppingDown, this::demoted, requests::primary));
     this.actor = new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work);
   }
@@ -132,7 +121,7 @@ public final class Agent {
     awaitRelease();
     stopped = true;
     jobs.close();
-    new Shutdown(parts, agentState, keeper, settings).run();
+    new Shutdown(parts, channel, keeper, settings).run();
     if (parts.postgres().process().isEmpty()) {
       parts.watchdog().disable();
     }
@@ -152,9 +141,10 @@ public final class Agent {
   }
 
   private boolean isHeld() {
+    CycleChannel.Published known = channel.published();
     return !settings.paused()
-        && agentState.storeReachable
-        && SynchronousStandbyExit.isHeld(settings, agentState.store, parts.identity().name());
+        && known.storeReachable()
+        && SynchronousStandbyExit.isHeld(settings, known.store(), parts.identity().name());
   }
 
   /**
@@ -182,16 +172,16 @@ public final class Agent {
   private Moment runCycle() {
     Observation seen = observer.observe(settings);
     settings = seen.settings();
+    HaPolicy.standing(seen).forEach(standing -> actor.act(seen, standing));
     configureServer(seen.serverSettings());
     keepConfiguration(seen);
-    guard(seen);
     Decision decision = parts.policy().decide(seen);
     // Whether the key was won is known only afterwards.
     boolean contested = decision.actions().contains(new Action.TakeLeaderKey());
     if (!contested) {
       log(decision);
     }
-    updateRole(seen, MemberValue.role(seen, agentState.role.current()));
+    updateRole(seen, MemberValue.role(seen, channel.role().current()));
     agentState.remember(seen);
     publish(seen, decision, seen.isNamedLeader(), seen.job().isPresent());
     long jobsBefore = jobs.begun();
@@ -209,8 +199,8 @@ public final class Agent {
 
   /** Runs the callbacks for role changes that no job causes; jobs run their own. */
   private void updateRole(Observation seen, MemberRole role) {
-    MemberRole before = agentState.role.current();
-    if (!agentState.role.observed(role, observer.demotionsBefore())) {
+    MemberRole before = channel.role().current();
+    if (!channel.role().observed(role, observer.demotionsBefore())) {
       return;
     }
     boolean becomes = role == MemberRole.STANDBY_LEADER && before != role;
@@ -267,30 +257,8 @@ public final class Agent {
 
   private void demoted() {
     // First the role: a cycle that publishes in between then sees that its observation is too old.
-    agentState.role.demoted();
+    channel.role().demoted();
     requests.demoted();
-  }
-
-  /** Turns the guardian on while the server accepts writes or soon may, and off otherwise. */
-  private void guard(Observation seen) {
-    boolean mayWrite =
-        seen.server().mayTakeWrites()
-            || seen.job().filter(job -> GUARDED_JOBS.contains(job.kind())).isPresent();
-    if (seen.settings().paused() || !mayWrite) {
-      keeper.releaseServer();
-    } else if (seen.leads() && isKeyUnderMyLease(seen)) {
-      seen.lease().id().filter(keeper::guardServer).ifPresent(_ -> keeper.activateWatchdog());
-    } else if (seen.otherLeader().isPresent()) {
-      keeper.anotherLeads();
-    }
-  }
-
-  /**
-   * An agent started beside a running primary leads by its predecessor's lease until it has moved
-   * the key; the guardian's deadline follows that lease until then.
-   */
-  private static boolean isKeyUnderMyLease(Observation seen) {
-    return seen.store().leader().map(LeaderKey::lease).equals(seen.lease().id());
   }
 
   private static Decision lost(Decision race) {
@@ -314,38 +282,19 @@ public final class Agent {
     if (answers && seen.knowsSlots() && jobs.current().isEmpty()) {
       try {
         boolean leads = seen.leads() || seen.fromPeers().failsafeAgreed();
-        agentState.slots =
+        agentState.slotsKept(
             parts
                 .postgres()
                 .keepSlots(
-                    seen.store(), leads, agentState.retained(seen.store(), seen.me(), leads));
-        work.checkpointAfterPromotion(seen);
+                    seen.store(), leads, agentState.retained(seen.store(), seen.me(), leads)));
+        checkpoint.beginIfDue(seen);
       } catch (PortFailure e) {
         parts.log().warning(e.getMessage());
       }
     }
     logicalSlots.keep(seen);
-    restartIfReplayIsPaused(seen);
     requests.restartWhenDue(seen);
     memberKey.write(seen);
-  }
-
-  /**
-   * A replica that replays nothing would be far behind when it has to take over, and no other
-   * member detects that.
-   */
-  private void restartIfReplayIsPaused(Observation seen) {
-    boolean mayRestart =
-        seen.server().isReplica() && !seen.settings().paused() && jobs.current().isEmpty();
-    if (mayRestart && parts.postgres().replayWaitsForRestart()) {
-      parts
-          .log()
-          .warning(
-              "restarting the replica: WAL replay is paused because a parameter is lower than on"
-                  + " the primary");
-      pending.restartOfReplica();
-      wakes.put(new WakeReason.Requested());
-    }
   }
 
   /**
@@ -357,14 +306,13 @@ public final class Agent {
         new NodeSnapshot(
             seen.settings(),
             seen.tags(),
-            agentState.storeSeen ? Optional.of(seen.store()) : Optional.empty(),
-            new NodeSnapshot.StoreRead(
-                seen.storeReachable(), agentState.storeSeenAt, agentState.storeReadAt),
+            agentState.storeIfSeen(),
+            agentState.storeRead(),
             seen.server(),
-            agentState.role.current(),
+            channel.role().current(),
             new NodeSnapshot.Leadership(
                 leadsUntil(seen, holdsKey),
-                agentState.failsafeActive,
+                agentState.failsafeAgreedAt().isPresent(),
                 seen.node().watchdogFailed()),
             jobs.current(),
             new NodeSnapshot.Restarts(
@@ -382,7 +330,7 @@ public final class Agent {
    * without the store, and until its lease is renewed once the store is back.
    */
   private Optional<Moment> leadsUntil(Observation seen, boolean holdsKey) {
-    if (agentState.failsafeActive || (holdsKey && seen.settings().paused())) {
+    if (agentState.failsafeAgreedAt().isPresent() || (holdsKey && seen.settings().paused())) {
       return Optional.of(seen.now().plus(seen.settings().timing().timeToLive()));
     }
     return holdsKey && (seen.storeReachable() || seen.lease().holds(seen.now()))

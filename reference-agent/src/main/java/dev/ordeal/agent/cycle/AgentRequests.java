@@ -32,7 +32,7 @@ final class AgentRequests implements Requests {
 
   private final AgentParts parts;
   private final World world;
-  private final AgentState agentState;
+  private final CycleChannel cycle;
   private final JobRunner jobs;
   private final PendingRequests pending;
   private final Mailbox<WakeReason> wakes;
@@ -47,14 +47,14 @@ final class AgentRequests implements Requests {
 
   AgentRequests(
       AgentParts parts,
-      AgentState agentState,
+      CycleChannel cycle,
       JobRunner jobs,
       PendingRequests pending,
       Mailbox<WakeReason> wakes,
       TaskGroup group) {
     this.parts = parts;
     this.world = parts.world();
-    this.agentState = agentState;
+    this.cycle = cycle;
     this.jobs = jobs;
     this.pending = pending;
     this.wakes = wakes;
@@ -76,7 +76,7 @@ final class AgentRequests implements Requests {
   synchronized void publish(NodeSnapshot fresh, boolean jobActive, long demotions) {
     NodeSnapshot last = published.last();
     becamePrimary = becamePrimary && jobActive && last.server().isPrimary();
-    boolean outdated = becamePrimary || agentState.role.demotions() != demotions;
+    boolean outdated = becamePrimary || cycle.role().demotions() != demotions;
     NodeSnapshot known = outdated ? last : fresh;
     published.put(with(fresh, known.server(), known.role()));
   }
@@ -150,7 +150,7 @@ final class AgentRequests implements Requests {
   @Override
   public Map<String, Map<String, Object>> memberValues() {
     Map<String, Map<String, Object>> values = new LinkedHashMap<>();
-    agentState.store.members().values().forEach(each -> values.put(each.name(), each.written()));
+    cycle.store().members().values().forEach(each -> values.put(each.name(), each.written()));
     return values;
   }
 
@@ -231,7 +231,7 @@ final class AgentRequests implements Requests {
 
   @Override
   public Outcome reinitialize(boolean force, boolean fromLeader) {
-    StoreView store = agentState.store;
+    StoreView store = cycle.store();
     if (store.leader().isEmpty()) {
       return new Outcome(false, "Cluster has no leader, can not reinitialize");
     }
@@ -259,16 +259,17 @@ final class AgentRequests implements Requests {
     boolean ours = leader.containsKey("agent");
     Duration timeToLive = now.settings().timing().timeToLive();
     Duration remembered = ours ? timeToLive : max(timeToLive, PATRONI_MINIMUM_TTL);
-    agentState.failsafeFrom(
-        String.valueOf(leader.getOrDefault("name", "")),
-        SlotPositions.read(Optional.ofNullable(leader.get("slots"))),
-        world.monotonic().plus(remembered));
+    cycle.report(
+        new Report.FailsafeLeader(
+            String.valueOf(leader.getOrDefault("name", "")),
+            SlotPositions.read(Optional.ofNullable(leader.get("slots"))),
+            world.monotonic().plus(remembered)));
     return new Outcome(true, "Accepted");
   }
 
   @Override
   public Map<String, PeerAnswer> askPeers(Collection<String> names, Duration limit) {
-    StoreView store = agentState.store;
+    StoreView store = cycle.store();
     Map<String, String> addresses = new LinkedHashMap<>();
     for (String name : names) {
       store.member(name).ifPresent(member -> addresses.put(name, member.apiUrl()));

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
+import dev.ordeal.agent.policy.MemoryUpdate;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -86,7 +87,8 @@ final class CycleSleep {
     requests.jobEnded(job, failure.map(Job.Failure::why));
     failure.ifPresent(how -> {
       parts.log().error(job.what() + " failed: " + how.why());
-      agentState.remember(job, how, parts.world().monotonic().plus(promotionBackoff.get()));
+      Moment eligibleAgain = parts.world().monotonic().plus(promotionBackoff.get());
+      agentState.remember(memory -> MemoryUpdate.afterFailure(memory, job, how, eligibleAgain));
     });
   }
 }

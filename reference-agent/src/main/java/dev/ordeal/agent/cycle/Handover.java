@@ -46,20 +46,20 @@ final class Handover {
   private final AgentParts parts;
   private final World world;
   private final TaskGroup group;
-  private final AgentState agentState;
+  private final CycleChannel cycle;
   private final ServerJobs.RoleListener listener;
   private final ServerJobs steps;
 
   Handover(
       AgentParts parts,
       TaskGroup group,
-      AgentState agentState,
+      CycleChannel cycle,
       ServerJobs.RoleListener listener,
       ServerJobs steps) {
     this.parts = parts;
     this.world = parts.world();
     this.group = group;
-    this.agentState = agentState;
+    this.cycle = cycle;
     this.listener = listener;
     this.steps = steps;
   }
@@ -191,7 +191,7 @@ final class Handover {
       parts.log().warning(e.getMessage());
       return false;
     } catch (PortFailure.Unavailable e) {
-      agentState.keyMayPass = true;
+      cycle.report(new Report.KeyMayPass());
       throw e;
     }
   }

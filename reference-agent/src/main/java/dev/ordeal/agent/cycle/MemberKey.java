@@ -45,8 +45,8 @@ final class MemberKey {
         MemberValue.of(
             seen,
             parts.addresses(),
-            agentState.role.current(),
-            agentState.checkpointAfterPromote,
+            agentState.channel().role().current(),
+            agentState.hasCheckpointAfterPromotion(),
             parts.postgres().pendingRestart(),
             scheduled);
     Optional<Member> there =

@@ -39,7 +39,11 @@ public record NodeSnapshot(
    * @param wallClock when it was last read, for {@code dcs_last_seen}
    * @param at the same on the monotonic clock: a view older than {@code ttl} is not used
    */
-  public record StoreRead(boolean succeeded, Instant wallClock, Moment at) {}
+  public record StoreRead(boolean succeeded, Instant wallClock, Moment at) {
+    StoreRead unreachable() {
+      return new StoreRead(false, wallClock, at);
+    }
+  }
 
   /**
    * Whether this node is the leader, and whether it may be.

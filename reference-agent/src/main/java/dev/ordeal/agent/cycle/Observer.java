@@ -1,6 +1,5 @@
 package dev.ordeal.agent.cycle;
 
-import static dev.ordeal.agent.policy.model.Comparables.clamp;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 import static dev.ordeal.agent.policy.model.Comparables.min;
 
@@ -22,14 +21,10 @@ import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.model.WalComparison;
-import dev.ordeal.agent.policy.replication.SlotNames;
-import dev.ordeal.agent.policy.rules.FailsafeList;
-import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,10 +41,6 @@ final class Observer {
   private static final Duration STATEMENT_LIMIT = Duration.ofSeconds(2);
 
   private static final Duration PEER_LIMIT = Duration.ofSeconds(2);
-  private static final Duration LEAST_PEER_LIMIT = Duration.ofMillis(200);
-
-  /** Duration of a fast stop on a busy machine. */
-  private static final Duration STOP_TAKES = Duration.ofMillis(300);
 
   private static final Duration LEAST_STORE_LIMIT = Duration.ofMillis(300);
 
@@ -63,6 +54,7 @@ final class Observer {
 
   private final AgentParts parts;
   private final AgentState agentState;
+  private final PublishedRole role;
   private final LeaseKeeper keeper;
   private final JobRunner jobs;
   private final PendingRequests pending;
@@ -76,6 +68,7 @@ final class Observer {
   private SilentSince silentSince = SilentSince.NOT;
   private Optional<Moment> lastAnswer = Optional.empty();
   private boolean hasNewAnswer;
+  private boolean replayNeedsRestart;
   private long demotionsBefore;
   private boolean storeFailureLogged;
   private List<String> silentPeers = List.of();
@@ -89,6 +82,7 @@ final class Observer {
       TaskGroup group) {
     this.parts = parts;
     this.agentState = agentState;
+    this.role = agentState.channel().role();
     this.keeper = keeper;
     this.jobs = jobs;
     this.pending = pending;
@@ -121,7 +115,7 @@ final class Observer {
 
   private Inspection inspect() {
     long jobsEnded = jobs.ended().jobs();
-    long demotions = agentState.role.demotions();
+    long demotions = role.demotions();
     Moment begun = parts.world().monotonic();
     Server server = parts.postgres().inspect();
     return new Inspection(server, jobsEnded, demotions, begun, parts.world().monotonic());
@@ -170,24 +164,30 @@ final class Observer {
     Optional<Job> before = jobs.current();
     readStore(known);
     awaitNewLeader(known);
-    StoreView store = agentState.store;
+    StoreView store = agentState.store();
     Optional<RemainingLease> lease =
-        agentState.storeReachable ? leaderLease.poll(store, formerLeaderLease()) : Optional.empty();
-    DynamicSettings settings =
-        parts.settings().read(configuration(store), hasForeignMembers(store));
+        agentState.storeReachable()
+            ? leaderLease.poll(store, formerLeaderLease())
+            : Optional.empty();
+    DynamicSettings settings = parts.settings().read(configuration(), hasForeignMembers(store));
     keeper.useTiming(settings.timing().timeToLive(), settings.timing().loopWait());
     parts.dcs().useTiming(settings.timing().retryTimeout(), keeper.timing().renewalLimit());
     Inspection inspection = inspectServer();
     Server server =
         settings.paused() ? inspection.server().underMaintenance() : inspection.server();
-    agentState.nameHolder =
+    agentState.nameHeldBy(
         duplicateName.holder(
-            Optional.of(store).filter(_ -> agentState.storeReachable),
+            Optional.of(store).filter(_ -> agentState.storeReachable()),
             server,
             max(settings.timing().timeToLive(), keeper.grantedTimeToLive()),
-            peerLimit(keeper.timing()));
+            peerLimit(keeper.timing())));
     Optional<Job> busy = before.or(() -> endedSince(inspection));
-    boolean mayWork = busy.isPresent() || agentState.storeReachable;
+    replayNeedsRestart =
+        server.isReplica()
+            && hasNewAnswer
+            && busy.isEmpty()
+            && parts.postgres().replayWaitsForRestart();
+    boolean mayWork = busy.isPresent() || agentState.storeReachable();
     stall =
         progress.poll(
             parts.world().monotonic(), settings, mayWork ? store : StoreView.EMPTY, server, busy);
@@ -196,18 +196,15 @@ final class Observer {
     SortedMap<String, String> addresses = PeersToAsk.addresses(seen);
     if (!addresses.isEmpty()) {
       Optional<String> former =
-          store.leader().isEmpty() ? agentState.memory.lastLeader().name() : Optional.empty();
+          store.leader().isEmpty() ? agentState.memory().lastLeader().name() : Optional.empty();
       var answers = parts.peers().ask(addresses, peerLimit(keeper.timing()), former);
       reportSilent(answers.values());
       return observation(settings, server, lease, busy, answers, false, WalComparison.UNKNOWN);
     }
     silentPeers = List.of();
-    boolean agreed = failsafe(seen);
+    boolean agreed = new FailsafeRound(parts, agentState, keeper).ask(seen);
     WalComparison running = walComparison.compare(seen);
-    WalComparison comparison =
-        server.isDown()
-            ? agentState.lastComparison.map(last -> last.in(store)).orElse(WalComparison.UNKNOWN)
-            : running;
+    WalComparison comparison = server.isDown() ? agentState.lastComparison() : running;
     return observation(settings, server, lease, busy, new TreeMap<>(), agreed, comparison);
   }
 
@@ -228,8 +225,8 @@ final class Observer {
 
   /** The lease of a former leader that lost its key and may still write. */
   private Optional<LeaseId> formerLeaderLease() {
-    return TakeoverDelay.isWaitedFor(agentState.memory)
-        ? agentState.memory.lastLeader().leaseLeft().map(RemainingLease::lease)
+    return TakeoverDelay.isWaitedFor(agentState.memory())
+        ? agentState.memory().lastLeader().leaseLeft().map(RemainingLease::lease)
         : Optional.empty();
   }
 
@@ -252,13 +249,13 @@ final class Observer {
   }
 
   private boolean isPerhapsHandedOver() {
-    StoreView store = agentState.store;
-    return agentState.storeReachable
+    StoreView store = agentState.store();
+    return agentState.storeReachable()
         && parts.dcs().capabilities().contains(StoreCapability.HANDOVER)
         && store.leader().isEmpty()
         && store.failover().isPresent()
         && agentState
-            .memory
+            .memory()
             .lastRead()
             .filter(read -> read.released() < store.released())
             .isPresent();
@@ -271,38 +268,31 @@ final class Observer {
   private void readStore(DynamicSettings settings) {
     Moment now = parts.world().monotonic();
     Duration limit = settings.timing().retryTimeout();
-    if (agentState.store.isLeader(parts.identity().name())) {
+    if (agentState.store().isLeader(parts.identity().name())) {
       Moment latest = keeper.view().demoteBy();
       Duration left = (settings.failsafeMode() ? latest.minus(AGREEMENT) : latest).since(now);
       limit = min(left, limit);
     }
     parts.dcs().useTiming(max(limit, LEAST_STORE_LIMIT), keeper.timing().renewalLimit());
     try {
-      agentState.store = parts.dcs().read();
-      agentState.storeSeen = true;
-      agentState.storeReachable = true;
-      agentState.storeSeenAt = parts.world().wallClock();
-      agentState.storeReadAt = now;
+      StoreView fresh = parts.dcs().read();
+      agentState.storeAnswered(fresh, parts.world().wallClock(), now);
       storeFailureLogged = false;
     } catch (PortFailure e) {
       if (!storeFailureLogged) {
         storeFailureLogged = true;
         parts.log().error("Error communicating with DCS: " + e.getMessage());
       }
-      agentState.storeReachable = false;
-      agentState.storeIsAway(now);
+      agentState.storeFailed(now);
     }
   }
 
   /**
-   * The key {@code config}. If it is absent, its last value: the leader of a standby cluster must
-   * not be promoted because the key was lost. Before the first value, the configuration that the
-   * first leader will write: existing data that become a new cluster have an identifier before they
-   * have a leader.
+   * Before the first value of {@code config}, the one that the first leader will write: existing
+   * data that become a new cluster have an identifier before they have a leader.
    */
-  private Map<String, Object> configuration(StoreView store) {
-    agentState.configuration = store.configuration().value().or(() -> agentState.configuration);
-    return agentState.configuration.orElseGet(parts::bootstrapConfiguration);
+  private Map<String, Object> configuration() {
+    return agentState.configuration().orElseGet(parts::bootstrapConfiguration);
   }
 
   /** Whether other members run Patroni, whose minimum values then apply to all. */
@@ -319,6 +309,8 @@ final class Observer {
       SortedMap<String, PeerAnswer> answers,
       boolean failsafeAgreed,
       WalComparison comparison) {
+    // As late as possible: a leader may just have been accepted by failsafe mode.
+    agentState.receiveReports();
     return new Observation(
         parts.world().monotonic(),
         parts.world().wallClock(),
@@ -326,69 +318,25 @@ final class Observer {
             parts.identity().name(),
             parts.tags().get(),
             parts.watchdog().forbidsLeading(),
-            agentState.nameHolder),
+            agentState.nameHolder()),
         settings,
         new StoreReport(
-            agentState.storeReachable,
-            agentState.store,
+            agentState.storeReachable(),
+            agentState.store(),
             // While the store is unreachable, failsafe mode asks the members in every cycle.
-            agentState.storeReachable ? keeper.view() : keeper.byStore(),
+            agentState.storeReachable() ? keeper.view() : keeper.byStore(),
             leaderLease,
             parts.dcs().capabilities()),
-        new ServerReport(server, silentSince, comparison, stall),
+        new ServerReport(server, silentSince, comparison, stall, replayNeedsRestart),
         new PeerReport(
-            answers, agentState.failsafeLeader(parts.world().monotonic()), failsafeAgreed),
+            answers,
+            agentState.acceptedLeader(parts.world().monotonic()).map(Report.FailsafeLeader::name),
+            failsafeAgreed),
         busy.or(jobs::current),
         pending.wanted(
             parts.canBootstrap(),
             server.isWithoutData() && parts.postgres().copiesWithoutLeader(),
             server.isReplica()),
-        agentState.memory);
-  }
-
-  /**
-   * How long a leader without the store may wait for the other members: it needs their answers, and
-   * time for a fast stop if they do not agree, before the guardian kills the server.
-   *
-   * @param untilFence time until the guardian kills the server
-   */
-  static Duration failsafeLimit(Duration untilFence) {
-    return clamp(untilFence.minus(STOP_TAKES), LEAST_PEER_LIMIT, PEER_LIMIT);
-  }
-
-  /** Without the store the leader asks all members to keep following it. */
-  private boolean failsafe(Observation seen) {
-    boolean ask =
-        !seen.storeReachable()
-            && seen.settings().failsafeMode()
-            && seen.server().isPrimary()
-            && seen.isNamedLeader()
-            && seen.store().failsafe().containsKey(seen.me());
-    if (!ask) {
-      agentState.failsafeActive = false;
-      return false;
-    }
-    Map<String, String> others = FailsafeList.toAsk(seen.store(), seen.me());
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("name", seen.me());
-    body.putAll(parts.addresses());
-    Map<String, Object> slots = new LinkedHashMap<>();
-    SlotPositions.of(seen, agentState.slots).forEach((name, lsn) -> slots.put(name, lsn.bytes()));
-    body.put("slots", slots);
-    Moment sent = parts.world().monotonic();
-    Duration limit = failsafeLimit(keeper.view().fenceBy().since(sent));
-    SortedMap<String, Lsn> theirs = new TreeMap<>();
-    boolean agreed =
-        others.isEmpty()
-            || parts
-                .peers()
-                .sendFailsafe(
-                    others, body, limit, (name, lsn) -> theirs.put(SlotNames.of(name), lsn));
-    if (agreed) {
-      agentState.store = agentState.store.withSlots(theirs);
-      keeper.failsafeAgreed(sent);
-    }
-    agentState.failsafeActive = agreed;
-    return agreed;
+        agentState.memory());
   }
 }

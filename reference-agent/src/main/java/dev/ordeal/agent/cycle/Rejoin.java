@@ -28,14 +28,14 @@ final class Rejoin {
   }
 
   private final AgentParts parts;
-  private final AgentState agentState;
+  private final CycleChannel cycle;
   private final Runnable stopReplica;
   private final Runnable removeFragments;
   private volatile Optional<Moment> waitingSince = Optional.empty();
 
-  Rejoin(AgentParts parts, AgentState agentState, Runnable stopReplica, Runnable removeFragments) {
+  Rejoin(AgentParts parts, CycleChannel cycle, Runnable stopReplica, Runnable removeFragments) {
     this.parts = parts;
-    this.agentState = agentState;
+    this.cycle = cycle;
     this.stopReplica = stopReplica;
     this.removeFragments = removeFragments;
   }
@@ -66,16 +66,17 @@ final class Rejoin {
     removeFragments.run();
     postgres.startAsReplica(upstream, ServerJobs.START_LIMIT);
     waitingSince = Optional.empty();
-    agentState.lastComparison = Optional.empty();
+    cycle.report(new Report.WalCompared(Optional.empty()));
   }
 
   /** Records the result: after a failure it decides whether the data directory may be removed. */
   private WalComparison compare(Observation seen, Optional<Upstream> authority) {
-    agentState.lastComparison = Optional.empty();
+    cycle.report(new Report.WalCompared(Optional.empty()));
     WalComparison comparison =
         authority.flatMap(parts.postgres()::compareWal).orElse(WalComparison.UNKNOWN);
-    agentState.lastComparison =
-        Optional.of(new Comparison(seen.store().leader().map(LeaderKey::name), comparison));
+    cycle.report(
+        new Report.WalCompared(
+            Optional.of(new Comparison(seen.store().leader().map(LeaderKey::name), comparison))));
     return comparison;
   }
 

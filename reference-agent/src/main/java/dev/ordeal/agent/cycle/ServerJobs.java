@@ -8,12 +8,10 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.names.Lsn;
-import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** The work of jobs, which takes longer than a cycle may. */
 final class ServerJobs {
@@ -24,10 +22,9 @@ final class ServerJobs {
 
   private final AgentParts parts;
   private final TaskGroup group;
-  private final AgentState agentState;
+  private final CycleChannel cycle;
   private final RoleListener listener;
   private final Rejoin rejoin;
-  private @Nullable Task checkpoint;
 
   /**
    * Called at once when the server's role changes, without waiting for the next cycle.
@@ -40,19 +37,19 @@ final class ServerJobs {
    */
   record RoleListener(Runnable steppingDown, Runnable demoted, Runnable primary) {}
 
-  ServerJobs(AgentParts parts, TaskGroup group, AgentState agentState, RoleListener listener) {
+  ServerJobs(AgentParts parts, TaskGroup group, CycleChannel cycle, RoleListener listener) {
     this.listener = listener;
     this.parts = parts;
     this.group = group;
-    this.agentState = agentState;
-    this.rejoin = new Rejoin(parts, agentState, this::stopReplica, this::removeFragments);
+    this.cycle = cycle;
+    this.rejoin = new Rejoin(parts, cycle, this::stopReplica, this::removeFragments);
   }
 
   void releaseKey(String me) {
     try {
       parts.dcs().releaseLeaderKey(me);
     } catch (PortFailure.Unavailable e) {
-      agentState.keyMayPass = true;
+      cycle.report(new Report.KeyMayPass());
       throw e;
     }
     parts.log().info("Leader key released");
@@ -71,7 +68,7 @@ final class ServerJobs {
   }
 
   void copy(Member source, Optional<Upstream> upstream, boolean baseBackup) {
-    agentState.lastComparison = Optional.empty();
+    cycle.report(new Report.WalCompared(Optional.empty()));
     stopReplica();
     if (baseBackup) {
       parts.postgres().baseBackupFrom(source);
@@ -135,8 +132,8 @@ final class ServerJobs {
         () -> {
           postgres.callback("on_role_change", MemberRole.PRIMARY);
           try {
-            postgres.keepSlots(
-                agentState.store, true, agentState.retained(agentState.store, me, true));
+            CycleChannel.Published known = cycle.published();
+            postgres.keepSlots(known.store(), true, known.retention().absent(known.store(), me));
           } catch (PortFailure e) {
             parts
                 .log()
@@ -172,38 +169,12 @@ final class ServerJobs {
     parts.log().warning("keeping the leader key: the aborted promotion may have finished");
   }
 
-  /**
-   * Writes the checkpoint after a promotion, however that ended: diverged members delay their
-   * rewind until then. Call this after the slots have been created, since a checkpoint removes WAL
-   * that no slot retains.
-   */
-  void checkpointAfterPromotion(Observation seen) {
-    boolean owed =
-        !agentState.checkpointAfterPromote && seen.server().isPrimary() && seen.job().isEmpty();
-    if (!owed || (checkpoint != null && !checkpoint.isDone())) {
-      return;
-    }
-    checkpoint =
-        group.spawn(
-            "checkpoint after promotion",
-            () -> {
-              try {
-                parts.postgres().checkpoint();
-                agentState.checkpointAfterPromote = true;
-              } catch (PortFailure e) {
-                parts
-                    .log()
-                    .warning("could not run a checkpoint after the promotion: " + e.getMessage());
-              }
-            });
-  }
-
   Handover handover() {
-    return new Handover(parts, group, agentState, listener, this);
+    return new Handover(parts, group, cycle, listener, this);
   }
 
   ClusterStatus lastStatus(String me, Lsn end) {
-    return agentState.store.status().endingAt(end, SlotNames.of(me));
+    return cycle.store().status().endingAt(end, SlotNames.of(me));
   }
 
   /** Stops a server that may no longer accept writes; the deciding rule sets {@code release}. */

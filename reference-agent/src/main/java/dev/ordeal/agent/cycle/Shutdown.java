@@ -18,13 +18,13 @@ final class Shutdown {
   private static final Duration STOP = Duration.ofMinutes(1);
 
   private final AgentParts parts;
-  private final AgentState agentState;
+  private final CycleChannel cycle;
   private final LeaseKeeper keeper;
   private final DynamicSettings settings;
 
-  Shutdown(AgentParts parts, AgentState agentState, LeaseKeeper keeper, DynamicSettings settings) {
+  Shutdown(AgentParts parts, CycleChannel cycle, LeaseKeeper keeper, DynamicSettings settings) {
     this.parts = parts;
-    this.agentState = agentState;
+    this.cycle = cycle;
     this.keeper = keeper;
     this.settings = settings;
   }
@@ -35,10 +35,10 @@ final class Shutdown {
       return;
     }
     String me = parts.identity().name();
-    StoreView store = agentState.store;
+    StoreView store = cycle.store();
     try {
       parts.postgres().stop(StopMode.FAST, STOP);
-      if (agentState.nameHolder != NameHolder.THIS_NODE) {
+      if (cycle.published().nameHolder() != NameHolder.THIS_NODE) {
         return;
       }
       // Written first, so that a member that finds the key free sees that this server is stopped.
@@ -63,10 +63,10 @@ final class Shutdown {
   private void writeMember(String me) {
     Map<String, Object> value = new LinkedHashMap<>(parts.addresses());
     MemberRole role =
-        switch (agentState.role.current()) {
+        switch (cycle.role().current()) {
           case PRIMARY -> MemberRole.DEMOTED;
           case STANDBY_LEADER -> MemberRole.REPLICA;
-          default -> agentState.role.current();
+          default -> cycle.role().current();
         };
     value.put("state", ServerState.STOPPED.text());
     value.put("role", role.text());

@@ -2,11 +2,14 @@ package dev.ordeal.agent.policy;
 
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.rules.DiskFull;
+import dev.ordeal.agent.policy.rules.FailsafeList;
 import dev.ordeal.agent.policy.rules.HandoverInProgress;
 import dev.ordeal.agent.policy.rules.JobInProgress;
 import dev.ordeal.agent.policy.rules.JobStalled;
 import dev.ordeal.agent.policy.rules.RestoredLeaderKey;
 import dev.ordeal.agent.policy.rules.ServerSilent;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -31,6 +34,20 @@ public final class PeersToAsk {
     addresses.remove(seen.me());
     addresses.values().removeIf(String::isEmpty);
     return addresses;
+  }
+
+  /**
+   * The members that a leader without the store must ask to keep following it, possibly none; empty
+   * if failsafe mode does not apply.
+   */
+  public static Optional<Map<String, String>> forFailsafe(Observation seen) {
+    boolean applies =
+        !seen.storeReachable()
+            && seen.settings().failsafeMode()
+            && seen.server().isPrimary()
+            && seen.isNamedLeader()
+            && seen.store().failsafe().containsKey(seen.me());
+    return applies ? Optional.of(FailsafeList.toAsk(seen.store(), seen.me())) : Optional.empty();
   }
 
   /**

@@ -37,8 +37,7 @@ class AbortedPromotionTest {
           TaskGroup group = world.group("agent");
           Mailbox<WakeReason> wakes = world.mailbox();
           var jobs = new JobRunner(world, group, wakes, parts.log());
-          var state = new AgentState(world.wallClock(), world.monotonic());
-          var work = new ServerJobs(parts, group, state, CycleParts.NO_LISTENER);
+          var work = new ServerJobs(parts, group, new CycleChannel(), CycleParts.NO_LISTENER);
           jobs.begin(Job.Kind.PROMOTE, "promote", _ -> world.sleep(earlierJobTakes));
           jobs.begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
           assertThat(wakes.take(Duration.ZERO)).containsInstanceOf(WakeReason.JobReplaced.class);

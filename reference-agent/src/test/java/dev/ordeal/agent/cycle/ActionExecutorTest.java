@@ -89,22 +89,23 @@ class ActionExecutorTest {
           Dcs dcs = Ports.port(Dcs.class, method -> answer(method, false));
           AgentParts parts = Ports.parts(world, dcs, postgres);
           TaskGroup group = world.group("agent");
-          AgentState agentState = new AgentState(world.wallClock(), world.monotonic());
+          AgentState agentState =
+              new AgentState(new CycleChannel(), world.wallClock(), world.monotonic());
           JobRunner jobs = new JobRunner(world, group, world.mailbox(), Ports.log());
           LeaseKeeper keeper =
               new LeaseKeeper(world, dcs, parts.guard(), Watchdog.NONE, parts.log(), () -> {});
           Observer observer =
               new Observer(parts, agentState, keeper, jobs, new PendingRequests(), group);
-          ServerJobs work = new ServerJobs(parts, group, agentState, CycleParts.NO_LISTENER);
-          agentState.checkpointAfterPromote = false;
-          work.checkpointAfterPromotion(observer.observe(DynamicSettings.DEFAULTS));
+          var checkpoint = new PromotionCheckpoint(parts, group, agentState);
+          agentState.promotionBegins();
+          checkpoint.beginIfDue(observer.observe(DynamicSettings.DEFAULTS));
           world.sleep(Duration.ofMillis(1));
           assertThat(checkpoints).as("of a replica").hasValue(0);
           promoted.set(true);
           for (int cycle = 1; cycle <= 3; cycle++) {
-            work.checkpointAfterPromotion(observer.observe(DynamicSettings.DEFAULTS));
+            checkpoint.beginIfDue(observer.observe(DynamicSettings.DEFAULTS));
             world.sleep(Duration.ofMillis(1));
-            assertThat(agentState.checkpointAfterPromote).isEqualTo(cycle > 1);
+            assertThat(agentState.hasCheckpointAfterPromotion()).isEqualTo(cycle > 1);
           }
           assertThat(checkpoints).hasValue(2);
         });
@@ -137,7 +138,7 @@ class ActionExecutorTest {
           boolean promotes =
               cycle.jobs().current().map(Job::kind).equals(Optional.of(Job.Kind.PROMOTE));
           group.kill();
-          return new Race(tookKey, promotes, cycle.agentState().memory.takeUnanswered());
+          return new Race(tookKey, promotes, cycle.agentState().memory().takeUnanswered());
         });
   }
 

@@ -31,11 +31,13 @@ class AgentRequestsTest {
                   Ports.port(Dcs.class, method -> false),
                   Ports.port(Postgres.class, method -> Optional.empty()));
           JobRunner jobs = new JobRunner(world, group, world.mailbox(), Ports.log());
-          AgentState agentState = new AgentState(world.wallClock(), world.monotonic());
-          agentState.store = store;
+          AgentState agentState =
+              new AgentState(new CycleChannel(), world.wallClock(), world.monotonic());
+          agentState.storeAnswered(store, world.wallClock(), world.monotonic());
           var pending = new PendingRequests();
           test.accept(
-              new AgentRequests(parts, agentState, jobs, pending, world.mailbox(), group), pending);
+              new AgentRequests(parts, agentState.channel(), jobs, pending, world.mailbox(), group),
+              pending);
         });
   }
 

@@ -13,7 +13,8 @@ record CycleParts(AgentState agentState, JobRunner jobs, Observer observer, Acti
       new ServerJobs.RoleListener(() -> {}, () -> {}, () -> {});
 
   static CycleParts of(SimulatedWorld world, AgentParts parts, TaskGroup group) {
-    AgentState agentState = new AgentState(world.wallClock(), world.monotonic());
+    AgentState agentState =
+        new AgentState(new CycleChannel(), world.wallClock(), world.monotonic());
     Mailbox<WakeReason> wakes = world.mailbox();
     JobRunner jobs = new JobRunner(world, group, wakes, parts.log());
     LeaseKeeper keeper =
@@ -21,7 +22,7 @@ record CycleParts(AgentState agentState, JobRunner jobs, Observer observer, Acti
     keeper.start(group);
     world.sleep(Duration.ofMillis(1));
     PendingRequests pending = new PendingRequests();
-    ServerJobs work = new ServerJobs(parts, group, agentState, NO_LISTENER);
+    ServerJobs work = new ServerJobs(parts, group, agentState.channel(), NO_LISTENER);
     return new CycleParts(
         agentState,
         jobs,

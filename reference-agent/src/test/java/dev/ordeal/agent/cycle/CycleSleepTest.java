@@ -46,12 +46,14 @@ class CycleSleepTest {
                   Ports.port(Dcs.class, method -> true),
                   Ports.port(Postgres.class, method -> Optional.empty()));
           TaskGroup group = world.group("agent");
-          AgentState agentState = new AgentState(world.wallClock(), world.monotonic());
-          agentState.store = store;
+          AgentState agentState =
+              new AgentState(new CycleChannel(), world.wallClock(), world.monotonic());
+          agentState.storeAnswered(store, world.wallClock(), world.monotonic());
           Mailbox<WakeReason> wakes = world.mailbox();
           JobRunner jobs = new JobRunner(world, group, wakes, Ports.log());
           AgentRequests requests =
-              new AgentRequests(parts, agentState, jobs, new PendingRequests(), wakes, group);
+              new AgentRequests(
+                  parts, agentState.channel(), jobs, new PendingRequests(), wakes, group);
           CycleSleep cycleSleep =
               new CycleSleep(parts, agentState, requests, wakes, () -> MINUTE, () -> false);
           for (WakeReason each : waiting) {

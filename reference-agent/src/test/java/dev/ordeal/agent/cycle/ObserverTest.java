@@ -222,9 +222,9 @@ class ObserverTest {
 
   @Test
   void without_the_store_a_leader_waits_for_members_only_within_its_deadline() {
-    assertThat(Observer.failsafeLimit(Duration.ofSeconds(20))).isEqualTo(Duration.ofSeconds(2));
-    assertThat(Observer.failsafeLimit(Duration.ofMillis(714))).isEqualTo(Duration.ofMillis(414));
-    assertThat(Observer.failsafeLimit(Duration.ofMillis(-1))).isEqualTo(Duration.ofMillis(200));
+    assertThat(FailsafeRound.limit(Duration.ofSeconds(20))).isEqualTo(Duration.ofSeconds(2));
+    assertThat(FailsafeRound.limit(Duration.ofMillis(714))).isEqualTo(Duration.ofMillis(414));
+    assertThat(FailsafeRound.limit(Duration.ofMillis(-1))).isEqualTo(Duration.ofMillis(200));
   }
 
   @Test
@@ -377,7 +377,7 @@ class ObserverTest {
           Ports.portOf(
               AgentMessages.class, (_, arguments) -> logged.add(String.valueOf(arguments[0])));
       AgentParts parts = Ports.logging(Ports.parts(world, dcs, postgres), log);
-      agentState = new AgentState(world.wallClock(), world.monotonic());
+      agentState = new AgentState(new CycleChannel(), world.wallClock(), world.monotonic());
       jobs = new JobRunner(world, group, world.mailbox(), Ports.log());
       LeaseKeeper keeper =
           new LeaseKeeper(world, dcs, parts.guard(), Watchdog.NONE, parts.log(), () -> {});

@@ -46,6 +46,7 @@ final class Ports {
                     : switch (method.getName()) {
                       case "capabilities" -> EnumSet.allOf(StoreCapability.class);
                       case "recordRenewal" -> true;
+                      case "replayWaitsForRestart" -> false;
                       case "grantLease" ->
                           new Lease(
                               (LeaseId) answers.apply("grantLease", arguments),

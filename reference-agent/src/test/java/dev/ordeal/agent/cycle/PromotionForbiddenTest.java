@@ -49,7 +49,7 @@ class PromotionForbiddenTest {
               new ServerJobs(
                   Ports.parts(world, dcs, postgres),
                   world.group("agent"),
-                  new AgentState(world.wallClock(), world.monotonic()),
+                  new CycleChannel(),
                   CycleParts.NO_LISTENER);
           try {
             work.promote("node1", 2, watchdog, () -> leads);

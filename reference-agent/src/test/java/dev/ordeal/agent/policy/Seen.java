@@ -88,6 +88,7 @@ public final class Seen {
   private Optional<String> failsafeLeader = Optional.empty();
   private boolean failsafeAgreed;
   private WalComparison fit = WalComparison.UNKNOWN;
+  private boolean replayNeedsRestart;
   private boolean watchdogFailed;
   private boolean diskFull;
   private boolean peersFull;
@@ -379,7 +380,7 @@ public final class Seen {
     return this;
   }
 
-  Seen failsafeAgreed() {
+  public Seen failsafeAgreed() {
     failsafeAgreed = true;
     return this;
   }
@@ -396,6 +397,11 @@ public final class Seen {
 
   public Seen diverged() {
     fit = WalComparison.DIVERGED;
+    return this;
+  }
+
+  public Seen replayNeedsRestart() {
+    replayNeedsRestart = true;
     return this;
   }
 
@@ -641,7 +647,7 @@ public final class Seen {
         new Observation.ThisNode("node1", tags, watchdogFailed, NameHolder.THIS_NODE),
         settings,
         new Observation.StoreReport(reachable, store, lease, leaseLeft, capabilities),
-        new Observation.ServerReport(server, silentSince, fit, stall),
+        new Observation.ServerReport(server, silentSince, fit, stall, replayNeedsRestart),
         new Observation.PeerReport(peers, failsafeLeader, failsafeAgreed),
         job,
         wanted,

@@ -67,6 +67,23 @@ public sealed interface Action {
   /** Starts the next cycle at once. */
   record WakeUp() implements Action {}
 
+  /** Requests a restart, which is dropped if the replica is promoted first. */
+  record RequestRestartOfReplica() implements Action {}
+
+  // ---- the guardian and the watchdog
+
+  /** Has the server killed at the deadline of {@code lease}, and activates the watchdog. */
+  record GuardServer(LeaseId lease) implements Action {}
+
+  /** Lets the server outlive the lease. */
+  record ReleaseServer() implements Action {}
+
+  /** Stops moving the deadline: renewals of this node's lease no longer mean that it leads. */
+  record FreezeDeadline() implements Action {}
+
+  /** Moves the deadline as if the lease was renewed when the members were asked to agree. */
+  record ExtendByFailsafe() implements Action {}
+
   // ---- long work, run as a job
 
   record Bootstrap() implements Action {}

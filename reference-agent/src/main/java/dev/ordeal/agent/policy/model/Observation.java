@@ -58,9 +58,15 @@ public record Observation(
    * @param walComparison how its WAL compares with its leader's; for a stopped server, at the last
    *     failed start
    * @param stall of this node's work as the leader; empty if it has none
+   * @param replayNeedsRestart whether replay is paused because a parameter is lower than on the
+   *     primary
    */
   public record ServerReport(
-      Server server, SilentSince silentSince, WalComparison walComparison, Optional<Stall> stall) {}
+      Server server,
+      SilentSince silentSince,
+      WalComparison walComparison,
+      Optional<Stall> stall,
+      boolean replayNeedsRestart) {}
 
   /**
    * The responses of the other members.

@@ -3,11 +3,16 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Policy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** An ordered list of rules; the first one that returns a decision wins. */
 public final class HaPolicy implements Policy {
+  /** Each of these applies in every cycle that it concerns, before the first of the others. */
+  private static final List<Rule> STANDING =
+      List.of(new FailsafeAgreed(), new ServerGuarded(), new ReplayNeedsRestart());
+
   private static final List<Rule> RULES =
       List.of(
           new NameInUse(),
@@ -76,6 +81,15 @@ public final class HaPolicy implements Policy {
     throw new IllegalStateException("no rule returned a decision; the last rule must always apply");
   }
 
+  /** The decisions of the standing rules, in order. */
+  public static List<Decision> standing(Observation seen) {
+    List<Decision> decisions = new ArrayList<>();
+    for (Rule rule : STANDING) {
+      rule.evaluate(seen).ifPresent(decisions::add);
+    }
+    return decisions;
+  }
+
   /** The names of the rules, in the order of evaluation. */
   public static List<String> names() {
     return RULES.stream().map(Rule::name).toList();
@@ -84,6 +98,9 @@ public final class HaPolicy implements Policy {
   /** The rules in order with their descriptions, one per line, for review. */
   public static String printed() {
     var text = new StringBuilder();
+    for (Rule rule : STANDING) {
+      text.append("each  %-22s  %s%n".formatted(rule.name(), rule.description()));
+    }
     int number = 10;
     for (Rule rule : RULES) {
       text.append("%4d  %-22s  %s%n".formatted(number, rule.name(), rule.description()));

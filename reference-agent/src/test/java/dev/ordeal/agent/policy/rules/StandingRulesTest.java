@@ -1,0 +1,58 @@
+package dev.ordeal.agent.policy.rules;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Job;
+import java.util.List;
+import dev.ordeal.agent.policy.Seen;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class StandingRulesTest {
+  private static List<Action> actions(Seen seen) {
+    return HaPolicy.standing(seen.now()).stream().flatMap(each -> each.actions().stream()).toList();
+  }
+
+  @Test
+  void a_primary_is_guarded_by_the_lease_of_its_key() {
+    assertThat(actions(Seen.leader()))
+        .containsExactly(new Action.GuardServer(Seen.leader().now().lease().id().orElseThrow()));
+  }
+
+  @Test
+  void a_replica_is_guarded_only_from_its_promotion_on() {
+    assertThat(actions(Seen.leader().replicaServer())).containsExactly(new Action.ReleaseServer());
+    assertThat(actions(Seen.leader().replicaServer().job(Job.Kind.PROMOTE)))
+        .hasOnlyElementsOfType(Action.GuardServer.class)
+        .hasSize(1);
+  }
+
+  @Test
+  void the_deadline_of_a_primary_stops_moving_once_another_node_leads() {
+    assertThat(actions(Seen.leader().ledBy("node2"))).containsExactly(new Action.FreezeDeadline());
+  }
+
+  @Test
+  void a_primary_without_a_valid_lease_keeps_its_deadline() {
+    assertThat(actions(Seen.leader().leaseRunOut())).isEmpty();
+    assertThat(actions(Seen.leader().noLeader())).isEmpty();
+  }
+
+  @Test
+  void only_the_agreement_of_all_members_extends_a_lease_without_the_store() {
+    Seen cutOff = Seen.leader().storeUnreachable().leaseRunOut();
+    assertThat(actions(cutOff)).isEmpty();
+    assertThat(actions(cutOff.failsafeAgreed())).containsExactly(new Action.ExtendByFailsafe());
+  }
+
+  @Test
+  void a_restart_for_paused_replay_is_requested_once_and_not_during_a_job() {
+    var request = new Action.RequestRestartOfReplica();
+    assertThat(actions(Seen.replica())).doesNotContain(request);
+    assertThat(actions(Seen.replica().replayNeedsRestart())).contains(request);
+    assertThat(actions(Seen.replica().replayNeedsRestart().wants(true, false, false)))
+        .doesNotContain(request);
+    assertThat(actions(Seen.replica().replayNeedsRestart().job(Job.Kind.REJOIN)))
+        .doesNotContain(request);
+  }
+}
