@@ -239,7 +239,8 @@ public final class PhysicalSlots {
     return member
         .tags()
         .replicateFrom()
-        .filter(name -> !name.equals(ownName) && store.member(name).isPresent())
+        .filter(name ->
+            !name.equals(ownName) && !name.equals(member.name()) && store.member(name).isPresent())
         .isPresent();
   }
 
