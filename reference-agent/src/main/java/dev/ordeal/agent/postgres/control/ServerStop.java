@@ -42,8 +42,8 @@ public final class ServerStop {
   }
 
   /**
-   * Returns when no server process is left. A fast stop that exceeds {@code limit} becomes an
-   * immediate one, then a kill.
+   * Returns when no server process is left. A fast stop that exceeds {@code limit}, or whose signal
+   * cannot be sent, becomes an immediate one, then a kill.
    */
   public void halt(StopMode mode, Duration limit) {
     interrupted = false;
@@ -55,8 +55,8 @@ public final class ServerStop {
       // Close the sessions first: if the server hangs, a session blocks until it gets an answer.
       parts.queries().close();
       parts.directory().releaseReserveIfFull();
-      parts.postmaster().signal(ServerProcess.Signal.INT);
-      if (awaitFastStop(end.since(parts.world().monotonic()), senders)) {
+      boolean isSent = parts.postmaster().signal(ServerProcess.Signal.INT);
+      if (isSent && awaitFastStop(end.since(parts.world().monotonic()), senders)) {
         parts.state().become(ServerState.STOPPED);
         return;
       }
