@@ -163,6 +163,7 @@ public final class Election {
   private static boolean anotherCanWin(Observation seen) {
     return seen.answers().stream()
         .filter(answer -> Eligibility.isEligible(seen, answer))
+        .filter(answer -> !Eligibility.isOutOfFailsafe(seen, answer.name()))
         .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
         .anyMatch(answer -> seen.store().sync().exists() || isCaughtUp(seen, answer));
   }

@@ -286,4 +286,21 @@ class LeaderRaceTest {
                 .actions())
         .startsWith(new Action.TakeLeaderKey());
   }
+
+  @Test
+  void a_leader_that_switched_over_does_not_wait_for_a_node_outside_the_failsafe_list() {
+    Seen former =
+        Seen.replica()
+            .noLeader()
+            .released()
+            .settings(Settings.failsafe())
+            .failoverRequest(Optional.of("node1"), Optional.empty())
+            .answers("node2", false, 1_000_000);
+
+    decides(
+        former.failsafeList(Map.of("node1", "http://node1:8008/", "node2", "http://node2:8008/")),
+        "leader-race");
+    assertThat(former.failsafeList(Map.of("node1", "http://node1:8008/")).decision().promotes())
+        .isTrue();
+  }
 }
