@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Carries out decisions: short actions at once, long ones as a job. */
@@ -134,7 +135,7 @@ final class ActionExecutor {
                   .filter(keeper::guardServer)
                   .ifPresent(_ -> keeper.activateWatchdog()));
       case Action.ReleaseServer() -> done(keeper::releaseServer);
-      case Action.FreezeDeadline() -> done(keeper::anotherLeads);
+      case Action.StopFeedingWatchdog() -> done(keeper::anotherLeads);
       case Action.ExtendByFailsafe() ->
           done(() -> agentState.failsafeAgreedAt().ifPresent(keeper::failsafeAgreed));
       case Action.WakeUp() -> wake(true);
@@ -174,7 +175,10 @@ final class ActionExecutor {
           work.releaseKey(me);
           yield false;
         }
-        yield begin(Job.Kind.START, "start", _ -> work.startAsPrimary(this::isBeforeFence));
+        yield begin(
+            Job.Kind.START,
+            "start",
+            starting -> work.startAsPrimary(() -> isBeforeFence() && starting.isCurrent()));
       }
       case Action.Rejoin(var upstream) ->
           begin(Job.Kind.REJOIN, "start", _ -> work.rejoin(seen, upstream));
@@ -213,7 +217,8 @@ final class ActionExecutor {
                         candidates,
                         stopLimit(seen),
                         handingOver,
-                        () -> handingOver.isCurrent() && stillHoldsKey(me) && isBeforeFence()));
+                        () ->
+                            whileCurrent(handingOver, () -> stillHoldsKey(me) && isBeforeFence())));
       }
       case Action.Demote demotion ->
           begin(Job.Kind.DEMOTE, "demote", job -> demote(seen, demotion, job));
@@ -235,7 +240,7 @@ final class ActionExecutor {
                     primary,
                     upstream,
                     stopLimit(seen),
-                    () -> restarting.isCurrent() && mayLeadAgain(seen));
+                    () -> whileCurrent(restarting, () -> mayLeadAgain(seen)));
               }
             });
       }
@@ -323,6 +328,11 @@ final class ActionExecutor {
    */
   private boolean mayLeadAgain(Observation seen) {
     return seen.settings().paused() || stillHoldsKey(seen.me()) && isBeforeFence();
+  }
+
+  /** The job may be replaced, or the agent stopped, while {@code condition} waits for the store. */
+  private static boolean whileCurrent(JobRunner.RunningJob job, BooleanSupplier condition) {
+    return job.isCurrent() && condition.getAsBoolean() && job.isCurrent();
   }
 
   /** Whether the guardian would still tolerate a server that accepts writes. */

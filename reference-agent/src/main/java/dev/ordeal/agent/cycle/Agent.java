@@ -121,7 +121,7 @@ public final class Agent {
     awaitRelease();
     stopped = true;
     jobs.close();
-    new Shutdown(parts, channel, keeper, settings).run();
+    new Shutdown(parts, channel, keeper, jobs, settings).run();
     if (parts.postgres().process().isEmpty()) {
       parts.watchdog().disable();
     }
@@ -189,6 +189,10 @@ public final class Agent {
     Decision outcome = contested && !tookKey ? lost(decision) : decision;
     if (contested) {
       log(outcome);
+    }
+    if (seen.storeReachable()) {
+      // Not earlier: health checks must not fail while the expired key is taken again.
+      agentState.failsafeEnded();
     }
     finishCycle(seen);
     keeper.cycleEnded();

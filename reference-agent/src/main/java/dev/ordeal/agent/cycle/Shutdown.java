@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.NameHolder;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -8,6 +9,7 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,13 +18,22 @@ import java.util.Optional;
 /** Shuts the agent down. The lease is left to expire, as users expect. */
 final class Shutdown {
   private static final Duration STOP = Duration.ofMinutes(1);
+  private static final Duration LAST_JOB = Duration.ofSeconds(10);
+  private static final Duration POLL = Duration.ofMillis(10);
 
   private final AgentParts parts;
   private final CycleChannel cycle;
   private final LeaseKeeper keeper;
+  private final JobRunner jobs;
   private final DynamicSettings settings;
 
-  Shutdown(AgentParts parts, CycleChannel cycle, LeaseKeeper keeper, DynamicSettings settings) {
+  Shutdown(
+      AgentParts parts,
+      CycleChannel cycle,
+      LeaseKeeper keeper,
+      JobRunner jobs,
+      DynamicSettings settings) {
+    this.jobs = jobs;
     this.parts = parts;
     this.cycle = cycle;
     this.keeper = keeper;
@@ -37,7 +48,7 @@ final class Shutdown {
     String me = parts.identity().name();
     StoreView store = cycle.store();
     try {
-      parts.postgres().stop(StopMode.FAST, STOP);
+      stopServer();
       if (cycle.published().nameHolder() != NameHolder.THIS_NODE) {
         return;
       }
@@ -57,6 +68,32 @@ final class Shutdown {
           .error(
               "could not shut down cleanly; check whether postgres is still running: "
                   + e.getMessage());
+    }
+  }
+
+  /** A job that has passed its last check may still launch a primary after the first stop. */
+  private void stopServer() {
+    parts.postgres().stop(StopMode.FAST, STOP);
+    Moment end = parts.world().monotonic().plus(LAST_JOB);
+    while (mayStartPrimary()) {
+      if (parts.world().monotonic().isAfter(end)) {
+        throw new PortFailure.Unavailable("timed out waiting for its start to be canceled");
+      }
+      stopIfRunning();
+      parts.world().sleep(POLL);
+    }
+    stopIfRunning();
+  }
+
+  private boolean mayStartPrimary() {
+    return jobs.current()
+        .filter(job -> job.kind() == Job.Kind.START || job.kind() == Job.Kind.RESTART)
+        .isPresent();
+  }
+
+  private void stopIfRunning() {
+    if (parts.postgres().process().isPresent()) {
+      parts.postgres().stop(StopMode.FAST, STOP);
     }
   }
 

@@ -78,8 +78,8 @@ public sealed interface Action {
   /** Lets the server outlive the lease. */
   record ReleaseServer() implements Action {}
 
-  /** Stops moving the deadline: renewals of this node's lease no longer mean that it leads. */
-  record FreezeDeadline() implements Action {}
+  /** Renewals of this node's lease no longer mean that it leads. */
+  record StopFeedingWatchdog() implements Action {}
 
   /** Moves the deadline as if the lease was renewed when the members were asked to agree. */
   record ExtendByFailsafe() implements Action {}

@@ -2,11 +2,11 @@ package dev.ordeal.agent.policy.rules;
 
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
-import java.util.EnumSet;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Observation;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,8 +19,8 @@ final class ServerGuarded extends Rule {
   ServerGuarded() {
     super(
         "server-guarded",
-        "Guard a server that accepts writes or soon may, except in maintenance mode. Its deadline"
-            + " moves only while this node is the leader.");
+        "Guard a server that accepts writes or soon may, except in maintenance mode. The watchdog"
+            + " is not fed while another node is the leader.");
   }
 
   @Override
@@ -38,6 +38,6 @@ final class ServerGuarded extends Rule {
       return decide("the server may write", new Action.GuardServer(ofKey.orElseThrow()));
     }
     return seen.otherLeader()
-        .flatMap(_ -> decide("another node is the leader", new Action.FreezeDeadline()));
+        .flatMap(_ -> decide("another node is the leader", new Action.StopFeedingWatchdog()));
   }
 }

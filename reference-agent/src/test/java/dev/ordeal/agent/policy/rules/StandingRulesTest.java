@@ -1,12 +1,12 @@
 package dev.ordeal.agent.policy.rules;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Job;
 import java.util.List;
-import dev.ordeal.agent.policy.Seen;
 import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class StandingRulesTest {
   private static List<Action> actions(Seen seen) {
@@ -28,8 +28,9 @@ class StandingRulesTest {
   }
 
   @Test
-  void the_deadline_of_a_primary_stops_moving_once_another_node_leads() {
-    assertThat(actions(Seen.leader().ledBy("node2"))).containsExactly(new Action.FreezeDeadline());
+  void the_watchdog_of_a_primary_is_not_fed_once_another_node_leads() {
+    assertThat(actions(Seen.leader().ledBy("node2")))
+        .containsExactly(new Action.StopFeedingWatchdog());
   }
 
   @Test
