@@ -73,4 +73,15 @@ public record EtcdLaunch(StorePlan store, Optional<Secrets> secrets) implements 
     Credentials login = secrets.cluster().login();
     return Map.of("protocol", "https", "username", login.user(), "password", login.password());
   }
+
+  /** With these variables, {@code etcdctl} in a member's container logs in as the administrator. */
+  public static Map<String, String> etcdctlVariables(Secrets secrets) {
+    Credentials login = secrets.administrator().login();
+    return Map.of(
+        "ETCDCTL_ENDPOINTS", "https://127.0.0.1:" + CLIENT_PORT,
+        "ETCDCTL_CACERT", Secrets.AUTHORITY_FILE,
+        "ETCDCTL_CERT", Secrets.MEMBER_FILE,
+        "ETCDCTL_KEY", Secrets.MEMBER_FILE,
+        "ETCDCTL_USER", login.user() + ":" + login.password());
+  }
 }

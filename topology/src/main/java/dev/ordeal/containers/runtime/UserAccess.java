@@ -4,6 +4,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.application.ShellCommand;
 import dev.ordeal.containers.application.SqlCommand;
+import dev.ordeal.containers.etcd.EtcdLaunch;
 import dev.ordeal.containers.sessions.ClientAddresses;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.containers.sessions.WorkloadTables;
@@ -15,6 +16,7 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +54,10 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
         containers.addresses().of(leader, ServicePorts.POSTGRESQL), mightiest(), query, limit);
   }
 
-  /** In a node, a script can use {@code psql} without options. */
+  /**
+   * A script needs no options for {@code psql} in a node, nor for {@code etcdctl} in a member of
+   * etcd.
+   */
   Command.Running start(Command command, NodeName member, Map<String, String> variables) {
     Login login = mightiest();
     if (command.language() == Command.Language.SQL) {
@@ -75,6 +80,9 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
               "PGDATABASE",
               login.database()));
     }
+    if (plan.store().kind() == StoreKind.ETCD && plan.store().members().contains(member)) {
+      containers.secrets().map(EtcdLaunch::etcdctlVariables).ifPresent(all::putAll);
+    }
     try {
       return new ShellCommand(containers.member(member), command, all);
     } catch (DockerException e) {
@@ -89,7 +97,12 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
 
   String masked(String text) {
     String password = mightiest().password();
-    return containers.masked(password.isEmpty() ? text : text.replace(password, "***"));
+    String masked = password.isEmpty() ? text : text.replace(password, "***");
+    return containers.masked(
+        containers
+            .secrets()
+            .map(secrets -> masked.replace(secrets.administrator().login().password(), "***"))
+            .orElse(masked));
   }
 
   private Login mightiest() {
