@@ -100,6 +100,8 @@ steps:
   - pause: { guardian: node3 }
   - pause: { server: any-replica }
   - pause: { postmaster: leader }
+  - pause: { replay: any-replica }
+  - disturb-calls: { node: leader, share: 10% }
   - resume: the-paused
   - cut: { between: every-node, and: every-dcs-member, services: [dcs, dcs-peers], by: silence }
     for: 5s

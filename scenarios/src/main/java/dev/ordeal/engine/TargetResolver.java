@@ -188,6 +188,7 @@ final class TargetResolver {
       case GUARDIAN -> new Component.Guardian(node);
       case SERVER -> new Component.Server(node);
       case POSTMASTER -> new Component.Postmaster(node);
+      case REPLAY -> new Component.Replay(node);
       case BACKEND -> new Component.Backend(node);
     };
   }

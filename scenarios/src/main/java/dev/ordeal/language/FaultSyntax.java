@@ -5,6 +5,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
+import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
@@ -100,6 +101,12 @@ final class FaultSyntax {
           Scalars.milliseconds("the archive", Duration.ofMillis(1), Duration.ofHours(1)),
           "The added time for each file.");
 
+  private static final Field<Double> SHARE =
+      Field.required(
+          "share",
+          Scalars.PERCENT.that(share -> share > 0, "the share must be greater than 0%", ""),
+          "The share of the calls of each affected kind.");
+
   private FaultSyntax() {}
 
   /** The verb of a step that injects the fault. */
@@ -172,6 +179,8 @@ final class FaultSyntax {
               ARCHIVE_BY);
       case SLOW_ARCHIVE ->
           onNodes(type, (node, values) -> new SlowArchive(node, values.need(DELAY)), DELAY);
+      case DISTURB_CALLS ->
+          onNodes(type, (node, values) -> new DisturbCalls(node, values.need(SHARE)), SHARE);
       case SQL -> CommandSyntax.SQL;
       case EXEC -> CommandSyntax.EXEC;
       case DELETE_KEYS ->

@@ -40,15 +40,22 @@ final class PartSyntax {
           "postmaster",
           TargetSyntax.TARGET,
           "The postmaster of that node alone: open sessions continue, new ones get no answer.");
+  private static final Field<Target> REPLAY =
+      Field.optional(
+          "replay",
+          TargetSyntax.TARGET,
+          "The startup process of that standby: WAL is flushed but not replayed, and a promotion"
+              + " hangs.");
   private static final Field<Target> BACKEND_OF =
       Field.optional("backend-of", TargetSyntax.TARGET, "One client backend of that node.");
 
   static final List<Field<Target>> KILLABLE = List.of(MEMBER, AGENT, GUARDIAN, SERVER, BACKEND_OF);
-  static final List<Field<Target>> PAUSABLE = List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER);
+  static final List<Field<Target>> PAUSABLE =
+      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY);
   static final List<Field<Target>> STOPPABLE = List.of(MEMBER, AGENT, SERVER);
   static final List<Field<Target>> RESTARTABLE = List.of(MEMBER, AGENT);
   private static final List<Field<Target>> ALL =
-      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, BACKEND_OF);
+      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY, BACKEND_OF);
 
   private PartSyntax() {}
 
@@ -119,6 +126,8 @@ final class PartSyntax {
           place,
           "the postmaster alone can only be paused",
           "use `server` for all PostgreSQL processes");
+    } else if (part.equals(REPLAY)) {
+      problems.add(place, "replay can only be paused", "use `pause: { replay: any-replica }`");
     } else if (part.equals(GUARDIAN)) {
       problems.add(
           place, "a guardian can only be killed or paused", "use `kill: { guardian: leader }`");

@@ -33,7 +33,9 @@ public sealed interface StepAction {
     SERVER,
     /** The process of a server that accepts connections, without those that serve them. */
     POSTMASTER,
-    BACKEND
+    BACKEND,
+    /** The startup process of a standby. */
+    REPLAY
   }
 
   /** Injects a fault into whatever matches its target when the step runs. */

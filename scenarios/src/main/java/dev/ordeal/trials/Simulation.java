@@ -2,10 +2,13 @@ package dev.ordeal.trials;
 
 import dev.ordeal.engine.ScenarioEngine;
 import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.Step;
+import dev.ordeal.language.StepAction;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.SimulatedEnvironment;
 import dev.ordeal.simulation.delays.DelaysFile;
@@ -50,6 +53,22 @@ public final class Simulation {
     }
     return UnsimulatedFeatures.permit(scenario, problems)
         && new SimulationBudget(scenario).fits(problems);
+  }
+
+  /** Whether {@code scenario} can run in the chosen world; reports the reason if not. */
+  public static boolean suitsWorld(Scenario scenario, boolean simulated, Problems problems) {
+    if (simulated) {
+      return takes(scenario, problems);
+    }
+    for (Step step : scenario.steps()) {
+      if (step.action() instanceof StepAction.Injection fault
+          && fault.type() == FaultType.DISTURB_CALLS) {
+        problems.add(
+            step.position(), "`disturb-calls` works only in simulation", "use --world simulated");
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean beginsWithReferenceAgents(AgentPlan agent) {

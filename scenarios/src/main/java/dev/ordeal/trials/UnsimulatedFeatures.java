@@ -57,7 +57,6 @@ final class UnsimulatedFeatures {
             proxies.stream().anyMatch(proxy -> proxy.options().proxyProtocol())
                 ? "`proxy-protocol`"
                 : "",
-            plan.hasArchive() ? "a WAL archive" : "",
             scenario.workload().application().isPresent() ? "an application" : "",
             scenario.workload().idle().isPresent() ? "`idle-clients`" : "",
             Inspections.of(scenario).isEmpty()

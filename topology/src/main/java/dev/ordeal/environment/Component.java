@@ -42,6 +42,14 @@ public sealed interface Component {
     }
   }
 
+  /** The startup process of a standby, which replays WAL and carries out a promotion. */
+  record Replay(NodeName host) implements Component {
+    @Override
+    public String toString() {
+      return host + "/replay";
+    }
+  }
+
   /** The process that stops a node's server when the lease has expired. */
   record Guardian(NodeName host) implements Component {
     @Override

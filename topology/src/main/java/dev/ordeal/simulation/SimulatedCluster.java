@@ -10,6 +10,7 @@ import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.simulation.ports.TurningPoints;
+import dev.ordeal.simulation.postgres.SimulatedArchive;
 import dev.ordeal.simulation.proxy.SimulatedProxy;
 import dev.ordeal.simulation.store.SimulatedStore;
 import dev.ordeal.world.SimulatedWorld;
@@ -29,6 +30,7 @@ final class SimulatedCluster {
   private final Delays delays;
   private final Network network;
   private final List<SimulatedNode> nodes = new ArrayList<>();
+  private final SimulatedArchive archive = new SimulatedArchive();
   private final SimulatedStore store;
   private final Map<NodeName, SimulatedProxy> proxies = new LinkedHashMap<>();
   private final OsProcess clients;
@@ -109,6 +111,10 @@ final class SimulatedCluster {
 
   boolean includes(Misbehaviour misbehaviour) {
     return mistakes.include(misbehaviour);
+  }
+
+  SimulatedArchive archive() {
+    return archive;
   }
 
   Network network() {

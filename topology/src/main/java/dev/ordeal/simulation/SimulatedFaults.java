@@ -12,6 +12,7 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
+import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
@@ -36,15 +37,12 @@ import dev.ordeal.environment.fault.Wipe;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.agent.SimulatedAgent;
 import dev.ordeal.simulation.network.HostPresence;
-import dev.ordeal.simulation.postgres.DataDisk;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Injects all faults by changing the state of the simulated components. */
@@ -76,16 +74,13 @@ final class SimulatedFaults implements Faults {
       case PromoteServer promote -> promote(cluster, promote);
       case RevokeLease revoke -> revoke(cluster, revoke);
       case DeleteKeys delete -> delete(cluster, delete);
-      case FillDisk fill -> fillDisk(cluster, fill);
-      case SlowDisk slow -> slowDisk(cluster, slow);
-      case Skew skew -> skew(cluster, skew);
-      case ExpireCertificate _,
-          RotateCertificate _,
-          RevokeAccess _,
-          Wipe _,
-          CutArchive _,
-          SlowArchive _,
-          UserFault _ ->
+      case CutArchive cut -> SettingFaults.cutArchive(cluster, cut);
+      case SlowArchive slow -> SettingFaults.slowArchive(cluster, slow);
+      case DisturbCalls calls -> SettingFaults.disturbCalls(cluster, calls);
+      case FillDisk fill -> SettingFaults.fillDisk(cluster, fill);
+      case SlowDisk slow -> SettingFaults.slowDisk(cluster, slow);
+      case Skew skew -> SettingFaults.skew(cluster, skew);
+      case ExpireCertificate _, RotateCertificate _, RevokeAccess _, Wipe _, UserFault _ ->
           throw new FaultUnavailable(
               fault.yamlName() + " cannot be simulated; run the scenario in containers");
     };
@@ -293,64 +288,5 @@ final class SimulatedFaults implements Faults {
         "range delete",
         () -> Optional.of("the store has deleted " + deleted + " keys"),
         "for the agents to repair");
-  }
-
-  private static AppliedFault fillDisk(SimulatedCluster cluster, FillDisk fault) {
-    SimulatedNode node = cluster.node(fault.node());
-    node.server().disk().fill(true);
-    return InjectedFault.lasting(
-        cluster.world(),
-        fault,
-        "no space left",
-        () -> effectIf(node.server().disk().isFilled(), "the disk is full"),
-        () -> {
-          node.server().disk().fill(false);
-          return "space freed";
-        });
-  }
-
-  private static AppliedFault slowDisk(SimulatedCluster cluster, SlowDisk fault)
-      throws FaultUnavailable {
-    return switch (fault.component()) {
-      case Component.Node(NodeName host) -> {
-        DataDisk disk = cluster.node(host).server().disk();
-        yield slowDisk(cluster, fault, disk::slow, disk::slowerFsyncNanos);
-      }
-      case Component.StoreMember(NodeName host) ->
-          slowDisk(
-              cluster,
-              fault,
-              nanos -> cluster.store().slowDisk(host, nanos),
-              () -> cluster.store().slowerFsyncNanos(host));
-      default -> throw new FaultUnavailable(fault.component() + " has no disk that can be slowed");
-    };
-  }
-
-  private static AppliedFault slowDisk(
-      SimulatedCluster cluster, SlowDisk fault, LongConsumer slow, LongSupplier slower) {
-    slow.accept(fault.fsync().toNanos());
-    return InjectedFault.lasting(
-        cluster.world(),
-        fault,
-        "longer fsync",
-        () -> effectIf(slower.getAsLong() > 0, "every fsync takes longer"),
-        () -> {
-          slow.accept(0);
-          return "fsync not slowed any more";
-        });
-  }
-
-  private static AppliedFault skew(SimulatedCluster cluster, Skew fault) {
-    SimulatedNode node = cluster.node(fault.node());
-    node.skew(fault.offset());
-    return InjectedFault.lasting(
-        cluster.world(),
-        fault,
-        "wall clock changed",
-        () -> effectIf(node.skew().equals(fault.offset()), "its clock is off"),
-        () -> {
-          node.skew(Duration.ZERO);
-          return "its clock is correct again";
-        });
   }
 }

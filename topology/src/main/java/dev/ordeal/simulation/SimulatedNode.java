@@ -7,6 +7,7 @@ import dev.ordeal.simulation.agent.SimulatedGuardian;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.HostPresence;
+import dev.ordeal.simulation.ports.DisturbedCalls;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ final class SimulatedNode {
   private final SimulatedServer server;
   private final SimulatedGuardian guardian;
   private final AgentLog log;
+  private final DisturbedCalls calls;
   private @Nullable SimulatedAgent agent;
   private Duration skew = Duration.ZERO;
   private boolean up;
@@ -30,12 +32,14 @@ final class SimulatedNode {
     this.name = name;
     this.host = cluster.network().host(name.value());
     this.log = new AgentLog(cluster.world());
+    this.calls = new DisturbedCalls(cluster.world(), name.value());
     this.server =
         new SimulatedServer(
             cluster.world(),
             cluster.network(),
             host,
             cluster.delays(),
+            cluster.archive(),
             cluster.includes(Misbehaviour.LOSES_ACKNOWLEDGED_WRITES));
     this.guardian =
         new SimulatedGuardian(
@@ -51,6 +55,10 @@ final class SimulatedNode {
 
   SimulatedServer server() {
     return server;
+  }
+
+  DisturbedCalls calls() {
+    return calls;
   }
 
   AgentLog log() {
@@ -115,6 +123,7 @@ final class SimulatedNode {
                 guardian,
                 log,
                 cluster.turningPoints(),
+                calls,
                 cluster.mistakes()));
     agent = started;
     cluster.world().skew(started.group(), skew);

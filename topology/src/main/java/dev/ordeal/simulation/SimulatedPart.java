@@ -34,6 +34,7 @@ record SimulatedPart(
       case Component.Agent _ -> agent(cluster.node(host));
       case Component.Server _ -> server(cluster.node(host));
       case Component.Postmaster _ -> postmaster(cluster.node(host).server());
+      case Component.Replay _ -> replay(cluster.node(host).server());
       case Component.Guardian _ -> guardian(cluster.node(host).guardian());
       case Component.StoreMember _ -> storeMember(cluster.store(), host);
       case Component.Proxy _ -> proxy(cluster.proxy(host));
@@ -92,6 +93,22 @@ record SimulatedPart(
         Optional.empty(),
         server::freezePostmaster,
         server::thawPostmaster);
+  }
+
+  private static SimulatedPart replay(SimulatedServer server) {
+    Runnable unsupported = unsupported("replay can only be paused");
+    long incarnation = server.incarnation();
+    return new SimulatedPart(
+        () -> presenceOf(server.isReplica() || server.isReplayFrozen(), server.isReplayFrozen()),
+        unsupported,
+        atOnce(unsupported),
+        Optional.empty(),
+        server::freezeReplay,
+        () -> {
+          if (server.incarnation() == incarnation) {
+            server.thawReplay();
+          }
+        });
   }
 
   private static SimulatedPart guardian(SimulatedGuardian guardian) {

@@ -1,5 +1,6 @@
 package dev.ordeal.simulation;
 
+import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.rest.RestRequest;
 import dev.ordeal.agent.rest.RestResponse;
 import dev.ordeal.environment.Link;
@@ -298,5 +299,10 @@ final class SimulatedProbes implements Probes {
     }
     return query(cluster, node, new Query.Rows(writer), QueryResult.Numbers.class)
         .map(numbers -> RowSummary.of(numbers.numbers()));
+  }
+
+  @Override
+  public boolean switchWal(NodeName primary, Duration limit) {
+    return running.get().node(primary).server().switchWal();
   }
 }

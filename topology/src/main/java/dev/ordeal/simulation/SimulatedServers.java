@@ -21,7 +21,7 @@ record SimulatedServers(SimulatedCluster cluster, Probes probes) implements Obse
     return Optional.empty();
   }
 
-  /** The simulation has no archives. */
+  /** The simulated archive has no segments. */
   @Override
   public boolean isArchiveFed(NodeName node) {
     return false;

@@ -2,9 +2,11 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
+import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Session;
 import dev.ordeal.environment.SessionFailure;
 import dev.ordeal.environment.Sessions.Entry;
@@ -119,6 +121,25 @@ abstract class ProcessFaultChecks {
       fault.heal();
     }
     started.environment.sessions().open(server, Started.LIMIT).close();
+  }
+
+  @Test
+  void a_replica_with_paused_replay_falls_behind_until_it_is_resumed() throws Exception {
+    NodeName leader = started.leader();
+    Probes probes = started.environment.probes();
+    NodeName replica = probes.cluster(Started.LIMIT).streaming().iterator().next();
+    AppliedFault fault = started.applyAndCheck(new Pause(new Component.Replay(replica)));
+    try (Session session =
+        started.environment.sessions().open(new Entry.Beside(leader), Started.LIMIT)) {
+      session.append("replay", 1, Started.LIMIT);
+    }
+    Probes.ServerView goal = probes.server(leader, Started.LIMIT);
+
+    await()
+        .during(Duration.ofSeconds(1))
+        .until(() -> !probes.server(replica, Started.LIMIT).hasReached(goal));
+    fault.heal();
+    await().until(() -> probes.server(replica, Started.LIMIT).hasReached(goal));
   }
 
   @Test

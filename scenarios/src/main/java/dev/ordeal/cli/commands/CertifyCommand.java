@@ -211,7 +211,7 @@ public final class CertifyCommand extends Subcommand {
       Scenario written = scenario.scenario();
       environmentOptions
           .appliedTo(written, problems)
-          .filter(effective -> !simulated || Simulation.takes(effective, problems))
+          .filter(effective -> Simulation.suitsWorld(effective, simulated, problems))
           .ifPresent(effective -> {
             TrialSet set =
                 TrialSet.of(scenario.path(), effective, delaysOfSets)

@@ -125,7 +125,7 @@ public final class RunCommand extends Subcommand {
         problems.isEmpty() ? LibraryNames.read(file, chosen, problems) : Optional.empty();
     Optional<Scenario> scenario =
         read.flatMap(found -> environmentOptions.appliedTo(found, problems))
-            .filter(found -> !simulated || Simulation.takes(found, problems));
+            .filter(found -> Simulation.suitsWorld(found, simulated, problems));
     if (simulated && keep) {
       errors.add("--keep is not supported in simulation; omit it, or use --world containers");
     }

@@ -260,15 +260,14 @@ public final class TrialOptions {
     if (effective.isEmpty()) {
       return Optional.empty();
     }
-    if (delaysOfSet.isPresent()) {
-      var unsupported = new Problems();
-      if (!Simulation.takes(effective.get(), skipsUnsupported ? unsupported : problems)) {
-        unsupported.inOrder().forEach(problem -> notes.add("skipped: " + problem));
-        skipped++;
-        return Optional.empty();
-      }
-      unsupported.notes().forEach(problems::note);
+    var unsupported = new Problems();
+    if (!Simulation.suitsWorld(
+        effective.get(), delaysOfSet.isPresent(), skipsUnsupported ? unsupported : problems)) {
+      unsupported.inOrder().forEach(problem -> notes.add("skipped: " + problem));
+      skipped++;
+      return Optional.empty();
     }
+    unsupported.notes().forEach(problems::note);
     TrialSet set =
         TrialSet.of(file, effective.get(), delaysOfSet)
             .on(

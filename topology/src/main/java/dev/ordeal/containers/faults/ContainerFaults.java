@@ -8,6 +8,7 @@ import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
+import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
@@ -82,6 +83,7 @@ public final class ContainerFaults implements Faults {
       case CutArchive cut -> ArchiveFaults.apply(context, cut, cut.hangs() ? "hang" : "fail");
       case SlowArchive slow ->
           ArchiveFaults.apply(context, slow, Double.toString(slow.delay().toMillis() / 1000.0));
+      case DisturbCalls _ -> throw new FaultUnavailable("`disturb-calls` works only in simulation");
       case UserFault _ -> throw new IllegalArgumentException("only the engine knows its command");
       case RevokeAccess revoke -> AccessRevoking.apply(context, revoke);
     };

@@ -47,9 +47,9 @@ final class Killing {
             gone,
             "the agent starts the server");
       }
-      case Component.Postmaster _ ->
+      case Component.Postmaster _, Component.Replay _ ->
           throw new FaultUnavailable(
-              "the postmaster alone can only be paused: " + host + "; target `server` instead");
+              fault.component() + " can only be paused; target `server` instead");
       case Component.Guardian _ -> {
         Processes processes = context.processes(host);
         String pid = processes.guardian();

@@ -7,6 +7,7 @@ import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.InjectedFault;
+import dev.ordeal.environment.NoFaultTarget;
 import dev.ordeal.environment.fault.Pause;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
@@ -15,12 +16,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Pauses a container by the cgroup freezer; an agent, a guardian, or a postmaster with or without
- * its children by SIGSTOP.
+ * Pauses a container by the cgroup freezer; an agent, a guardian, a startup process, or a
+ * postmaster with or without its children by SIGSTOP.
  */
 final class Pausing {
   private static final Duration PROBE_LIMIT = Duration.ofMillis(400);
   private static final String GONE = "the process has ended; there is nothing to resume";
+
+  private static final String STARTUP_PROCESS =
+      "select pid from pg_stat_activity where backend_type = 'startup'";
 
   private Pausing() {}
 
@@ -59,6 +63,14 @@ final class Pausing {
         Processes processes = context.processes(host);
         yield process(
             context, fault, "SIGSTOP to the postmaster alone", processes, processes.server());
+      }
+      case Component.Replay _ -> {
+        Processes processes = context.processes(host);
+        processes.server();
+        String pid =
+            SuperuserSession.query(context, host, STARTUP_PROCESS)
+                .orElseThrow(() -> new NoFaultTarget(host + " is not a running replica"));
+        yield process(context, fault, "SIGSTOP to the startup process", processes, pid);
       }
       case Component.Guardian _ -> {
         Processes processes = context.processes(host);

@@ -29,6 +29,7 @@ public sealed interface Fault {
           RevokeLease,
           CutArchive,
           SlowArchive,
+          DisturbCalls,
           UserFault {
     NodeName node();
 

@@ -50,7 +50,9 @@ public enum FaultType {
   CUT_ARCHIVE("cut-archive", "A node cannot reach the WAL archive.", "", End.HEAL),
   SLOW_ARCHIVE("slow-archive", "The WAL archive answers a node late.", "", End.HEAL),
   SQL("sql", "Runs statements on a node's server, as the superuser.", "", End.HEAL),
-  EXEC("exec", "Runs a shell script in a member's container.", "", End.HEAL);
+  EXEC("exec", "Runs a shell script in a member's container.", "", End.HEAL),
+  DISTURB_CALLS(
+      "disturb-calls", "In simulation, calls of a node's agent fail or take long.", "", End.HEAL);
 
   /** What ends a fault. */
   public enum End {
@@ -110,6 +112,6 @@ public enum FaultType {
 
   /** Whether the simulation can apply it. */
   public boolean isSimulated() {
-    return compareTo(DELETE_KEYS) <= 0;
+    return !needsSecurity() && this != WIPE && this != SQL && this != EXEC;
   }
 }

@@ -59,11 +59,17 @@ public final class NodeConfiguration implements SettingsReader {
       data_dir: /data
       bin_dir: /usr/bin
       pgpass: /pgpass
+      %5$s
       authentication:
         superuser: { username: postgres, password: "1" }
         replication: { username: replicator, password: "2" }
     """
-        .formatted(plan.name(), node, store, tags(plan.agent().tagsOf(node)));
+        .formatted(
+            plan.name(),
+            node,
+            store,
+            tags(plan.agent().tagsOf(node)),
+            plan.hasArchive() ? "recovery_conf: { restore_command: wal-archive get %f %p }" : "");
   }
 
   private static String tags(Map<String, String> tags) {

@@ -6,6 +6,7 @@ import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.cycle.Watchdog;
+import dev.ordeal.agent.peers.PeerCalls;
 import dev.ordeal.agent.peers.RestPeers;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.rest.RestApi;
@@ -19,6 +20,7 @@ import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.DisturbedCalls;
 import dev.ordeal.simulation.ports.TurningPoints;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.simulation.store.SimulatedStore;
@@ -51,6 +53,7 @@ public final class SimulatedAgent {
       SimulatedGuardian guardian,
       AgentLog log,
       TurningPoints turningPoints,
+      DisturbedCalls calls,
       Mistakes mistakes) {}
 
   public SimulatedAgent(Context context) {
@@ -78,7 +81,7 @@ public final class SimulatedAgent {
                     context.mistakes()));
     Postgres postgres =
         new SimulatedPostgres(world, context.network(), process, group, context.servers(), delays)
-            .connect(context.mistakes());
+            .connect(context.mistakes(), context.calls());
     MemberIdentity identity =
         new MemberIdentity(scope, node.value(), MemberIdentity.CONTRACT_VERSION);
     RestSettings rest =
@@ -96,9 +99,16 @@ public final class SimulatedAgent {
             true,
             NodeConfiguration.initialConfiguration(plan),
             configuration,
-            dcs,
+            context.calls().on(Dcs.class, dcs),
             postgres,
-            new RestPeers(world, group, new SimulatedPeerCalls(world, context.network(), process)),
+            new RestPeers(
+                world,
+                group,
+                context
+                    .calls()
+                    .on(
+                        PeerCalls.class,
+                        new SimulatedPeerCalls(world, context.network(), process))),
             context.guardian(),
             Watchdog.NONE,
             context.log(),

@@ -38,7 +38,8 @@ record SimulatedConfigurationWriter(SimulatedServer server) implements Configura
             dynamic.postgresql().parameters(),
             upstream.filter(_ -> replica),
             synchronousNames.orElse(""),
-            applyDelay);
+            applyDelay,
+            dynamic.hasArchive());
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.postgres.control.DataFiles;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.TimelineFiles;
+import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
@@ -14,7 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The data directory of a simulated server. */
-record SimulatedDataFiles(SimulatedWorld world, SimulatedServer server, DelaySampler delays)
+record SimulatedDataFiles(
+    SimulatedWorld world, SimulatedServer server, WalFolder wal, DelaySampler delays)
     implements DataFiles {
   @Override
   public Server.DataDirectory state() {
@@ -71,12 +73,12 @@ record SimulatedDataFiles(SimulatedWorld world, SimulatedServer server, DelaySam
 
   @Override
   public TimelineFiles timelineFiles() {
-    return new TimelineFiles(server.data().walFolder());
+    return new TimelineFiles(wal);
   }
 
   @Override
   public boolean hasUnarchivedWal() {
-    return false;
+    return server.data().awaitsArchiver();
   }
 
   @Override

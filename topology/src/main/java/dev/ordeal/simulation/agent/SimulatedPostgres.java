@@ -2,15 +2,23 @@ package dev.ordeal.simulation.agent;
 
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.postgres.PostgresServer;
+import dev.ordeal.agent.postgres.configuration.ConfigurationWriter;
 import dev.ordeal.agent.postgres.configuration.ServerConfiguration;
+import dev.ordeal.agent.postgres.control.DataFiles;
+import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.control.ServerTools;
+import dev.ordeal.agent.postgres.control.UpstreamQueries;
+import dev.ordeal.agent.postgres.process.ServerProcess;
 import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.DisturbedCalls;
 import dev.ordeal.simulation.ports.InterceptedPort;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.SimulatedWorld;
@@ -28,8 +36,7 @@ import java.util.function.Function;
  *
  * <p>Not simulated: the text of configuration files, the pause of replay where parameters are too
  * small, callbacks and other scripts, custom methods to create replicas, logical slots, the
- * positions of slots, the upstream of a standby cluster, archives, the time of the last replayed
- * transaction.
+ * upstream of a standby cluster, the time of the last replayed transaction.
  *
  * @param process the process of the agent
  * @param group the tasks of the agent
@@ -57,24 +64,31 @@ public record SimulatedPostgres(
           "checkpoint",
           "setSynchronousNames");
 
-  /** The agent's view of the server of its node, with the planted mistakes. */
-  public Postgres connect(Mistakes mistakes) {
+  /** The agent's view of the server of its node, with the planted mistakes and disturbed calls. */
+  public Postgres connect(Mistakes mistakes, DisturbedCalls calls) {
     String name = process.host().name();
     SimulatedServer server = servers.apply(name);
     var connections = new OutgoingConnections(world, network, process);
     var postmaster = new SimulatedProcess(world, process, server, delays);
     var ports =
         new ServerComponents.Ports(
-            postmaster,
-            new SimulatedDataFiles(world, server, delays),
-            new ServerConfiguration(new SimulatedConfigurationWriter(server)),
-            mistakes.in(new SimulatedQueries(world, server, delays)),
-            new SimulatedUpstreams(world, servers, connections));
+            calls.on(ServerProcess.class, postmaster),
+            calls.on(
+                DataFiles.class,
+                new SimulatedDataFiles(
+                    world, server, calls.on(WalFolder.class, server.data().walFolder()), delays)),
+            new ServerConfiguration(
+                calls.on(ConfigurationWriter.class, new SimulatedConfigurationWriter(server))),
+            mistakes.in(calls.on(LocalQueries.class, new SimulatedQueries(world, server, delays))),
+            calls.on(UpstreamQueries.class, new SimulatedUpstreams(world, servers, connections)));
     var copies = new SimulatedReplicaCreation(world, server, servers, connections, delays);
     var postgres =
         new PostgresServer(
             ServerComponents.of(world, group, "simulated", name, () -> NO_COMMANDS, ports),
-            operations -> new SimulatedTools(world, server, delays, copies, operations));
+            operations ->
+                calls.on(
+                    ServerTools.class,
+                    new SimulatedTools(world, server, delays, copies, operations)));
     Map<String, InterceptedPort.Interceptor> delayed = new HashMap<>();
     for (String call : DELAYED) {
       boolean isSkipped =

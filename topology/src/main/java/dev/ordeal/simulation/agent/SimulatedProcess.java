@@ -69,10 +69,10 @@ final class SimulatedProcess implements ServerProcess {
     return true;
   }
 
-  /** Simulated work takes a finite time, so it stalls only while a process is frozen. */
+  /** Simulated work takes a finite time, so it stalls only for a frozen process or the archive. */
   @Override
   public Optional<Long> activity(boolean stopping) {
-    return Optional.of(server.acceptsLogins() ? world.nanos() : 0);
+    return Optional.of(server.isWorking() ? world.nanos() : 0);
   }
 
   @Override

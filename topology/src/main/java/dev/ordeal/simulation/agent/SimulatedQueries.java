@@ -7,7 +7,7 @@ import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.slots.PhysicalSlots;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.simulation.delays.DelaySampler;
-import dev.ordeal.simulation.postgres.ReplicationSlots;
+import dev.ordeal.simulation.postgres.SimulatedDataDirectory;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -97,16 +97,16 @@ final class SimulatedQueries implements LocalQueries {
     cancellations++;
   }
 
-  /** Simulated slots have no position, so they are never advanced. */
   @Override
   public void change(PhysicalSlots.Step step) throws SQLException {
-    ReplicationSlots slots = work.reach().data().slots();
-    if (step.kind() == PhysicalSlots.Step.Kind.CREATE) {
-      slots.create(step.name());
-    } else if (server.isActive(step.name())) {
+    SimulatedDataDirectory data = work.reach().data();
+    if (server.isActive(step.name())) {
       throw new SQLException("replication slot " + step.name() + " is active");
-    } else if (step.kind() == PhysicalSlots.Step.Kind.DROP) {
-      slots.drop(step.name());
+    }
+    switch (step.kind()) {
+      case CREATE -> data.createSlot(step.name());
+      case DROP -> data.slots().drop(step.name());
+      case ADVANCE -> data.slots().advance(step.name(), step.position().orElseThrow().bytes());
     }
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.simulation.delays.Delay;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Connection;
+import dev.ordeal.simulation.postgres.SimulatedDataDirectory;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.SimulatedWorld;
@@ -47,7 +48,10 @@ final class SimulatedReplicaCreation {
     URI address = URI.create(source.connectUrl());
     connect(address.getHost(), address.getPort(), "pg_isready").closeByClient();
     server.data().empty();
+    SimulatedDataDirectory data = servers.apply(address.getHost()).data();
+    long start = data.flushedTo();
     transfer(address.getHost(), address.getPort(), Delays::baseBackup, "pg_basebackup");
+    server.data().restoreBackup(data, start);
   }
 
   private Connection connect(String host, int port, String tool) {
@@ -65,9 +69,12 @@ final class SimulatedReplicaCreation {
           "pg_rewind needs a primary, but " + leader.name() + " is not one");
     }
     transfer(leader.host(), leader.port(), Delays::rewind, "pg_rewind");
+    server.data().copy(servers.apply(leader.host()).data());
   }
 
-  /** Copies over one connection to {@code host}; the copy fails if the connection is lost. */
+  /**
+   * Takes the time of a copy over one connection to {@code host}; fails if the connection is lost.
+   */
   private void transfer(String host, int port, Function<Delays, Delay> duration, String tool) {
     Mailbox<String> connectionLost = world.mailbox();
     Connection connection = connect(host, port, tool);
@@ -91,7 +98,6 @@ final class SimulatedReplicaCreation {
       connection.closeByClient();
       throw new PortFailure.Refused(tool + " failed: " + failure.orElse("the server has stopped"));
     }
-    server.data().copy(source.data());
     connection.closeByClient();
   }
 }

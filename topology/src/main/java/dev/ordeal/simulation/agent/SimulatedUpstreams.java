@@ -25,33 +25,38 @@ record SimulatedUpstreams(
     implements UpstreamQueries {
   @Override
   public TimelineFork.There timelines(Upstream source) throws SQLException {
+    return ask(
+        source,
+        server -> {
+          Timelines timelines = server.data().timelines();
+          return new TimelineFork.There(
+              timelines.current(), server.isPrimary(), timelines.history());
+        });
+  }
+
+  @Override
+  public boolean hasWal(Upstream source, int timeline, Lsn next) throws SQLException {
+    return ask(source, server -> server.data().hasWalFrom(next.bytes()));
+  }
+
+  private <T> T ask(Upstream source, Function<SimulatedServer, T> question) throws SQLException {
     Connection connection =
         connections
             .open(source.host(), source.port())
             .orElseThrow(() -> new SQLException("could not connect to " + source.name()));
     SimulatedServer server = servers.apply(source.host());
-    Mailbox<Optional<TimelineFork.There>> answers = world.mailbox();
+    Mailbox<Optional<T>> answers = world.mailbox();
     connection.whenLostByClient(() -> answers.put(Optional.empty()));
     connection.request(
         200,
         () -> {
           if (server.acceptsConnections()) {
-            Timelines timelines = server.data().timelines();
-            var there =
-                new TimelineFork.There(
-                    timelines.current(), server.isPrimary(), timelines.history());
+            T there = question.apply(server);
             connection.answer(500, () -> answers.put(Optional.of(there)));
           }
         });
-    Optional<TimelineFork.There> answer =
-        answers.take(OutgoingConnections.LIMIT).flatMap(each -> each);
+    Optional<T> answer = answers.take(OutgoingConnections.LIMIT).flatMap(each -> each);
     connection.closeByClient();
     return answer.orElseThrow(() -> new SQLException(source.name() + " does not answer"));
-  }
-
-  /** Simulated servers never remove WAL. */
-  @Override
-  public boolean hasWal(Upstream source, int timeline, Lsn next) {
-    return true;
   }
 }

@@ -34,6 +34,8 @@ public enum Misbehaviour {
   MINDS_NO_DEAD_SERVER,
   /** A cycle ignores a job in progress. */
   MINDS_NO_JOB,
+  /** A leader keeps its key for as long as its promotion hangs. */
+  MINDS_NO_STALLED_JOB,
 
   // ---- a policy with an altered decision
 
@@ -77,6 +79,11 @@ public enum Misbehaviour {
 
   /** A restarted standby reports its replayed position as the end of its WAL. */
   VOTES_WITH_THE_REPLAYED_POSITION,
+  /**
+   * An unanswered query for the leader's history counts as "not diverged", and a standby takes the
+   * timeline that it receives for its own.
+   */
+  TAKES_THE_RECEIVED_TIMELINE_FOR_ITS_OWN,
 
   // ---- the agent's use of Consul
 

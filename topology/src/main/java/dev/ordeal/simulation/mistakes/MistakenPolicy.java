@@ -27,6 +27,7 @@ final class MistakenPolicy {
     REMOVED_RULES.put(Misbehaviour.MINDS_NO_NEW_LEADER, "following");
     REMOVED_RULES.put(Misbehaviour.MINDS_NO_DEAD_SERVER, "server-down");
     REMOVED_RULES.put(Misbehaviour.MINDS_NO_JOB, "job-under-way");
+    REMOVED_RULES.put(Misbehaviour.MINDS_NO_STALLED_JOB, "job-stalled");
     CHANGED_DECISIONS.put(Misbehaviour.TAKES_THE_KEY_WITHOUT_ASKING, MistakenPolicy::raceAnyway);
     CHANGED_DECISIONS.put(
         Misbehaviour.TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER,

@@ -8,12 +8,14 @@ import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.simulation.ports.InterceptedPort;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +122,15 @@ final class MistakenPorts {
               return invocation.proceed();
             });
       }
+    }
+    if (planted.contains(Misbehaviour.TAKES_THE_RECEIVED_TIMELINE_FOR_ITS_OWN)) {
+      Optional<WalComparison> continues = Optional.of(WalComparison.CONTINUES);
+      interceptors.put(
+          "compareWal",
+          (_, invocation) -> {
+            Object answer = value(invocation.proceed());
+            return answer.equals(Optional.empty()) ? continues : answer;
+          });
     }
     if (planted.contains(Misbehaviour.KEEPS_FRAGMENTS)) {
       interceptors.put("removeFragments", (_, _) -> List.of());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The mistakes planted into an environment; usually none. */
 public final class Mistakes {
@@ -56,16 +57,33 @@ public final class Mistakes {
 
   /** Adds the planted mistakes to one agent's queries of its server. */
   public LocalQueries in(LocalQueries original) {
-    return include(Misbehaviour.VOTES_WITH_THE_REPLAYED_POSITION)
-        ? InterceptedPort.on(
-            LocalQueries.class,
-            original,
-            Map.of(
-                "status",
-                (_, invocation) ->
-                    receivedAsReplayed(
-                        (ServerAnswer) Objects.requireNonNull(invocation.proceed()))))
-        : original;
+    LocalQueries queries = original;
+    if (include(Misbehaviour.VOTES_WITH_THE_REPLAYED_POSITION)) {
+      queries = withStatus(queries, Mistakes::receivedAsReplayed);
+    }
+    if (include(Misbehaviour.TAKES_THE_RECEIVED_TIMELINE_FOR_ITS_OWN)) {
+      queries = withStatus(queries, Mistakes::onReceivedTimeline);
+    }
+    return queries;
+  }
+
+  private static LocalQueries withStatus(LocalQueries queries, UnaryOperator<ServerAnswer> change) {
+    return InterceptedPort.on(
+        LocalQueries.class,
+        queries,
+        Map.of(
+            "status",
+            (_, call) -> change.apply((ServerAnswer) Objects.requireNonNull(call.proceed()))));
+  }
+
+  private static ServerAnswer onReceivedTimeline(ServerAnswer answer) {
+    return new ServerAnswer(
+        answer.instance(),
+        answer.recovery().flatMap(it -> it.receiver().timeline()).orElse(answer.recordedTimeline()),
+        answer.location(),
+        answer.recovery(),
+        answer.names(),
+        answer.clients());
   }
 
   private static ServerAnswer receivedAsReplayed(ServerAnswer answer) {

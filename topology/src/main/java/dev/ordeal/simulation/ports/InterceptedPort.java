@@ -4,14 +4,25 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates proxies of ports that intercept some of their methods. */
 public final class InterceptedPort {
   private static final Object[] NONE = {};
+
+  private static final ClassValue<Set<String>> METHODS =
+      new ClassValue<>() {
+        @Override
+        protected Set<String> computeValue(Class<?> port) {
+          return Arrays.stream(port.getMethods()).map(Method::getName).collect(Collectors.toSet());
+        }
+      };
 
   private InterceptedPort() {}
 
@@ -30,10 +41,8 @@ public final class InterceptedPort {
    * @throws IllegalArgumentException if the port lacks one of the methods
    */
   public static <T> T on(Class<T> port, T target, Map<String, Interceptor> byMethod) {
-    for (String name : byMethod.keySet()) {
-      if (java.util.Arrays.stream(port.getMethods()).noneMatch(m -> m.getName().equals(name))) {
-        throw new IllegalArgumentException(port + " has no method " + name);
-      }
+    if (!METHODS.get(port).containsAll(byMethod.keySet())) {
+      throw new IllegalArgumentException(port + " lacks one of the methods " + byMethod.keySet());
     }
     Map<String, Interceptor> interceptors = new HashMap<>(byMethod);
     InvocationHandler handler =
@@ -49,6 +58,11 @@ public final class InterceptedPort {
           }
         };
     return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
+  }
+
+  /** What an interceptor throws so that the port's method throws {@code failure}. */
+  static RuntimeException unchecked(Exception failure) {
+    return failure instanceof RuntimeException thrown ? thrown : new CheckedFailure(failure);
   }
 
   private static @Nullable Object call(Method method, Object target, Object[] arguments) {

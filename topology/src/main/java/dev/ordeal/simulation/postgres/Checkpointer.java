@@ -35,8 +35,18 @@ final class Checkpointer {
       } else {
         data.recoveredTo(data.replayedTo());
       }
+      data.recycleWal();
       then.run();
     });
+  }
+
+  /** Ends the current segment. */
+  void switchSegment() {
+    long rest = Math.floorMod(-data.wal.end(), WriteAheadLog.SEGMENT_BYTES);
+    if (rest > 0) {
+      data.wal.write(data.timelines.current(), new WalChange.SegmentSwitch((int) rest));
+      wal.flush();
+    }
   }
 
   /** Writes the shutdown checkpoint of a primary; {@code then} runs once it is durable. */

@@ -54,6 +54,7 @@ final class CommittedRows {
       case WalChange.Tables tables -> {}
       case WalChange.EndOfRecovery end -> {}
       case WalChange.Checkpoint checkpoint -> {}
+      case WalChange.SegmentSwitch segment -> {}
     }
   }
 

@@ -19,6 +19,9 @@ final class Instance implements Host.Listener {
   /** As in PostgreSQL 17, which accepts writes 2.1 s later if each fsync takes 100 ms longer. */
   private static final int FSYNCS_OF_A_PROMOTION = 20;
 
+  /** How long the postmaster waits for a child that ignores an immediate shutdown. */
+  private static final long SIGKILL_AFTER_NANOS = 5_000_000_000L;
+
   private final SimulatedPostmaster postmaster;
   private final SimulatedDataDirectory data;
   private final DataDisk disk;
@@ -33,6 +36,7 @@ final class Instance implements Host.Listener {
   private final Checkpointer checkpointer;
   private final Statements statements;
   private final Replay replay;
+  private final Archiver archiver;
   private WalReceiver receiver;
   private long loadedAt;
   private boolean hasPromoteSignal;
@@ -47,6 +51,7 @@ final class Instance implements Host.Listener {
       SimulatedPostmaster postmaster,
       SimulatedDataDirectory data,
       DataDisk disk,
+      ArchiveAccess archive,
       boolean acknowledgesEarly,
       Consumer<Instance> onEnd) {
     this.postmaster = postmaster;
@@ -62,7 +67,8 @@ final class Instance implements Host.Listener {
     this.wal = new WalWriter(postmaster, data, disk, commits, this::flushed);
     this.checkpointer = new Checkpointer(postmaster, data, disk, wal, this::isPrimary);
     this.statements = new Statements(this, postmaster.node(), data, disk, wal);
-    this.replay = new Replay(postmaster, data);
+    this.replay = new Replay(postmaster, data, archive);
+    this.archiver = new Archiver(postmaster, data, archive);
     this.receiver = newReceiver();
   }
 
@@ -77,39 +83,40 @@ final class Instance implements Host.Listener {
     boolean clean = data.isCleanlyStopped();
     postmaster.after(
         postmaster.sample(clean ? Delays::serverStart : Delays::crashRecovery),
-        () -> recovered(!clean));
+        () -> recover(!clean));
+  }
+
+  private void recover(boolean crashed) {
+    if (data.files().hasStandbySignal()) {
+      replay.afterArchive(() -> recovered(crashed));
+    } else {
+      recovered(crashed);
+    }
   }
 
   private void recovered(boolean crashed) {
     if (phase == ServerPhase.STOPPING) {
       return;
     }
-    if (data.files().hasStandbySignal()
-        && !data.state.equals(SimulatedDataDirectory.IN_PRODUCTION)) {
-      data.flushed = data.wal.end();
-    } else {
-      data.replayAll();
-    }
-    if (data.files().hasStandbySignal()) {
-      data.state = SimulatedDataDirectory.IN_RECOVERY;
-      if (data.fragment
-          || data.walFolder.newestForksBefore(data.control().orElseThrow().position())) {
-        // FATAL: PostgreSQL expects already replayed WAL in the new timeline's partial segment.
-        // FATAL: the requested timeline is not a child of this server's history.
-        onEnd.accept(this);
-        return;
-      }
+    if (!data.recover()) {
+      onEnd.accept(this);
+    } else if (data.files().hasStandbySignal()) {
       phase = ServerPhase.REPLICA;
+      receiver.chooseTarget();
       configureRecovery();
-      return;
+    } else {
+      becomePrimary();
+      if (crashed) {
+        data.writeCheckpoint(false);
+        wal.flush();
+      }
     }
+  }
+
+  private void becomePrimary() {
     phase = ServerPhase.PRIMARY;
-    data.state = SimulatedDataDirectory.IN_PRODUCTION;
     synchronous.readNames();
-    if (crashed) {
-      data.writeCheckpoint(false);
-      wal.flush();
-    }
+    archiver.archiveHistory();
   }
 
   /**
@@ -128,22 +135,26 @@ final class Instance implements Host.Listener {
 
   /** Promotes a replica, unless the request has been cancelled. */
   void promote() {
+    replay.run(this::endRecovery);
+  }
+
+  private void endRecovery() {
     if (phase != ServerPhase.REPLICA || promoting || !hasPromoteSignal) {
       return;
     }
     promoting = true;
     replay.end();
     receiver.stop();
-    postmaster.after(
-        postmaster.sample(Delays::promotion) + FSYNCS_OF_A_PROMOTION * disk.slowerFsyncNanos(),
-        this::promoted);
+    long takes =
+        postmaster.sample(Delays::promotion) + FSYNCS_OF_A_PROMOTION * disk.slowerFsyncNanos();
+    replay.afterArchive(() -> postmaster.after(takes, () -> replay.run(this::promoted)));
   }
 
   private void promoted() {
     if (phase != ServerPhase.REPLICA) {
       return;
     }
-    if (data.fragment || disk.isFull()) {
+    if (data.fragment || data.foreignSegment.isPresent() || disk.isFull()) {
       // PANIC: PostgreSQL expects the last WAL record in the new timeline's partial segment.
       // FATAL: the first segment of the new timeline cannot be written.
       onEnd.accept(this);
@@ -151,8 +162,7 @@ final class Instance implements Host.Listener {
     }
     data.endRecovery();
     promoting = false;
-    phase = ServerPhase.PRIMARY;
-    synchronous.readNames();
+    becomePrimary();
     senders.beginTimeline();
   }
 
@@ -161,14 +171,14 @@ final class Instance implements Host.Listener {
     postmaster.replaceChildren();
     phase = ServerPhase.STARTING;
     wal.crash();
-    replay.end();
+    replay.crash();
     promoting = false;
     receiver.stop();
     receiver = newReceiver();
     endSessions("57P02", "terminating connection because of crash of another server process");
     senders.crash();
     data.losePower();
-    postmaster.after(postmaster.sample(Delays::crashRecovery), () -> recovered(true));
+    postmaster.after(postmaster.sample(Delays::crashRecovery), () -> recover(true));
   }
 
   private void endSessions(String state, String message) {
@@ -194,10 +204,10 @@ final class Instance implements Host.Listener {
           if (before == ServerPhase.PRIMARY) {
             checkpointer.shutDown(() -> {
               senders.send();
-              endIfStandbysFlushed();
+              archiver.finish(this::endIfStandbysFlushed);
             });
           } else {
-            stopAsReplica(before);
+            replay.run(() -> stopAsReplica(before));
           }
         });
   }
@@ -217,14 +227,15 @@ final class Instance implements Host.Listener {
   private void endIfStandbysFlushed() {
     boolean stopped =
         phase == ServerPhase.STOPPING && data.state.equals(SimulatedDataDirectory.SHUT_DOWN);
-    if (stopped && senders.haveAll(data.wal.end())) {
+    if (stopped && !data.awaitsArchiver && senders.haveAll(data.wal.end())) {
       onEnd.accept(this);
     }
   }
 
   /** An immediate shutdown: without a checkpoint and without waiting for standbys. */
   void stopImmediate() {
-    postmaster.after(postmaster.sample(Delays::stopImmediate), () -> onEnd.accept(this));
+    long takes = replay.isFrozen() ? SIGKILL_AFTER_NANOS : postmaster.sample(Delays::stopImmediate);
+    postmaster.after(takes, () -> onEnd.accept(this));
   }
 
   /** Kills all processes immediately. */
@@ -311,11 +322,6 @@ final class Instance implements Host.Listener {
 
   boolean isPrimary() {
     return phase == ServerPhase.PRIMARY;
-  }
-
-  /** Whether it is a replica with a walsender. */
-  boolean streams() {
-    return phase == ServerPhase.REPLICA && receiver.streams();
   }
 
   /** Whether it is a streaming replica that has caught up after connecting. */

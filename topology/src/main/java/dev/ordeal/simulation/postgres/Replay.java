@@ -1,16 +1,23 @@
 package dev.ordeal.simulation.postgres;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * The startup process of a standby: applies flushed WAL, but no commit before {@code
- * recovery_min_apply_delay} has passed. While it waits, it does nothing else.
+ * recovery_min_apply_delay} has passed. It also reads the archive, restarts the WAL receiver, and
+ * ends recovery at a promotion or a shutdown; while it waits or is frozen, none of that happens.
  */
 final class Replay {
   private final SimulatedPostmaster postmaster;
   private final SimulatedDataDirectory data;
   private final Deque<Waiter> waiters = new ArrayDeque<>();
+  private final ArchiveAccess archive;
+  private final List<Runnable> deferred = new ArrayList<>();
+  private boolean frozen;
+  private int archiveRequests;
   private long delayNanos;
 
   /** When the pending wake-up is due; 0 if there is none. */
@@ -18,7 +25,8 @@ final class Replay {
 
   private record Waiter(long position, Runnable action) {}
 
-  Replay(SimulatedPostmaster postmaster, SimulatedDataDirectory data) {
+  Replay(SimulatedPostmaster postmaster, SimulatedDataDirectory data, ArchiveAccess archive) {
+    this.archive = archive;
     this.postmaster = postmaster;
     this.data = data;
   }
@@ -31,6 +39,9 @@ final class Replay {
 
   /** Applies what is flushed and due. */
   void advance() {
+    if (frozen) {
+      return;
+    }
     data.tables.applyTo(data.wal, delayNanos == 0 ? data.flushed : dueUntil());
     while (!waiters.isEmpty() && waiters.getFirst().position <= data.replayedTo()) {
       waiters.removeFirst().action.run();
@@ -71,7 +82,7 @@ final class Replay {
    * PostgreSQL start or restart its WAL receiver.
    */
   void whenOutOfWal(Runnable action) {
-    if (isOutOfWal()) {
+    if (!frozen && isOutOfWal()) {
       action.run();
     } else {
       waiters.add(new Waiter(data.flushed, action));
@@ -86,5 +97,67 @@ final class Replay {
   void end() {
     waiters.clear();
     wakesAt = 0;
+  }
+
+  /** Runs {@code work} now, or when the process is thawed. */
+  void run(Runnable work) {
+    if (frozen) {
+      deferred.add(work);
+    } else {
+      work.run();
+    }
+  }
+
+  /** Looks for new history files in the archive, if there is one, and then runs {@code work}. */
+  void afterArchive(Runnable work) {
+    if (!data.files().restores()) {
+      run(work);
+      return;
+    }
+    archiveRequests++;
+    archive.request(
+        postmaster,
+        reached ->
+            run(() -> {
+              archiveRequests--;
+              reached.ifPresent(data.walFolder::restoreHistories);
+              work.run();
+            }));
+  }
+
+  /** Whether it can get removed WAL from the archive. */
+  boolean canRestore() {
+    return data.files().restores() && archive.state() == ArchiveAccess.State.WORKING;
+  }
+
+  void freeze() {
+    frozen = true;
+  }
+
+  void thaw() {
+    if (frozen) {
+      frozen = false;
+      advance();
+      List<Runnable> missed = List.copyOf(deferred);
+      deferred.clear();
+      missed.forEach(Runnable::run);
+    }
+  }
+
+  boolean isFrozen() {
+    return frozen;
+  }
+
+  /** Whether it uses no CPU time, since it is frozen or waits for the archive. */
+  boolean isIdle() {
+    return frozen || archiveRequests > 0;
+  }
+
+  /** The process is killed and replaced. */
+  void crash() {
+    end();
+    frozen = false;
+    archiveRequests = 0;
+    deferred.clear();
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
+import dev.ordeal.agent.configuration.LenientValues;
 import dev.ordeal.agent.policy.model.Upstream;
 import java.time.Duration;
 import java.util.Collections;
@@ -18,6 +19,7 @@ public final class SimulatedConfigurationFiles {
   private Optional<Upstream> upstream = Optional.empty();
   private String synchronousNames = "";
   private Duration applyDelay = Duration.ZERO;
+  private boolean restores;
   private boolean standbySignal;
   private Optional<Map<String, Object>> kept = Optional.empty();
 
@@ -26,12 +28,15 @@ public final class SimulatedConfigurationFiles {
       SortedMap<String, String> newParameters,
       Optional<Upstream> newUpstream,
       String newNames,
-      Duration newApplyDelay) {
+      Duration newApplyDelay,
+      boolean newRestores) {
     boolean changed =
         !parameters.equals(newParameters)
             || !upstream.equals(newUpstream)
             || !synchronousNames.equals(newNames)
-            || !applyDelay.equals(newApplyDelay);
+            || !applyDelay.equals(newApplyDelay)
+            || restores != newRestores;
+    restores = newRestores;
     applyDelay = newApplyDelay;
     parameters = new TreeMap<>(newParameters);
     upstream = newUpstream;
@@ -56,6 +61,22 @@ public final class SimulatedConfigurationFiles {
   /** {@code recovery_min_apply_delay}. */
   Duration applyDelay() {
     return applyDelay;
+  }
+
+  /** Whether {@code restore_command} is set. */
+  boolean restores() {
+    return restores;
+  }
+
+  /** Whether {@code archive_mode} is on. */
+  boolean archives() {
+    return parameters.getOrDefault("archive_mode", "off").equals("on");
+  }
+
+  /** {@code wal_keep_size} in bytes. */
+  long walKeepSize() {
+    return LenientValues.whole(parameters.getOrDefault("wal_keep_size", "0"), "MB").orElse(0L)
+        << 20;
   }
 
   public boolean hasStandbySignal() {

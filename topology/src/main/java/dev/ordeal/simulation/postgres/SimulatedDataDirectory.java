@@ -39,6 +39,41 @@ public final class SimulatedDataDirectory {
    */
   boolean fragment;
 
+  /**
+   * The timeline of a segment that a standby has received although its own WAL is past the fork. It
+   * cannot be replayed, and a promotion ends in PANIC.
+   */
+  Optional<Integer> foreignSegment = Optional.empty();
+
+  /** Whether the last segment of a primary that is shutting down has not been archived yet. */
+  boolean awaitsArchiver;
+
+  /** Where the WAL begins that it can send. */
+  private long oldestWal;
+
+  public boolean awaitsArchiver() {
+    return awaitsArchiver;
+  }
+
+  /** Whether the WAL from {@code position} on has been neither removed nor left out of a copy. */
+  public boolean hasWalFrom(long position) {
+    return position >= oldestWal;
+  }
+
+  /**
+   * Removes the segments before the last checkpoint that neither a slot nor {@code wal_keep_size}
+   * retains.
+   */
+  void recycleWal() {
+    long needed = Math.min(Math.min(checkpoint, slots.oldest()), flushed - files.walKeepSize());
+    oldestWal = Math.max(oldestWal, needed - Math.floorMod(needed, WriteAheadLog.SEGMENT_BYTES));
+  }
+
+  /** A new slot retains WAL from the last checkpoint on. */
+  public void createSlot(String name) {
+    slots.create(name, checkpoint);
+  }
+
   /** Whether the directory holds a complete cluster. */
   public boolean hasCluster() {
     return present && !unfinished;
@@ -108,6 +143,7 @@ public final class SimulatedDataDirectory {
   /** Deletes all data. */
   public void empty() {
     present = false;
+    oldestWal = 0;
     unfinished = false;
     wal.truncateTo(0);
     tables.clear();
@@ -122,6 +158,7 @@ public final class SimulatedDataDirectory {
     minimumRecoveryEnd = 0;
     minimumRecoveryTimeline = 0;
     fragment = false;
+    foreignSegment = Optional.empty();
   }
 
   /**
@@ -130,6 +167,7 @@ public final class SimulatedDataDirectory {
    */
   public void copy(SimulatedDataDirectory source) {
     long end = source.flushed;
+    oldestWal = source.oldestWal;
     present = true;
     unfinished = false;
     systemIdentifier = source.systemIdentifier;
@@ -146,6 +184,39 @@ public final class SimulatedDataDirectory {
     replayAll();
     recoveredTo(wal.end());
     fragment = false;
+    foreignSegment = Optional.empty();
+  }
+
+  /** The position at which a base backup of this server would begin. */
+  public long flushedTo() {
+    return flushed;
+  }
+
+  /** A base backup has no WAL from before {@code start}, where its source began a segment. */
+  public void restoreBackup(SimulatedDataDirectory source, long start) {
+    copy(source);
+    oldestWal = start;
+  }
+
+  /**
+   * Recovers up to the point at which the server accepts connections; false if it exits with a
+   * FATAL error instead.
+   */
+  boolean recover() {
+    awaitsArchiver = false;
+    if (!files.hasStandbySignal()) {
+      replayAll();
+      state = IN_PRODUCTION;
+      return true;
+    }
+    if (state.equals(IN_PRODUCTION)) {
+      replayAll();
+    }
+    flushed = wal.end();
+    state = IN_RECOVERY;
+    // PostgreSQL expects already replayed WAL in the new timeline's partial segment, and refuses a
+    // timeline that is not a child of its history.
+    return !fragment && !walFolder.newestExcludes(control().orElseThrow().position().bytes());
   }
 
   /** Drops all unflushed WAL. */

@@ -18,15 +18,16 @@ import org.jspecify.annotations.Nullable;
  * and timeouts, commits that wait for FIRST and ANY standbys (a cancelled wait leaves a visible
  * row), promotion, crash recovery, group commit, row locks, {@code max_connections}, a full and a
  * slow disk, a frozen postmaster with running children, the order of a fast shutdown, delayed
- * replay (see {@link Replay}), history files, a standby that can neither be promoted nor started
- * while the segment of a new timeline is incomplete, nor be promoted while its disk is full, and
- * the disk space that an agent reserves for that case.
+ * replay (see {@link Replay}), history files and their archive, the removal of old WAL by a
+ * requested checkpoint, a standby that can neither be promoted nor started while the segment of a
+ * new timeline is incomplete, nor be promoted while its disk is full, and the disk space that an
+ * agent reserves for that case.
  *
- * <p>Not simulated: SQL beyond the statements of {@link Query}; pages, buffers and vacuum; removal
- * of old WAL, hence no standby that is too far behind; archives; WAL or a checkpoint that cannot be
- * written because the disk is full (PANIC), even once the agent's reserve is used up; several
- * databases and roles; cancelled statements; queries on standbys that conflict with replay; memory;
- * the files of an interrupted rewind or copy, which is never started.
+ * <p>Not simulated: SQL beyond the statements of {@link Query}; pages, buffers and vacuum; timed
+ * checkpoints; segments in the archive; WAL or a checkpoint that cannot be written because the disk
+ * is full (PANIC), even once the agent's reserve is used up; several databases and roles; cancelled
+ * statements; queries on standbys that conflict with replay; memory; the files of an interrupted
+ * rewind or copy, which is never started.
  */
 public final class SimulatedServer {
   private final SimulatedWorld world;
@@ -36,6 +37,7 @@ public final class SimulatedServer {
   private final boolean acknowledgesEarly;
   private final SimulatedDataDirectory data = new SimulatedDataDirectory();
   private final DataDisk disk = new DataDisk();
+  private final ArchiveAccess archive;
   private @Nullable Instance instance;
   private Runnable onEnd = () -> {};
   private long process = 100;
@@ -45,7 +47,13 @@ public final class SimulatedServer {
    * @param acknowledgesEarly a planted mistake: commits do not wait for standbys
    */
   public SimulatedServer(
-      SimulatedWorld world, Network network, Host host, Delays delays, boolean acknowledgesEarly) {
+      SimulatedWorld world,
+      Network network,
+      Host host,
+      Delays delays,
+      SimulatedArchive archive,
+      boolean acknowledgesEarly) {
+    this.archive = new ArchiveAccess(archive);
     this.world = world;
     this.network = network;
     this.host = host;
@@ -62,6 +70,10 @@ public final class SimulatedServer {
     return disk;
   }
 
+  public ArchiveAccess archive() {
+    return archive;
+  }
+
   // Start and end.
 
   /** Starts the server on its current data. */
@@ -72,7 +84,7 @@ public final class SimulatedServer {
     SimulatedPostmaster postmaster =
         new SimulatedPostmaster(world, network, new OsProcess(host, "postgres"), delays);
     Instance started =
-        new Instance(postmaster, data, disk, acknowledgesEarly, this::removeInstance);
+        new Instance(postmaster, data, disk, archive, acknowledgesEarly, this::removeInstance);
     instance = started;
     process++;
     incarnation++;
@@ -154,6 +166,25 @@ public final class SimulatedServer {
     }
   }
 
+  /** Freezes the startup process of a standby. */
+  public void freezeReplay() {
+    Optional.ofNullable(instance).ifPresent(now -> now.replay().freeze());
+  }
+
+  public void thawReplay() {
+    signal(now -> now.replay().thaw());
+  }
+
+  public boolean isReplayFrozen() {
+    return instance != null && instance.replay().isFrozen();
+  }
+
+  /** Whether its start, promotion or stop can make progress. */
+  public boolean isWorking() {
+    Instance now = instance;
+    return now != null && acceptsLogins() && !now.replay().isIdle() && !data.awaitsArchiver;
+  }
+
   /** SIGKILL to a client backend; false where there is none. */
   public boolean killBackend() {
     Instance now = instance;
@@ -185,7 +216,19 @@ public final class SimulatedServer {
 
   /** Writes a checkpoint, then runs {@code then}, but not if the server ends before. */
   public void checkpoint(Runnable then) {
-    signal(now -> now.checkpointer().checkpoint(then));
+    signal(now -> {
+      now.senders().advanceSlots();
+      now.checkpointer().checkpoint(then);
+    });
+  }
+
+  /** {@code pg_switch_wal()}; false unless it runs as a primary. */
+  public boolean switchWal() {
+    if (!runs() || !isPrimary()) {
+      return false;
+    }
+    running().checkpointer().switchSegment();
+    return true;
   }
 
   /** Runs {@code work} once the server is scheduled; does nothing while it is down. */

@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
+import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
 import dev.ordeal.agent.postgres.storage.WalEnd;
 import dev.ordeal.agent.postgres.storage.WalFolder;
@@ -35,14 +36,37 @@ final class SimulatedWalFolder implements WalFolder {
     }
   }
 
-  /**
-   * Whether the newest known timeline, which a starting standby aims at, forked before {@code
-   * position}.
-   */
-  boolean newestForksBefore(Lsn position) {
+  /** Copies the history files of newer timelines, up to the first that is nowhere. */
+  void restoreHistories(SimulatedArchive archive) {
+    int next = data.timelines.current() + 1;
+    while (histories.containsKey(next) || archive.history(next).isPresent()) {
+      int timeline = next++;
+      archive.history(timeline).ifPresent(text -> histories.put(timeline, text));
+    }
+  }
+
+  /** The timeline to which {@code position} belongs in the history of the newest. */
+  int timelineAt(long position) {
+    return TimelineFork.parse(histories.getOrDefault(newestTimeline(), "")).stream()
+        .filter(line -> position < line.at().bytes())
+        .map(HistoryLine::timeline)
+        .findFirst()
+        .orElse(newestTimeline());
+  }
+
+  /** The newest known timeline, which a starting standby aims at. */
+  private int newestTimeline() {
+    return nextTimeline() - 1;
+  }
+
+  /** Whether WAL of the current timeline up to {@code position} is not part of the newest. */
+  boolean newestExcludes(long position) {
     int own = data.timelines.current();
-    return TimelineFork.parse(histories.getOrDefault(nextTimeline() - 1, "")).stream()
-        .anyMatch(line -> line.timeline() == own && line.at().compareTo(position) < 0);
+    List<HistoryLine> ancestors = TimelineFork.parse(histories.getOrDefault(newestTimeline(), ""));
+    return newestTimeline() > own
+        && !ancestors.isEmpty()
+        && ancestors.stream()
+            .noneMatch(line -> line.timeline() == own && line.at().bytes() >= position);
   }
 
   void clear() {
@@ -78,7 +102,8 @@ final class SimulatedWalFolder implements WalFolder {
 
   @Override
   public boolean hasSegmentOf(List<Integer> timelines) {
-    return timelines.contains(data.timelines.current());
+    return timelines.contains(data.timelines.current())
+        || data.foreignSegment.filter(timelines::contains).isPresent();
   }
 
   @Override

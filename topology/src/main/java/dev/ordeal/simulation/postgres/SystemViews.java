@@ -14,7 +14,8 @@ import java.util.Optional;
 /** What the system views and functions of a running server show. */
 public final class SystemViews {
   private static final int VERSION = 170_000;
-  private static final WalRecords.Sizes SIZES = new WalRecords.Sizes(16L << 20, 8192);
+  private static final WalRecords.Sizes SIZES =
+      new WalRecords.Sizes(WriteAheadLog.SEGMENT_BYTES, 8192);
   private static final List<String> NEED_RESTART =
       List.of(
           "max_connections",
@@ -60,10 +61,12 @@ public final class SystemViews {
             Optional.empty(),
             false,
             received.isEmpty() && instance.replay().isOutOfWal(),
-            false),
-        instance.streams()
-            ? new ServerAnswer.Receiver(true, Optional.of(data.timelines.current()), received)
-            : ServerAnswer.Receiver.NONE,
+            data.files().restores()),
+        instance
+            .receiver()
+            .timeline()
+            .map(timeline -> new ServerAnswer.Receiver(true, Optional.of(timeline), received))
+            .orElse(ServerAnswer.Receiver.NONE),
         Optional.of(SIZES));
   }
 
@@ -114,13 +117,14 @@ public final class SystemViews {
   }
 
   public List<PhysicalSlots.Slot> slots() {
-    return data.slots().names().stream()
-        .map(name ->
+    instance.senders().advanceSlots();
+    return data.slots().positions().entrySet().stream()
+        .map(slot ->
             new PhysicalSlots.Slot(
-                name,
+                slot.getKey(),
                 "physical",
-                instance.senders().use(name),
-                Optional.empty(),
+                instance.senders().use(slot.getKey()),
+                Optional.of(new Lsn(slot.getValue())),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -50,6 +50,11 @@ public record Timelines(int current, List<HistoryLine> history) {
     return timeline < current && endOf(timeline).filter(fork -> position <= fork).isPresent();
   }
 
+  /** Whether {@code timeline} is the current one or one of its ancestors. */
+  boolean has(int timeline) {
+    return timeline == current || endOf(timeline).isPresent();
+  }
+
   /** The end of timeline {@code older}; empty where it is not in the history. */
   private Optional<Long> endOf(int older) {
     return history.stream()

@@ -45,6 +45,9 @@ sealed interface WalChange {
     }
   }
 
+  /** Fills the rest of a segment. */
+  record SegmentSwitch(int bytes) implements WalChange {}
+
   record Checkpoint(boolean shutdown) implements WalChange {
     @Override
     public int bytes() {

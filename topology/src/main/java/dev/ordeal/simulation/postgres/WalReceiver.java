@@ -43,6 +43,11 @@ final class WalReceiver {
   private boolean stopped;
   private boolean hasStarted;
 
+  /** The timeline that recovery requests although its own WAL is past the fork. */
+  private Optional<Integer> unreachableTarget = Optional.empty();
+
+  private boolean streamsInVain;
+
   /**
    * @param onRecords receives the records
    */
@@ -71,6 +76,24 @@ final class WalReceiver {
 
   boolean streams() {
     return sender != null;
+  }
+
+  /** The timeline that it receives; empty unless it streams. */
+  Optional<Integer> timeline() {
+    if (connection != null && streamsInVain) {
+      return unreachableTarget;
+    }
+    return Optional.of(data.timelines.current()).filter(_ -> streams());
+  }
+
+  /**
+   * Recovery begins. Its target is the newest known timeline, even if the local WAL goes on past
+   * the fork; the receiver then streams WAL that cannot be replayed.
+   */
+  void chooseTarget() {
+    unreachableTarget =
+        Optional.of(data.walFolder.timelineAt(data.wal.end()))
+            .filter(_ -> data.walFolder.newestExcludes(data.wal.end()));
   }
 
   /** Whether it has caught up after connecting. */
@@ -116,6 +139,7 @@ final class WalReceiver {
       return;
     }
     hasStarted = true;
+    streamsInVain = false;
     int attemptNumber = ++attempt;
     Upstream upstream = source.get();
     Link link = new Link(postmaster.node(), upstream.host(), upstream.port());
@@ -147,7 +171,8 @@ final class WalReceiver {
             upstream.slot(),
             data.timelines.current(),
             data.wal.end(),
-            data.fragment);
+            data.fragment,
+            replay.canRestore());
     opened.request(
         200,
         () ->
@@ -166,7 +191,8 @@ final class WalReceiver {
       Optional<String> slot,
       int timeline,
       long position,
-      boolean fragment) {}
+      boolean fragment,
+      boolean restores) {}
 
   /** The history files are fetched first, even if the stream is then refused. */
   private void streamStarted(
@@ -176,6 +202,13 @@ final class WalReceiver {
     }
     histories.ifPresent(data.walFolder::addHistories);
     lastMessageAt = postmaster.now();
+    boolean hasTarget =
+        histories.flatMap(theirs -> unreachableTarget.filter(theirs::has)).isPresent();
+    if (started.isEmpty() && hasTarget) {
+      streamsInVain = true;
+      data.foreignSegment = unreachableTarget;
+      return;
+    }
     if (started.isEmpty()) {
       giveUp();
       return;
@@ -229,11 +262,12 @@ final class WalReceiver {
     postmaster.after(
         wait,
         () ->
-            replay.whenOutOfWal(() -> {
-              if (attemptNumber == attempt) {
-                connect();
-              }
-            }));
+            replay.whenOutOfWal(() ->
+                replay.afterArchive(() -> {
+                  if (attemptNumber == attempt) {
+                    connect();
+                  }
+                })));
   }
 
   boolean isOnSlowDisk() {

@@ -14,7 +14,6 @@ final class WalSender {
   private static final long TIMEOUT_NANOS = 12_000_000_000L;
   private static final long CHECK_INTERVAL_NANOS = 3_000_000_000L;
   private static final int HEADER = 40;
-  private static final long SEGMENT_BYTES = 16L << 20;
 
   /** Measured in containers: 12 MB in 110 ms, the median of some thousand transfers. */
   private static final long NANOS_PER_BYTE = 9;
@@ -90,7 +89,7 @@ final class WalSender {
 
   /** Resends the current segment: a standby always requests WAL from the start of a segment. */
   private void sendSegment(Runnable arrival) {
-    int bytes = (int) (sentTo % SEGMENT_BYTES);
+    int bytes = (int) (sentTo % WriteAheadLog.SEGMENT_BYTES);
     ready = false;
     postmaster.after(
         bytes * NANOS_PER_BYTE,

@@ -30,14 +30,16 @@ final class WalSenders {
   }
 
   /**
-   * Starts a walsender; empty where the slot is missing or in use, or the standby's WAL diverges.
+   * Starts a walsender; empty where the slot is missing or in use, the standby's WAL diverges, or
+   * the WAL that it needs is gone.
    */
   Optional<WalSender> begin(Connection connection, WalReceiver.Request request) {
     boolean slotIsMissing = request.slot().filter(slot -> !data.slots().contains(slot)).isPresent();
     boolean slotIsTaken = request.slot().filter(this::use).isPresent();
     boolean isInHistory =
         data.timelines.include(request.timeline(), request.position(), data.wal.end());
-    if (slotIsMissing || slotIsTaken || !isInHistory) {
+    boolean isRemoved = !data.hasWalFrom(request.position()) && !request.restores();
+    if (slotIsMissing || slotIsTaken || !isInHistory || isRemoved) {
       return Optional.empty();
     }
     WalSender sender = new WalSender(postmaster, data, this, connection, request);
@@ -58,6 +60,11 @@ final class WalSenders {
   /** Whether every standby has flushed WAL up to {@code position}. */
   boolean haveAll(long position) {
     return all.stream().allMatch(each -> each.flushed() >= position);
+  }
+
+  /** Moves the slots in use to the positions that their standbys have reported. */
+  void advanceSlots() {
+    all.forEach(each -> each.slot().ifPresent(slot -> data.slots().advance(slot, each.flushed())));
   }
 
   /** Sends flushed WAL to all standbys. */
@@ -84,6 +91,7 @@ final class WalSenders {
 
   /** Removes a disconnected standby. */
   void forget(WalSender sender) {
+    advanceSlots();
     sender.end();
     all.remove(sender);
     onAdvance.run();

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The WAL records of one data directory. Old ones are never removed. */
+/** The WAL records of one data directory. Those of removed segments stay in memory. */
 final class WriteAheadLog {
   /** Approximately the end of a new cluster's WAL, within its first segment. */
   static final long FIRST_BYTE = 0x1B9_0000;
+
+  static final long SEGMENT_BYTES = 16L << 20;
 
   private final List<WalRecord> records = new ArrayList<>();
   private long end = FIRST_BYTE;

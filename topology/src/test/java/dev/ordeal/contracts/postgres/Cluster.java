@@ -1,13 +1,18 @@
 package dev.ordeal.contracts.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.cycle.Postgres;
+import dev.ordeal.agent.policy.model.Progress;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.contracts.postgres.ServerFixture.Commit;
 import dev.ordeal.contracts.postgres.ServerFixture.Node;
 import dev.ordeal.contracts.postgres.ServerFixture.Place;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Mailbox;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -92,5 +97,25 @@ final class Cluster {
 
   static void writes(Node node, long number) {
     assertThat(node.write(number, ServerFixture.LIMIT)).isEqualTo(Commit.ACKNOWLEDGED);
+  }
+
+  /** Waits for a second without progress, in which {@code meanwhile} runs. */
+  static void awaitStandstill(Place place, Postgres postgres, Runnable meanwhile) {
+    place.until(() -> {
+      Progress before = postgres.progress().orElseThrow();
+      meanwhile.run();
+      place.world().sleep(ServerFixture.SECOND);
+      return postgres.progress().orElseThrow().equals(before);
+    });
+  }
+
+  /** The mailbox receives whether {@code work} has failed. */
+  static Mailbox<Boolean> inBackground(Place place, Runnable work) {
+    Mailbox<Boolean> failed = place.world().mailbox();
+    place
+        .world()
+        .group("agent")
+        .spawn("work", () -> failed.put(catchThrowable(work::run) instanceof PortFailure));
+    return failed;
   }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.WalComparison;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Diverged WAL: detection, rewind and timelines. */
 public interface DivergenceContract extends ServerFixture {
@@ -176,10 +177,10 @@ public interface DivergenceContract extends ServerFixture {
       Cluster.stopsStreaming(place, two);
       Cluster.writes(one, 1);
       assertThat(two.postgres().isLeftBehind(one.upstream())).contains(false);
-      boolean removed = one.removeOldWal();
+      one.removeOldWal();
       Cluster.writes(one, 2);
       assertThat(two.postgres().compareWal(one.upstream())).contains(WalComparison.CONTINUES);
-      assertThat(two.postgres().isLeftBehind(one.upstream())).contains(removed);
+      assertThat(two.postgres().isLeftBehind(one.upstream())).contains(true);
       one.kill();
       assertThat(two.postgres().isLeftBehind(one.upstream())).isNotEqualTo(Optional.of(true));
     });

@@ -12,5 +12,7 @@ public interface PostgresContract
         PromotionContract,
         DivergenceContract,
         DelayedReplayContract,
+        FrozenProcessContract,
+        ArchiveContract,
         SynchronousContract,
         SettingsContract {}

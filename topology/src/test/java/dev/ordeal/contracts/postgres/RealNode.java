@@ -128,7 +128,7 @@ final class RealNode implements Node {
 
   /** PostgreSQL recycles the old segments under new names. */
   @Override
-  public boolean removeOldWal() {
+  public void removeOldWal() {
     run(
         "ALTER SYSTEM SET wal_keep_size = 0",
         "SELECT pg_reload_conf()",
@@ -136,7 +136,6 @@ final class RealNode implements Node {
         "CHECKPOINT",
         "SELECT pg_switch_wal()",
         "CHECKPOINT");
-    return true;
   }
 
   @Override
@@ -301,6 +300,17 @@ final class RealNode implements Node {
   public void freeze() {
     freeze(processes().subList(0, 1));
     freeze(processes());
+  }
+
+  @Override
+  public Runnable freeze(ServerFixture.ServerProcess which) {
+    ProcessHandle frozen =
+        switch (which) {
+          case POSTMASTER -> processes().getFirst();
+          case STARTUP -> process("backend_type = 'startup'");
+        };
+    freeze(List.of(frozen));
+    return () -> RealServers.run("kill", "-CONT", Long.toString(frozen.pid()));
   }
 
   /** Freezes one server process until the server is killed. */

@@ -4,11 +4,13 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.World;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
  * Runs the contract on real servers in one container of the node image, each with its own data
@@ -99,6 +101,30 @@ public final class RealServers
     @Override
     public Node blank() {
       return node("blank", false);
+    }
+
+    @Override
+    public DynamicSettings archiving() {
+      run("mkdir", "-p", archive().toString());
+      // Reading a named pipe waits without using CPU time, as on a dead mount.
+      String wait = "cat " + archive() + "/stalled 2>/dev/null; ";
+      return Settings.archiving(
+          settings(), wait + "cp %p " + archive() + "/%f", wait + "cp " + archive() + "/%f %p");
+    }
+
+    private Path archive() {
+      return folder.resolve("archive");
+    }
+
+    @Override
+    public boolean isArchived(int timeline) {
+      return Files.exists(archive().resolve("%08X.history".formatted(timeline)));
+    }
+
+    @Override
+    public void stallArchive(boolean stalled) {
+      String script = stalled ? "mkfifo \"$0\"" : "exec 3<>\"$0\"; rm \"$0\"";
+      run("sh", "-c", script, archive().resolve("stalled").toString());
     }
 
     @Override

@@ -49,6 +49,12 @@ public interface ServerFixture {
     UNKNOWN
   }
 
+  /** A process that can be frozen alone. */
+  enum ServerProcess {
+    POSTMASTER,
+    STARTUP
+  }
+
   /** Three nodes with copies of one cleanly stopped cluster, and one without data. */
   interface Place {
     World world();
@@ -63,6 +69,15 @@ public interface ServerFixture {
 
     /** The settings that every server needs here to accept connections. */
     DynamicSettings settings();
+
+    /** The same with an archive that all nodes share, and restore from. */
+    DynamicSettings archiving();
+
+    /** Whether the archive has the history file of {@code timeline}. */
+    boolean isArchived(int timeline);
+
+    /** Makes the commands that use the archive hang on all nodes, or lets them go on. */
+    void stallArchive(boolean stalled);
 
     /** Waits until {@code condition} holds; fails after {@link ServerFixture#LIMIT}. */
     default void until(BooleanSupplier condition) {
@@ -110,14 +125,17 @@ public interface ServerFixture {
     /** Freezes all processes of the server until it is killed. */
     void freeze();
 
+    /** Freezes one process; returns the action that resumes it. */
+    Runnable freeze(ServerProcess process);
+
     /** Whether the server has the history of {@code timeline}. */
     boolean hasHistoryOf(int timeline);
 
     /** Whether the server has WAL of {@code timeline}. */
     boolean hasWalOf(int timeline);
 
-    /** Switches to a new WAL segment and removes the old ones; false where that is unsupported. */
-    boolean removeOldWal();
+    /** Switches to a new WAL segment and removes the old ones. */
+    void removeOldWal();
 
     /** This server as an upstream without a slot. */
     default Upstream upstream() {

@@ -33,6 +33,14 @@ public final class Settings {
         new Postgresql(base.parameters(), recovery, base.hba(), base.ident()));
   }
 
+  /** {@code settings} with the commands of a WAL archive. */
+  public static DynamicSettings archiving(
+      DynamicSettings settings, String archive, String restore) {
+    var parameters = new TreeMap<>(Map.of("archive_mode", "on", "archive_command", archive));
+    return recovering(
+        with(settings, parameters, settings.synchronous().mode()), "restore_command", restore);
+  }
+
   /** The default settings with these parameters and HBA rules. */
   public static DynamicSettings of(SortedMap<String, String> parameters, List<String> hba) {
     return of(

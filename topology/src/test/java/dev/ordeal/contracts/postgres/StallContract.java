@@ -1,9 +1,7 @@
 package dev.ordeal.contracts.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.Progress;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -11,8 +9,6 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Task;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -20,40 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * Work of the server that does not end by itself. It depends on single processes, archives and
- * logical replication, so these tests run only on {@link RealServers}.
+ * Work of the server that does not end by itself. It depends on the checkpointer and on logical
+ * replication, so these tests run only on {@link RealServers}.
  */
 interface StallContract extends ServerFixture {
   Duration HOUR = Duration.ofHours(1);
-
-  @Test
-  default void a_promotion_that_waits_for_the_archive_shows_no_progress_and_can_be_aborted() {
-    at(place -> {
-      RealNode two = (RealNode) Cluster.replicaLeftAlone(place);
-      Postgres postgres = two.postgres();
-      Path asked = two.data().resolve("asked");
-      two.run(
-          "ALTER SYSTEM SET restore_command ="
-              + " 'case %f in *.history) mkdir asked && sleep 600;; esac; exit 1'",
-          "SELECT pg_reload_conf()");
-      place.until(() -> Files.exists(asked));
-      Mailbox<Boolean> failed = inBackground(place, () -> postgres.promote(2));
-      awaitStandstill(place, postgres, two::rows);
-      assertThat(postgres.endedInRecovery()).isFalse();
-      postgres.stop(StopMode.IMMEDIATE, Duration.ZERO);
-      assertThat(failed.take(LIMIT)).contains(true);
-      assertThat(postgres.endedInRecovery()).isTrue();
-      postgres.startAsReplica(Optional.empty(), LIMIT);
-      place.world().sleep(SECOND);
-      assertThat(postgres.inspect().isReplica()).isTrue();
-
-      postgres.promote(2);
-      postgres.stop(StopMode.IMMEDIATE, Duration.ZERO);
-      assertThat(postgres.endedInRecovery()).isFalse();
-    });
-  }
 
   @Test
   default void replay_and_checkpoints_are_progress() {
@@ -77,15 +47,15 @@ interface StallContract extends ServerFixture {
       RealNode one = (RealNode) Cluster.primary(place);
       Postgres postgres = one.postgres();
       one.freeze("checkpointer");
-      Mailbox<Boolean> failed = inBackground(place, postgres::checkpoint);
-      awaitStandstill(place, postgres, () -> Cluster.writes(one, 1));
+      Mailbox<Boolean> failed = Cluster.inBackground(place, postgres::checkpoint);
+      Cluster.awaitStandstill(place, postgres, () -> Cluster.writes(one, 1));
       postgres.interrupt();
       assertThat(failed.take(LIMIT)).contains(true);
       Cluster.writes(one, 2);
 
       Task stopping =
           place.world().group("agent").spawn("stop", () -> postgres.stop(StopMode.FAST, HOUR));
-      awaitStandstill(place, postgres, postgres::inspect);
+      Cluster.awaitStandstill(place, postgres, postgres::inspect);
       assertThat(stopping.isDone()).isFalse();
       postgres.interrupt();
       assertThat(stopping.join(LIMIT)).isTrue();
@@ -123,25 +93,5 @@ interface StallContract extends ServerFixture {
       RealServers.run("kill", "-INT", one.postgres().process().orElseThrow().toString());
       place.until(() -> one.postgres().inspect().state() == ServerState.STARTING);
     });
-  }
-
-  /** Waits for a second without progress, in which {@code meanwhile} runs. */
-  private static void awaitStandstill(Place place, Postgres postgres, Runnable meanwhile) {
-    place.until(() -> {
-      Progress before = postgres.progress().orElseThrow();
-      meanwhile.run();
-      place.world().sleep(SECOND);
-      return postgres.progress().orElseThrow().equals(before);
-    });
-  }
-
-  /** The mailbox receives whether {@code work} has failed. */
-  private static Mailbox<Boolean> inBackground(Place place, Runnable work) {
-    Mailbox<Boolean> failed = place.world().mailbox();
-    place
-        .world()
-        .group("agent")
-        .spawn("work", () -> failed.put(catchThrowable(work::run) instanceof PortFailure));
-    return failed;
   }
 }

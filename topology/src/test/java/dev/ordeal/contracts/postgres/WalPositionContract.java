@@ -3,18 +3,10 @@ package dev.ordeal.contracts.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.Server;
-import dev.ordeal.agent.policy.model.StopMode;
-import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/**
- * The position and timeline of a standby where PostgreSQL does not report them. Simulated servers
- * have neither segments nor an archive, so these run only on {@link RealServers}.
- */
+/** Finding the end of a standby's WAL in its segments, which only {@link RealServers} have. */
 interface WalPositionContract extends ServerFixture {
   /** Each step ends the WAL in another way; the standby replays none of it. */
   @Test
@@ -41,45 +33,6 @@ interface WalPositionContract extends ServerFixture {
       two.postgres().promote(2);
       assertThat(two.postgres().timelineHistory().getLast().at()).isEqualTo(received);
       assertThat(two.rows()).hasSize(1001);
-    });
-  }
-
-  /**
-   * With the history from the archive, it requests the new timeline although it is past the fork.
-   */
-  @Test
-  default void a_diverged_primary_that_streams_the_new_timeline_is_not_on_it() {
-    at(place -> {
-      RealNode one = (RealNode) Cluster.primary(place);
-      RealNode two = (RealNode) place.two();
-      Cluster.replica(place, two, one);
-      Path archive = Files.createDirectory(one.data().resolveSibling("archive"));
-      one.postgres()
-          .configure(
-              Settings.recovering(place.settings(), "restore_command", "cp " + archive + "/%f %p"));
-      Cluster.stopsStreaming(place, two);
-      Cluster.writes(one, 1);
-      one.kill();
-      two.postgres().promote(2);
-      two.run("INSERT INTO contract SELECT 2 FROM generate_series(1, 1000)");
-      Files.copy(
-          two.data().resolve("pg_wal/00000002.history"), archive.resolve("00000002.history"));
-
-      one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
-      place.until(() -> one.hasWalOf(2));
-      Server seen = one.postgres().inspect();
-      assertThat(one.rows()).containsExactly(1L);
-      assertThat(seen.wal().timeline()).contains(1);
-      assertThat(seen.wal().position()).isEmpty();
-      assertThat(seen.replication().streaming()).isFalse();
-      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
-
-      one.postgres().stop(StopMode.FAST, LIMIT);
-      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
-      one.postgres().rewind(two.upstream());
-      one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
-      Cluster.catchesUp(place, one, two);
-      assertThat(one.rows()).hasSize(1000).containsOnly(2L);
     });
   }
 }

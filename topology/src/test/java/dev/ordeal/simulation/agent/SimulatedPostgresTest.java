@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server.DataDirectory;
+import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.contracts.postgres.PostgresContract;
+import dev.ordeal.contracts.postgres.Settings;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Network;
+import dev.ordeal.simulation.ports.DisturbedCalls;
+import dev.ordeal.simulation.postgres.ArchiveAccess;
+import dev.ordeal.simulation.postgres.SimulatedArchive;
 import dev.ordeal.simulation.postgres.SimulatedServer;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;
@@ -18,6 +25,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Runs the PostgreSQL contract on simulated servers. */
 final class SimulatedPostgresTest implements PostgresContract {
@@ -52,11 +60,36 @@ final class SimulatedPostgresTest implements PostgresContract {
     });
   }
 
+  /** Some of the seeds make the signal for the fast shutdown fail. */
+  @Test
+  void a_stop_ends_long_before_its_limit_whichever_calls_fail() {
+    for (long seed = 1; seed <= 40; seed++) {
+      SimulatedWorld.run(
+          seed,
+          SimulationLimits.USUAL,
+          world -> {
+            var nodes = new SimulatedNodes(world);
+            nodes.one().postgres().startAsPrimary(LIMIT, () -> true);
+            var calls = new DisturbedCalls(world, "one");
+            Postgres postgres =
+                SimulatedServerNode.agent(world, nodes.network, "one", nodes.servers::get, calls);
+            Moment begin = world.monotonic();
+
+            calls.disturb(1);
+            postgres.stop(StopMode.FAST, Duration.ofHours(1));
+
+            assertThat(postgres.process()).isEmpty();
+            assertThat(world.monotonic().since(begin)).isLessThan(LIMIT);
+          });
+    }
+  }
+
   /** Connected simulated nodes. */
   private static final class SimulatedNodes implements Place {
     private final SimulatedWorld world;
     private final Network network;
     private final Map<String, SimulatedServer> servers = new HashMap<>();
+    private final SimulatedArchive archive = new SimulatedArchive();
     private final Node one;
     private final Node two;
     private final Node three;
@@ -73,7 +106,7 @@ final class SimulatedPostgresTest implements PostgresContract {
 
     private Node node(String name, boolean withData) {
       SimulatedServer server =
-          new SimulatedServer(world, network, network.host(name), Delays.shipped(), false);
+          new SimulatedServer(world, network, network.host(name), Delays.shipped(), archive, false);
       if (withData) {
         server.data().initialize(SAME_CLUSTER);
       }
@@ -104,6 +137,22 @@ final class SimulatedPostgresTest implements PostgresContract {
     @Override
     public Node blank() {
       return blank;
+    }
+
+    @Override
+    public DynamicSettings archiving() {
+      return Settings.archiving(settings(), "put", "get");
+    }
+
+    @Override
+    public boolean isArchived(int timeline) {
+      return archive.history(timeline).isPresent();
+    }
+
+    @Override
+    public void stallArchive(boolean stalled) {
+      var state = stalled ? ArchiveAccess.State.HANGING : ArchiveAccess.State.WORKING;
+      servers.values().forEach(server -> server.archive().set(state, Duration.ZERO));
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.ordeal.simulation.agent;
 
 import dev.ordeal.agent.cycle.Postgres;
+import dev.ordeal.contracts.postgres.ServerFixture;
 import dev.ordeal.contracts.postgres.ServerFixture.Commit;
 import dev.ordeal.contracts.postgres.ServerFixture.Node;
+import dev.ordeal.contracts.postgres.Settings;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.simulation.delays.DelaySampler;
@@ -11,6 +13,7 @@ import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.DisturbedCalls;
 import dev.ordeal.simulation.postgres.Query;
 import dev.ordeal.simulation.postgres.QueryResult;
 import dev.ordeal.simulation.postgres.SimulatedServer;
@@ -18,8 +21,12 @@ import dev.ordeal.simulation.postgres.SqlPort;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.TaskGroup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** A node of the contract with a simulated server. */
@@ -46,35 +53,48 @@ record SimulatedServerNode(
         world,
         server,
         name,
-        agent(world, network, name, servers),
+        agent(world, network, name, servers, new DisturbedCalls(world, name)),
         network,
         new OsProcess(network.host(Network.JUDGE), "client"),
         servers);
   }
 
-  private static Postgres agent(
+  static Postgres agent(
       SimulatedWorld world,
       Network network,
       String name,
-      Function<String, SimulatedServer> servers) {
+      Function<String, SimulatedServer> servers,
+      DisturbedCalls calls) {
     OsProcess process = new OsProcess(network.host(name), "agent");
     DelaySampler delays = new DelaySampler(Delays.shipped(), world.random("agent " + name));
     return new SimulatedPostgres(world, network, process, world.group("agent"), servers, delays)
-        .connect(Mistakes.NONE);
+        .connect(Mistakes.NONE, calls);
   }
 
   @Override
   public Postgres anotherAgent() {
-    return agent(world, network, name, servers);
+    return agent(world, network, name, servers, new DisturbedCalls(world, name));
   }
 
-  /** Simulated servers keep all WAL. */
   @Override
-  public boolean removeOldWal() {
-    return false;
+  public void removeOldWal() {
+    var parameters = new TreeMap<>(Map.of("wal_keep_size", "0"));
+    postgres.configure(Settings.of(parameters, List.of()));
+    server.switchWal();
+    postgres.checkpoint();
+    postgres.checkpoint();
   }
 
-  /** Simulated servers have no history files. */
+  @Override
+  public Runnable freeze(ServerFixture.ServerProcess process) {
+    if (process == ServerFixture.ServerProcess.POSTMASTER) {
+      server.freezePostmaster();
+      return server::thawPostmaster;
+    }
+    server.freezeReplay();
+    return server::thawReplay;
+  }
+
   @Override
   public boolean hasHistoryOf(int timeline) {
     return server.data().walFolder().hasHistory(timeline);
@@ -82,7 +102,12 @@ record SimulatedServerNode(
 
   @Override
   public boolean hasWalOf(int timeline) {
-    return server.data().timelines().current() >= timeline;
+    try {
+      return server.data().timelines().current() >= timeline
+          || server.data().walFolder().hasSegmentOf(List.of(timeline));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -31,7 +31,13 @@ class ServerCrashTest {
         world -> {
           var network = new Network(world, Delays.shipped());
           var server =
-              new SimulatedServer(world, network, network.host("one"), Delays.shipped(), false);
+              new SimulatedServer(
+                  world,
+                  network,
+                  network.host("one"),
+                  Delays.shipped(),
+                  new SimulatedArchive(),
+                  false);
           server.data().initialize("7000000000000000001");
           server.start();
           while (!server.acceptsConnections()) {
