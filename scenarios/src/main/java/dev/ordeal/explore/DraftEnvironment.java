@@ -9,7 +9,9 @@ import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 
@@ -18,33 +20,56 @@ import org.snakeyaml.engine.v2.api.DumpSettings;
  *
  * @param name the name or the file of an environment
  * @param store replaces the environment's own
+ * @param changes further keys, as beside {@code based-on}
  */
-record DraftEnvironment(String name, Optional<StoreKind> store) {
+record DraftEnvironment(
+    String name, Optional<StoreKind> store, SequencedMap<String, Object> changes) {
   private static final Position PLACE = new Position("--environment", 1, 1);
 
-  /** Another environment on the same store. */
+  DraftEnvironment(String name, Optional<StoreKind> store) {
+    this(name, store, group());
+  }
+
+  /** Another environment on the same store, with the same changes. */
   DraftEnvironment named(String other) {
-    return new DraftEnvironment(other, store);
+    return new DraftEnvironment(other, store, changes);
+  }
+
+  DraftEnvironment with(String key, Object value) {
+    SequencedMap<String, Object> more = new LinkedHashMap<>(changes);
+    more.put(key, value);
+    return new DraftEnvironment(name, store, more);
+  }
+
+  DraftEnvironment without(String key) {
+    SequencedMap<String, Object> fewer = new LinkedHashMap<>(changes);
+    fewer.remove(key);
+    return new DraftEnvironment(name, store, fewer);
   }
 
   /** As under {@code environment} in a scenario file. */
   Object asValue() {
-    return store
-        .<Object>map(kind -> group("based-on", name, "store", group("kind", kind.product())))
-        .orElse(name);
+    SequencedMap<String, Object> value = group("based-on", name);
+    store.ifPresent(kind -> value.put("store", group("kind", kind.product())));
+    value.putAll(changes);
+    return isUnchanged() ? name : value;
+  }
+
+  private boolean isUnchanged() {
+    return store.isEmpty() && changes.isEmpty();
   }
 
   EnvironmentPlan plan() {
     var problems = new Problems();
     return EnvironmentLibrary.shipped()
         .find(name, PLACE, problems)
-        .flatMap(base -> store.isEmpty() ? Optional.of(base) : changed(base, problems))
+        .flatMap(base -> isUnchanged() ? Optional.of(base) : changed(base, problems))
         .orElseThrow(() -> new IllegalArgumentException(problems.inOrder().toString()));
   }
 
   private Optional<EnvironmentPlan> changed(EnvironmentPlan base, Problems problems) {
     String text = new Dump(DumpSettings.builder().build()).dumpToString(asValue());
     return LocatedYaml.read(PLACE.file(), text, problems)
-        .flatMap(changes -> EnvironmentReader.changed(base, changes, problems));
+        .flatMap(node -> EnvironmentReader.changed(base, node, problems));
   }
 }

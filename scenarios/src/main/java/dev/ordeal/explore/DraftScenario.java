@@ -6,6 +6,7 @@ import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.yaml.Problems;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -73,12 +74,16 @@ record DraftScenario(
   /** The scenario parsed from that file. */
   Scenario scenario() {
     var problems = new Problems();
-    return ScenarioReader.read(title + ".yaml", text(), EnvironmentLibrary.shipped(), problems)
+    return read(problems)
         .orElseThrow(() ->
             new IllegalStateException(
                 "the generated schedule is not a valid scenario: "
                     + problems.inOrder()
                     + "\n"
                     + text()));
+  }
+
+  Optional<Scenario> read(Problems problems) {
+    return ScenarioReader.read(title + ".yaml", text(), EnvironmentLibrary.shipped(), problems);
   }
 }

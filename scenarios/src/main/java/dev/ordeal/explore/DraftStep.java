@@ -16,13 +16,31 @@ import java.util.Set;
  * @param meaning the value of the action: a string, list or map
  * @param lasts the time until it is healed, or the timeout of a wait; empty if nothing is to be
  *     healed, or the end of the schedule heals it
+ * @param background whether later steps do not wait for this operation, and its refusal is
+ *     tolerated
  */
-record DraftStep(Duration after, String verb, Object meaning, Optional<Duration> lasts) {
-  /** Operations that run in the background of later steps. */
+record DraftStep(
+    Duration after, String verb, Object meaning, Optional<Duration> lasts, boolean background) {
+  /** Operations that always run in the background of later steps. */
   private static final Set<String> OPERATIONS =
       Set.of("switchover", "restart-server", "reinitialize");
 
   static final String AWAIT = "await";
+
+  static final String DISTURB_CALLS = "disturb-calls";
+
+  DraftStep(Duration after, String verb, Object meaning, Optional<Duration> lasts) {
+    this(after, verb, meaning, lasts, OPERATIONS.contains(verb));
+  }
+
+  DraftStep inBackground() {
+    return new DraftStep(after, verb, meaning, lasts, true);
+  }
+
+  /** Whether an agent may be unable to stop its server in time. */
+  boolean hindersAgent() {
+    return targetsPart("agent") || verb.equals(DISTURB_CALLS);
+  }
 
   static DraftStep waiting(long seconds) {
     return new DraftStep(Duration.ZERO, "wait", seconds + "s", Optional.empty());
@@ -45,7 +63,7 @@ record DraftStep(Duration after, String verb, Object meaning, Optional<Duration>
       step.put("after", Quantity.text(after));
     }
     step.put(verb, meaning);
-    if (OPERATIONS.contains(verb)) {
+    if (background) {
       step.put("background", true);
     }
     String key = verb.equals(AWAIT) ? "within" : "for";
@@ -54,10 +72,10 @@ record DraftStep(Duration after, String verb, Object meaning, Optional<Duration>
   }
 
   DraftStep after(Duration other) {
-    return new DraftStep(other, verb, meaning, lasts);
+    return new DraftStep(other, verb, meaning, lasts, background);
   }
 
   DraftStep lasting(Duration other) {
-    return new DraftStep(after, verb, meaning, Optional.of(other));
+    return new DraftStep(after, verb, meaning, Optional.of(other), background);
   }
 }

@@ -95,34 +95,6 @@ public final class Exploration {
       environments = List.copyOf(environments);
     }
 
-    /** With the first version of the generator. */
-    public Settings(
-        List<String> environments,
-        StoreKind store,
-        long first,
-        long runs,
-        Optional<Duration> time,
-        int shard,
-        int shards,
-        int jobs,
-        boolean keepsGoing,
-        int shrinkingLimit,
-        Path folder) {
-      this(
-          environments,
-          store,
-          first,
-          runs,
-          time,
-          shard,
-          shards,
-          jobs,
-          keepsGoing,
-          shrinkingLimit,
-          folder,
-          FIRST_GENERATOR);
-    }
-
     private boolean isInShard(long seed) {
       return Math.floorMod(seed, shards) == shard - 1;
     }

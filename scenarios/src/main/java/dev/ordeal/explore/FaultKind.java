@@ -2,6 +2,7 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -79,9 +80,32 @@ enum FaultKind {
   SWITCHOVER(momentary("switchover", _ -> group("to", "any-replica"))),
   RESTART_SERVER(momentary("restart-server", RandomSteps::node)),
   REINITIALIZE(momentary("reinitialize", _ -> "any-replica")),
-  REVOKE_LEASE(momentary("revoke-lease", RandomSteps::node));
+  REVOKE_LEASE(momentary("revoke-lease", RandomSteps::node)),
 
-  private static final Set<FaultKind> ON_AGENTS = EnumSet.of(KILL_AGENT, PAUSE_AGENT);
+  // Since version 2 of the generator.
+  STOP_NODE(lasting("stop", RandomSteps::node)),
+  STOP_AGENT(lasting("stop", randomSteps -> group("agent", randomSteps.node()))),
+  STOP_SERVER(momentary("stop", randomSteps -> group("server", randomSteps.node()))),
+  PAUSE_POSTMASTER(lasting("pause", randomSteps -> group("postmaster", randomSteps.node()))),
+  PAUSE_REPLAY(lasting("pause", _ -> group("replay", "any-replica"))),
+  SWITCHOVER_TO_ANY(momentary("switchover", _ -> group())),
+  DISTURB_CALLS(
+      lasting(
+          DraftStep.DISTURB_CALLS,
+          randomSteps -> group("node", randomSteps.node(), "share", "50%"))),
+  CUT_ARCHIVE(
+      lasting(
+          "cut-archive",
+          randomSteps ->
+              group("node", randomSteps.node(), "by", randomSteps.pick("refusal", "stall")))),
+  SLOW_ARCHIVE(
+      lasting(
+          "slow-archive",
+          randomSteps ->
+              group("node", randomSteps.node(), "latency", randomSteps.between(10, 4000) + "ms")));
+
+  private static final Set<FaultKind> ON_AGENTS =
+      EnumSet.of(KILL_AGENT, PAUSE_AGENT, STOP_AGENT, DISTURB_CALLS);
   private static final Set<FaultKind> ON_GUARDIANS = EnumSet.of(KILL_GUARDIAN, PAUSE_GUARDIAN);
 
   private final Function<RandomSteps, DraftStep> stepGenerator;
@@ -92,6 +116,15 @@ enum FaultKind {
 
   DraftStep generate(RandomSteps randomSteps) {
     return stepGenerator.apply(randomSteps);
+  }
+
+  /** The kinds that a version of the generator uses in an environment. */
+  static List<FaultKind> of(int version, EnvironmentPlan plan) {
+    Set<FaultKind> kinds = EnumSet.range(POWER_OFF, version == 1 ? REVOKE_LEASE : SLOW_ARCHIVE);
+    if (!plan.hasArchive()) {
+      kinds.removeAll(List.of(CUT_ARCHIVE, SLOW_ARCHIVE));
+    }
+    return List.copyOf(kinds);
   }
 
   /** Whether the step revokes a lease. */
@@ -108,7 +141,9 @@ enum FaultKind {
     while (kinds.isEmpty()) {
       kinds =
           withoutConflicts(
-              Arrays.stream(values()).filter(_ -> randomSteps.random().nextBoolean()).toList(),
+              randomSteps.faultKinds().stream()
+                  .filter(_ -> randomSteps.random().nextBoolean())
+                  .toList(),
               randomSteps.random().nextBoolean());
     }
     return kinds;

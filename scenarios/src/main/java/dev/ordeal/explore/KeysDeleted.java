@@ -59,4 +59,9 @@ final class KeysDeleted implements ScheduleKind {
             ScheduleGenerator.LINEARIZABLE,
             ScheduleGenerator.TIMELINES_LOST);
   }
+
+  @Override
+  public DraftEnvironment environment(DraftEnvironment base, DraftEnvironment varied) {
+    return base;
+  }
 }

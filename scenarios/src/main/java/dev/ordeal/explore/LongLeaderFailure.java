@@ -65,4 +65,9 @@ record LongLeaderFailure(EnvironmentPlan plan) implements ScheduleKind {
   private Duration untilSynchronous() {
     return plan.agent().loopWait().multipliedBy(2);
   }
+
+  @Override
+  public DraftEnvironment environment(DraftEnvironment base, DraftEnvironment varied) {
+    return base;
+  }
 }

@@ -52,4 +52,10 @@ final class ManualPromotions implements ScheduleKind {
             ScheduleGenerator.LINEARIZABLE)
         : List.of(ScheduleGenerator.LEADERS_AT_ONCE);
   }
+
+  /** The history file of such a promotion would keep standbys from starting, under any agent. */
+  @Override
+  public DraftEnvironment environment(DraftEnvironment base, DraftEnvironment varied) {
+    return varied.without("archive");
+  }
 }

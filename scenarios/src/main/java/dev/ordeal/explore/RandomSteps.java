@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
 record RandomSteps(
     RandomGenerator random,
     EnvironmentPlan plan,
+    List<FaultKind> faultKinds,
     List<NodeName> members,
     Optional<NodeName> target) {
   private static final double SHORTEST_MILLIS = 150;
@@ -28,18 +29,19 @@ record RandomSteps(
   private static final int LONGEST_WAIT_MILLIS = 4_000;
   private static final int SHORT_WAIT_MILLIS = 300;
 
-  static RandomSteps of(RandomGenerator random, EnvironmentPlan plan) {
-    return new RandomSteps(random, plan, plan.store().members(), Optional.empty());
+  static RandomSteps of(RandomGenerator random, EnvironmentPlan plan, int version) {
+    return new RandomSteps(
+        random, plan, FaultKind.of(version, plan), plan.store().members(), Optional.empty());
   }
 
   /** A copy that always chooses the same member of the store. */
   RandomSteps withOneMember() {
-    return new RandomSteps(random, plan, List.of(pick(members)), target);
+    return new RandomSteps(random, plan, faultKinds, List.of(pick(members)), target);
   }
 
   /** A copy that always chooses this node. */
   RandomSteps targeting(NodeName node) {
-    return new RandomSteps(random, plan, members, Optional.of(node));
+    return new RandomSteps(random, plan, faultKinds, members, Optional.of(node));
   }
 
   /**

@@ -43,22 +43,35 @@ final class ReplayLag implements ScheduleKind {
   }
 
   private static List<DraftStep> restartAroundElection(RandomSteps randomSteps) {
+    Object cut =
+        group(
+            "between",
+            "any-replica",
+            "and",
+            "every-node",
+            "services",
+            "postgresql",
+            "by",
+            randomSteps.manner());
     return List.of(
-        FaultKind.CUT_REPLICATION.generate(randomSteps).lasting(downtime(randomSteps)),
+        new DraftStep(randomSteps.after(), "cut", cut, Optional.of(downtime(randomSteps))),
         new DraftStep(
             randomSteps.after(),
             randomSteps.pick("power-off", "kill"),
             "leader",
             Optional.of(downtime(randomSteps))),
         new DraftStep(
-            randomSteps.soon(),
-            "kill",
-            group("server", randomSteps.pick(randomSteps.plan().nodes()).value()),
-            Optional.empty()),
+            randomSteps.soon(), "kill", group("server", "another-replica"), Optional.empty()),
         DraftStep.waiting(randomSteps.between(10, 20)));
   }
 
   private static Duration downtime(RandomSteps randomSteps) {
     return Duration.ofMillis(randomSteps.between(10_000, 30_000));
+  }
+
+  /** An archive sets {@code recovery_conf} in the nodes' files, which hides the dynamic one. */
+  @Override
+  public DraftEnvironment environment(DraftEnvironment base, DraftEnvironment varied) {
+    return varied.without("archive");
   }
 }

@@ -20,8 +20,8 @@ import java.util.random.RandomGenerator;
 final class ScheduleGenerator {
   private static final int KIND_CASES = 9;
 
-  /** Since version 2, one of so many schedules has replay lag. */
-  private static final int LAG_CASES = 6;
+  /** In version 2, the first eleven of so many cases are the kinds that it added. */
+  private static final int LATER_KIND_CASES = 22;
 
   /**
    * The number of elections that the store may need after losing its leader, during which no lease
@@ -38,6 +38,7 @@ final class ScheduleGenerator {
   static final String MISROUTED = "writes-misrouted";
 
   static final String LEADERS_AT_ONCE = "leaders-at-once";
+  static final String SESSIONS_CLOSED = "old-sessions-closed";
   static final String LOST = "acknowledged-writes-lost";
   static final String LINEARIZABLE = "registers-linearizable";
   static final String TIMELINES_LOST = "timelines-lost";
@@ -74,9 +75,14 @@ final class ScheduleGenerator {
     RandomGenerator random = RealWorld.of(seed).random("schedule");
     DraftEnvironment environment = environments.get(random.nextInt(environments.size()));
     EnvironmentPlan plan = environment.plan();
-    boolean lags = version >= 2 && RealWorld.of(seed).random("replay lag").nextInt(LAG_CASES) == 0;
-    ScheduleKind kind = lags ? new ReplayLag() : chooseKind(random, plan);
-    RandomSteps randomSteps = RandomSteps.of(random, plan);
+    ScheduleKind kind = version == 1 ? chooseKind(random, plan) : chooseLaterKind(random, plan);
+    if (version > 1) {
+      DraftEnvironment varied =
+          EnvironmentVariations.of(environment, RandomSteps.of(random, plan, version));
+      environment = kind.environment(environment, varied);
+      plan = environment.plan();
+    }
+    RandomSteps randomSteps = RandomSteps.of(random, plan, version);
     List<DraftStep> steps = kind.steps(randomSteps);
     SequencedMap<String, Object> promises = promises(plan);
     kind.excludedPromises(steps).forEach(promises::remove);
@@ -99,17 +105,34 @@ final class ScheduleGenerator {
     return new Schedule(draft, randomSteps, targetedFaults);
   }
 
-  private static ScheduleKind chooseKind(RandomGenerator random, EnvironmentPlan plan) {
+  private ScheduleKind chooseKind(RandomGenerator random, EnvironmentPlan plan) {
     Duration elections = plan.store().electionTimeout().multipliedBy(ELECTIONS);
     boolean leasesOutlastElections = plan.agent().timeToLive().compareTo(elections) > 0;
     return switch (random.nextInt(KIND_CASES)) {
-      case 0 -> leasesOutlastElections ? new StoreMemberFaults() : new RandomFaults();
+      case 0 -> leasesOutlastElections ? new StoreMemberFaults(version > 1) : new RandomFaults();
       case 1 -> new LongLeaderFailure(plan);
       case 2 -> new SuccessiveLeaderFailures();
       case 3 -> isFailsafe(plan) ? new StoreOutage() : new RandomFaults();
       case 4, 5 -> new FaultsDuringOperations();
       case 6 -> random.nextBoolean() ? new ManualPromotions() : new KeysDeleted();
       default -> new RandomFaults();
+    };
+  }
+
+  private ScheduleKind chooseLaterKind(RandomGenerator random, EnvironmentPlan plan) {
+    return switch (random.nextInt(LATER_KIND_CASES)) {
+      case 0, 1 -> new ReplayLag();
+      case 2 -> new HangingPromotion(plan, random.nextBoolean());
+      case 3 -> new ReplicaOutOfStep(random.nextBoolean());
+      case 4 -> new DisturbedAgents(new RandomFaults());
+      case 5 ->
+          new DisturbedAgents(
+              random.nextBoolean() ? new FaultsDuringOperations() : new SuccessiveLeaderFailures());
+      case 6, 7 -> new Reconfigurations();
+      case 8 -> new OperatorDecides(random.nextBoolean());
+      case 9 -> new DemotedCluster();
+      case 10 -> new SlowLeader();
+      default -> chooseKind(random, plan);
     };
   }
 
@@ -139,11 +162,11 @@ final class ScheduleGenerator {
    * only with synchronous replication. In failsafe mode a leader may accept writes without the key
    * and keep its sessions.
    */
-  private static SequencedMap<String, Object> promises(EnvironmentPlan plan) {
+  static SequencedMap<String, Object> promises(EnvironmentPlan plan) {
     SequencedMap<String, Object> promises = group(LEADERS_AT_ONCE, group("at-most", 1));
     if (!isFailsafe(plan)) {
       promises.put(MISROUTED, group("at-most", 0));
-      promises.put("old-sessions-closed", group("within", "10s"));
+      promises.put(SESSIONS_CLOSED, group("within", "10s"));
     }
     if (keepsWrites(plan)) {
       promises.put(LOST, group("exactly", 0));

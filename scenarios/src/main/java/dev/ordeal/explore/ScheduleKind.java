@@ -16,4 +16,13 @@ interface ScheduleKind {
   default List<String> excludedPromises(List<DraftStep> steps) {
     return List.of();
   }
+
+  /**
+   * The environment of its schedules since version 2 of the generator.
+   *
+   * @param varied {@code base} with random changes
+   */
+  default DraftEnvironment environment(DraftEnvironment base, DraftEnvironment varied) {
+    return varied;
+  }
 }

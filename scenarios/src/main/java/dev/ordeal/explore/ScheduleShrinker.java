@@ -1,6 +1,7 @@
 package dev.ordeal.explore;
 
 import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.yaml.Problems;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -94,6 +95,7 @@ final class ScheduleShrinker {
         List<DraftStep> fewer = new ArrayList<>(draft.steps());
         fewer.subList(from, Math.min(fewer.size(), from + size)).clear();
         if (!fewer.isEmpty()
+            && !leavesSettingChanged(fewer)
             && acceptEither(keepTimes(fewer, from, size), draft.withSteps(fewer))) {
           any = true;
         } else {
@@ -160,11 +162,14 @@ final class ScheduleShrinker {
         any |= accept(draft.withWorkload(less));
       }
     }
+    for (String key : List.copyOf(draft.environment().changes().keySet())) {
+      any |= acceptIfValid(draft.withEnvironment(draft.environment().without(key)));
+    }
     boolean alone = draft.promises().keySet().equals(Set.of(promise));
     if (alone
         && IN_EVERY_ENVIRONMENT.contains(promise)
         && !draft.environment().name().equals(SIMPLEST_ENVIRONMENT)) {
-      any |= accept(draft.withEnvironment(draft.environment().named(SIMPLEST_ENVIRONMENT)));
+      any |= acceptIfValid(draft.withEnvironment(draft.environment().named(SIMPLEST_ENVIRONMENT)));
     }
     return any;
   }
@@ -176,6 +181,25 @@ final class ScheduleShrinker {
       case "long-sessions" -> draft.promises().containsKey("old-sessions-closed");
       default -> false;
     };
+  }
+
+  /** The steps or the promise may need a node, a setting or an archive that is left out. */
+  private boolean acceptIfValid(DraftScenario smaller) {
+    return smaller.read(new Problems()).isPresent()
+        && (isUsual(smaller) || !isUsual(draft))
+        && accept(smaller);
+  }
+
+  private boolean isUsual(DraftScenario one) {
+    return ScheduleGenerator.promises(one.environment().plan()).containsKey(promise);
+  }
+
+  /** A setting that is changed and reset must not stay changed: no agent would recover. */
+  private static boolean leavesSettingChanged(List<DraftStep> steps) {
+    return steps.stream()
+            .filter(step -> step.verb().equals("reconfigure") && !step.background())
+            .count()
+        == 1;
   }
 
   private boolean acceptEither(DraftScenario one, DraftScenario other) {

@@ -11,8 +11,10 @@ import java.util.SequencedMap;
  * Repeated faults on one member of the store, with disconnected clients and switchovers. Since the
  * store always keeps a majority, the leader changes only by switchovers, and no acknowledged write
  * is lost, synchronous or not.
+ *
+ * @param limitsOutage whether a schedule without switchovers also promises that writes go on
  */
-final class StoreMemberFaults implements ScheduleKind {
+record StoreMemberFaults(boolean limitsOutage) implements ScheduleKind {
   private static final List<FaultKind> MEMBER_FAULTS =
       List.of(
           FaultKind.KILL_MEMBER,
@@ -55,10 +57,20 @@ final class StoreMemberFaults implements ScheduleKind {
   @Override
   public SequencedMap<String, Object> promises(List<DraftStep> steps) {
     long switchovers = steps.stream().filter(step -> step.verb().equals("switchover")).count();
-    return group(
-        "leader-changes",
-        group("at-most", Math.toIntExact(switchovers)),
-        "acknowledged-writes-lost",
-        group("exactly", 0));
+    SequencedMap<String, Object> promises =
+        group(
+            "leader-changes",
+            group("at-most", Math.toIntExact(switchovers)),
+            "acknowledged-writes-lost",
+            group("exactly", 0));
+    if (limitsOutage && switchovers == 0) {
+      promises.put("writes-out", group("at-most", "1s"));
+    }
+    return promises;
+  }
+
+  @Override
+  public DraftEnvironment environment(DraftEnvironment base, DraftEnvironment varied) {
+    return base;
   }
 }

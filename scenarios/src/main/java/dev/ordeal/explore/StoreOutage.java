@@ -45,4 +45,9 @@ final class StoreOutage implements ScheduleKind {
     return group(
         "leader-changes", group("at-most", 0), "writes-out", group("at-most", RECONNECT_LIMIT));
   }
+
+  @Override
+  public DraftEnvironment environment(DraftEnvironment base, DraftEnvironment varied) {
+    return base;
+  }
 }

@@ -66,7 +66,7 @@ final class TargetedFault {
    * guardians; if it has neither, the choice is random.
    */
   private static List<FaultKind> allowedKinds(DraftScenario draft, RandomSteps randomSteps) {
-    boolean agents = draft.steps().stream().anyMatch(step -> step.targetsPart("agent"));
+    boolean agents = draft.steps().stream().anyMatch(DraftStep::hindersAgent);
     boolean guardians = draft.steps().stream().anyMatch(step -> step.targetsPart("guardian"));
     List<FaultKind> kinds =
         FaultKind.withoutConflicts(

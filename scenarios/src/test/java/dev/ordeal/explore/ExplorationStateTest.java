@@ -122,7 +122,8 @@ class ExplorationStateTest {
             1,
             false,
             1,
-            folder);
+            folder,
+            Exploration.LATEST_GENERATOR);
     assertThatThrownBy(() -> new Exploration(settings, Set.of()))
         .isInstanceOf(UnreadableEvidence.class)
         .hasMessageStartingWith(file + place)

@@ -45,26 +45,19 @@ class ExplorationTest {
         jobs,
         false,
         100,
-        folder);
+        folder,
+        Exploration.LATEST_GENERATOR);
   }
 
   private static ExplorationState explore(Exploration.Settings settings, Misbehaviour... planted) {
     return new Exploration(settings, Set.of(planted)).explore(progress -> {});
   }
 
-  /**
-   * To keep the build fast, each starts close to the first seed that breaks the promise, and most
-   * use one job: a second one goes on exploring while the first shrinks.
-   */
+  /** {@link PlantedMistakesTest} covers all mistakes, without the search. */
   @ParameterizedTest
   @CsvSource({
-    "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 6, 1",
-    "LOSES_ACKNOWLEDGED_WRITES, acknowledged-writes-lost, three-nodes-synchronous, 398, 1",
-    "LEAVES_OLD_SESSIONS_OPEN, old-sessions-closed, three-nodes, 80, 1",
-    "MINDS_NO_DEAD_SERVER, every-node-streams-again, three-nodes, 1, 1",
-    "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 29, 2",
-    "IGNORES_TIMELINES, timelines-lost, three-nodes-check-timeline, 2136, 1",
-    "TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER, leaders-at-once, three-nodes, 70, 1"
+    "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 1, 1",
+    "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 1, 2"
   })
   void finds_a_planted_mistake_and_shrinks_its_schedule(
       Misbehaviour planted, String promise, String environment, long first, int jobs) {
@@ -150,7 +143,8 @@ class ExplorationTest {
             1,
             false,
             60,
-            folder.resolve("shard" + part)));
+            folder.resolve("shard" + part),
+            Exploration.LATEST_GENERATOR));
   }
 
   @Test

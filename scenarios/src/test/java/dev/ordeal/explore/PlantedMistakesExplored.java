@@ -1,10 +1,12 @@
 package dev.ordeal.explore;
 
+import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -18,20 +20,20 @@ import org.junit.jupiter.api.io.TempDir;
  * size of the shrunk schedule. It tests no limit; run it by name. {@code -Dordeal.runs=10000} sets
  * the number of schedules, {@code -Dordeal.mistakes=ignores-lag,minds-no-job} and {@code
  * -Dordeal.environments=three-nodes} select mistakes and environments. A mistake of one store runs
- * on that store, all others on {@code -Dordeal.store=etcd}.
+ * on that store, all others on {@code -Dordeal.store=etcd}. With {@code -Dordeal.keep=true}, each
+ * shrunk schedule replaces the one that {@link PlantedMistakesTest} runs.
  */
 final class PlantedMistakesExplored {
-  private static final String ENVIRONMENTS =
-      "three-nodes,three-nodes-synchronous,three-nodes-quorum,three-nodes-failsafe,"
-          + "three-nodes-check-timeline";
-
   @TempDir Path folders;
 
   @Test
   void table() throws IOException {
     long most = Long.getLong("ordeal.runs", 1000);
     List<String> environments =
-        List.of(System.getProperty("ordeal.environments", ENVIRONMENTS).split(",", -1));
+        List.of(
+            System.getProperty(
+                    "ordeal.environments", String.join(",", EnvironmentLibrary.shippedNames()))
+                .split(",", -1));
     StoreKind store =
         StoreKind.valueOf(System.getProperty("ordeal.store", "etcd").toUpperCase(Locale.ROOT));
     String only = System.getProperty("ordeal.mistakes", "");
@@ -39,11 +41,11 @@ final class PlantedMistakesExplored {
     System.out.println("| --- | --- | --- | --- | --- |");
     List<Misbehaviour> selected =
         Arrays.stream(Misbehaviour.values())
-            .filter(
-                each -> only.isEmpty() || List.of(only.split(",", -1)).contains(name(each, '-')))
+            .filter(each ->
+                only.isEmpty() || List.of(only.split(",", -1)).contains(StoredSchedule.name(each)))
             .toList();
     for (Misbehaviour planted : selected) {
-      Path folder = Files.createDirectory(folders.resolve(name(planted, '-')));
+      Path folder = Files.createDirectory(folders.resolve(StoredSchedule.name(planted)));
       var settings =
           new Exploration.Settings(
               environments,
@@ -63,16 +65,18 @@ final class PlantedMistakesExplored {
       System.out.printf(
           Locale.ROOT,
           "| %s | %d | %.0f | %s | %s |%n",
-          name(planted, ' '),
+          StoredSchedule.name(planted).replace('-', ' '),
           state.runs(),
           state.seconds(),
           found.map(each -> String.valueOf(each.steps())).orElse("-"),
           found.map(ExplorationState.Found::promise).orElse("not found"));
       found.map(ExplorationState.Found::words).ifPresent(System.err::println);
+      if (found.isPresent() && Boolean.getBoolean("ordeal.keep")) {
+        Files.copy(
+            Path.of(found.get().file()),
+            StoredSchedule.file(planted),
+            StandardCopyOption.REPLACE_EXISTING);
+      }
     }
-  }
-
-  private static String name(Misbehaviour planted, char between) {
-    return planted.name().toLowerCase(Locale.ROOT).replace('_', between);
   }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.options.ShippedEnvironments;
 import dev.ordeal.cli.output.ExplorationPrinter;
+import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.Exploration;
 import dev.ordeal.explore.ExplorationState;
@@ -84,11 +85,23 @@ public final class ExploreCommand extends Subcommand {
     var printer = new ExplorationPrinter(out);
     var exploration = new Exploration(settings, Set.of());
     out.println("first seed: " + seed + ", folder: " + settings.folder());
-    out.println(
-        "To run one schedule again: ordeal replay SEED --generator " + settings.generator());
+    out.println("To run one schedule again: " + replayCommand(settings));
     try (var _ = SignalHandler.install(exploration::interrupt, () -> {})) {
       return printer.print(exploration.explore(printer::line));
     }
+  }
+
+  /** A continued exploration keeps its store. */
+  private static String replayCommand(Exploration.Settings settings) {
+    StoreKind kind =
+        ExplorationState.isIn(settings.folder())
+            ? ExplorationState.read(settings.folder()).storeKind()
+            : settings.store();
+    boolean usesAll = settings.environments().equals(EnvironmentLibrary.shippedNames());
+    return "ordeal replay SEED --generator "
+        + settings.generator()
+        + (kind == StoreKind.DEFAULT ? "" : " --store " + kind.product())
+        + (usesAll ? "" : " --environment " + String.join(",", settings.environments()));
   }
 
   private Exploration.Settings settings() {
@@ -134,7 +147,11 @@ public final class ExploreCommand extends Subcommand {
       return chosen.orElse(Exploration.LATEST_GENERATOR);
     }
     int stored = ExplorationState.read(folder).generatorVersion();
-    if (chosen.filter(other -> other != stored).isPresent()) {
+    if (stored < Exploration.FIRST_GENERATOR || stored > Exploration.LATEST_GENERATOR) {
+      errors.add(
+          "the exploration in %s uses version %d of the generator, which this release lacks; use a newer release, or another --folder"
+              .formatted(folder, stored));
+    } else if (chosen.filter(other -> other != stored).isPresent()) {
       errors.add(
           "--generator: the exploration in %s uses version %d; omit --generator to continue it, or use another --folder"
               .formatted(folder, stored));

@@ -1,0 +1,60 @@
+package dev.ordeal.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.environment.plan.EnvironmentLibrary;
+import dev.ordeal.environment.plan.StoreKind;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class GeneratorVersionsTest {
+  private static List<DraftScenario> schedules(int version, int count) {
+    var generator =
+        new ScheduleGenerator(EnvironmentLibrary.shippedNames(), StoreKind.DEFAULT, version);
+    return LongStream.rangeClosed(1, count)
+        .mapToObj(seed -> generator.generate(seed).draft())
+        .toList();
+  }
+
+  /** The hash is that of the release which had no other version. */
+  @Test
+  void version_1_gives_the_schedules_that_it_always_gave() {
+    assertThat(schedules(1, 200).stream().map(DraftScenario::text).toList().hashCode())
+        .isEqualTo(-1252893457);
+  }
+
+  @Test
+  void version_2_gives_the_schedules_that_it_always_gave() {
+    assertThat(schedules(2, 200).stream().map(DraftScenario::text).toList().hashCode())
+        .isEqualTo(-1582709225);
+  }
+
+  @Test
+  void version_2_gives_valid_scenarios_with_all_its_faults_and_variations() {
+    List<DraftScenario> drafts = schedules(2, 400);
+
+    assertThat(drafts).allSatisfy(draft -> assertThat(draft.scenario().steps()).isNotEmpty());
+    assertThat(drafts.stream().map(DraftScenario::text).collect(Collectors.joining()))
+        .contains(
+            "recovery_min_apply_delay",
+            "replay:",
+            "disturb-calls",
+            "cut-archive",
+            "slow-archive",
+            "failover:",
+            "synchronous_mode",
+            "tags:",
+            "nodes: 5");
+  }
+
+  @Test
+  void no_schedule_hinders_both_an_agent_and_a_guardian() {
+    assertThat(schedules(2, 400))
+        .filteredOn(draft -> draft.steps().stream().anyMatch(DraftStep::hindersAgent))
+        .isNotEmpty()
+        .flatExtracting(DraftScenario::steps)
+        .noneMatch(step -> step.targetsPart("guardian"));
+  }
+}

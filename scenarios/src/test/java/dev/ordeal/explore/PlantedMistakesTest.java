@@ -1,0 +1,37 @@
+package dev.ordeal.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.simulation.mistakes.Misbehaviour;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Each planted mistake breaks a promise of its stored schedule, and the correct agent keeps it. A
+ * change of the agent's timing can move the critical instant to another seed, so the following
+ * seeds count too; the result is the same in every run.
+ */
+class PlantedMistakesTest {
+  private static final int SEEDS = 40;
+
+  @ParameterizedTest
+  @EnumSource
+  void is_caught_by_its_stored_schedule(Misbehaviour mistake) {
+    StoredSchedule stored = StoredSchedule.of(mistake);
+
+    OptionalLong seed =
+        LongStream.range(stored.seed(), stored.seed() + SEEDS)
+            .filter(each -> stored.isBroken(each, Set.of(mistake)))
+            .findFirst();
+
+    assertThat(seed)
+        .as(
+            "a seed that breaks %s; PlantedMistakesExplored stores a new schedule",
+            stored.promise())
+        .isPresent();
+    assertThat(stored.isBroken(seed.orElseThrow(), Set.of())).as("without the mistake").isFalse();
+  }
+}
