@@ -8,14 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Controls the postmaster, started by this agent or adopted from a previous one. A zombie counts as
  * ended.
  */
 public final class Postmaster implements ServerProcess {
+  private static final Logger LOG = LoggerFactory.getLogger(Postmaster.class);
   private static final Duration ADOPTED_POLL_INTERVAL = Duration.ofMillis(50);
 
   private final ServerSettings settings;
@@ -165,14 +169,17 @@ public final class Postmaster implements ServerProcess {
 
   @Override
   public boolean signal(Signal signal) {
-    return pid()
-        .filter(pid ->
-            PostgresTool.run(
-                    settings.command("pg_ctl", "kill", signal.name(), Long.toString(pid)),
-                    java.util.Map.of(),
-                    Duration.ofSeconds(5))
-                .ok())
-        .isPresent();
+    return pid().filter(pid -> send(signal, pid)).isPresent();
+  }
+
+  private boolean send(Signal signal, long pid) {
+    List<String> command = settings.command("pg_ctl", "kill", signal.name(), Long.toString(pid));
+    try {
+      return PostgresTool.run(command, Map.of(), Duration.ofSeconds(5)).ok();
+    } catch (PortFailure e) {
+      LOG.warn("could not send SIG{} to the postmaster: {}", signal, e.getMessage());
+      return false;
+    }
   }
 
   @Override
