@@ -1,7 +1,10 @@
 scenario: least connections while a replica fails and returns
 about: The replica that returns gets the new connections until it has caught up with the others.
-environment: { based-on: three-nodes, nodes: 4, proxy: { balance: least-connections } }
-workload: { writes: 20/s, reads: 400/s, readers: 36 }
+environment:
+  based-on: three-nodes
+  nodes: 4
+  proxy: { balance: least-connections, check-interval: 1s }
+workload: { writes: 20/s, reads: 200/s, readers: 18 }
 warm-up: 10s
 steps:
   - kill: any-replica

@@ -1,7 +1,10 @@
 scenario: round robin while a replica fails and returns
 about: Each replica that is up gets an equal share of the new connections.
-environment: { based-on: three-nodes, nodes: 4, proxy: { balance: round-robin } }
-workload: { writes: 20/s, reads: 400/s, readers: 36 }
+environment:
+  based-on: three-nodes
+  nodes: 4
+  proxy: { balance: round-robin, check-interval: 1s }
+workload: { writes: 20/s, reads: 200/s, readers: 18 }
 warm-up: 10s
 steps:
   - kill: any-replica

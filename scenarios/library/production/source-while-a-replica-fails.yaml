@@ -1,7 +1,10 @@
 scenario: source hashing while a replica fails and returns
 about: A client address stays with one replica for as long as the same replicas are up.
-environment: { based-on: three-nodes, nodes: 4, proxy: { balance: source, proxy-protocol: on } }
-workload: { writes: 20/s, reads: 400/s, readers: 36 }
+environment:
+  based-on: three-nodes
+  nodes: 4
+  proxy: { balance: source, proxy-protocol: on, check-interval: 1s }
+workload: { writes: 20/s, reads: 200/s, readers: 18 }
 warm-up: 10s
 steps:
   - kill: any-replica
