@@ -15,6 +15,7 @@ import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,36 +64,29 @@ final class PortDisturbances {
     queries.put("answersNewConnection", SLOW);
     Map<String, Possible> wal = all(WalFolder.class, PortDisturbances::throwsAny, only(FILE));
     wal.put("removeFragments", slowOr(REFUSED));
-    return Map.of(
-        Dcs.class,
-        store,
-        PeerCalls.class,
-        Map.of("get", slowOr(NO_ANSWER), "post", slowOr(NO_ANSWER)),
-        LocalQueries.class,
-        queries,
-        UpstreamQueries.class,
-        all(UpstreamQueries.class, _ -> true, slowOr(SQL)),
-        WalFolder.class,
-        wal,
-        ConfigurationWriter.class,
-        Map.of("write", only(REFUSED)),
-        DataFiles.class,
-        Map.of(
-            "control", slowOr(NO_ANSWER),
-            "writeStandbySignal", slowOr(REFUSED),
-            "keep", slowOr(REFUSED),
-            "removePromoteSignal", SLOW,
-            "shutdownCheckpoint", slowOr(NO_ANSWER)),
-        ServerProcess.class,
-        Map.of("start", SLOW, "signal", slowOr(_ -> false), "killAll", SLOW),
-        ServerTools.class,
-        Map.of(
-            "rewind",
-            slowOr(REFUSED),
-            "copyFrom",
-            slowOr(REFUSED),
-            "baseBackupFrom",
-            slowOr(REFUSED)));
+    Map<String, Possible> files = named(slowOr(REFUSED), "writeStandbySignal", "keep");
+    files.putAll(named(slowOr(NO_ANSWER), "control", "shutdownCheckpoint"));
+    files.put("removePromoteSignal", SLOW);
+    Map<String, Possible> process = named(SLOW, "start", "killAll");
+    process.put("signal", slowOr(_ -> false));
+
+    Map<Class<?>, Map<String, Possible>> ports = new LinkedHashMap<>();
+    ports.put(Dcs.class, store);
+    ports.put(PeerCalls.class, named(slowOr(NO_ANSWER), "get", "post"));
+    ports.put(LocalQueries.class, queries);
+    ports.put(UpstreamQueries.class, all(UpstreamQueries.class, _ -> true, slowOr(SQL)));
+    ports.put(WalFolder.class, wal);
+    ports.put(ConfigurationWriter.class, named(only(REFUSED), "write"));
+    ports.put(DataFiles.class, files);
+    ports.put(ServerProcess.class, process);
+    ports.put(ServerTools.class, named(slowOr(REFUSED), "rewind", "copyFrom", "baseBackupFrom"));
+    return ports;
+  }
+
+  private static Map<String, Possible> named(Possible how, String... names) {
+    Map<String, Possible> methods = new HashMap<>();
+    Arrays.stream(names).forEach(name -> methods.put(name, how));
+    return methods;
   }
 
   private static Map<String, Possible> all(Class<?> port, Predicate<Method> which, Possible how) {
