@@ -38,4 +38,11 @@ final class DemotedCluster implements ScheduleKind {
     steps.add(DraftStep.waiting(2));
     return steps;
   }
+
+  /** A standby cluster ignores synchronous mode, so a failover in it may lose the last writes. */
+  @Override
+  public List<String> excludedPromises(List<DraftStep> steps) {
+    return List.of(
+        ScheduleGenerator.LOST, ScheduleGenerator.LINEARIZABLE, ScheduleGenerator.TIMELINES_LOST);
+  }
 }

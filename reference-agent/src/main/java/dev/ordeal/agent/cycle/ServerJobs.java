@@ -188,20 +188,16 @@ final class ServerJobs {
   }
 
   /**
-   * Stops the primary of a cluster that becomes a standby cluster. The standbys have all its WAL
-   * when a fast stop ends, so any of them may lead next.
+   * Stops the primary of a cluster that becomes a standby cluster. It keeps the key: a standby that
+   * was disconnected lacks WAL, and elections in a standby cluster ignore synchronous mode.
    */
   void demoteCluster(String me, boolean archive, Duration stopLimit) {
     Postgres postgres = parts.postgres();
     postgres.stop(StopMode.FAST, stopLimit);
     listener.demoted().run();
-    Optional<Lsn> end = postgres.shutdownCheckpoint();
-    end.ifPresent(at -> parts.dcs().writeStatus(lastStatus(me, at), me));
+    postgres.shutdownCheckpoint().ifPresent(at -> parts.dcs().writeStatus(lastStatus(me, at), me));
     if (archive) {
       postgres.archiveLastSegment();
-    } else if (end.isPresent()) {
-      // After a stop that was cut short only this server has all WAL, so it keeps the key.
-      releaseKey(me);
     }
     postgres.callback("on_role_change", MemberRole.DEMOTED);
   }

@@ -134,8 +134,8 @@ public sealed interface Action {
   /**
    * Stops a primary whose cluster becomes a standby cluster, and leaves it down for the next cycle.
    *
-   * @param archive whether the last WAL segment goes to the archive; the leader key is kept then,
-   *     and deleted otherwise
+   * @param archive whether the last WAL segment goes to the archive, where the remote primary may
+   *     need it
    */
   record DemoteCluster(boolean archive) implements Action {}
 

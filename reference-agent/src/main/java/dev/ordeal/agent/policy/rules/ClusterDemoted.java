@@ -5,10 +5,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import java.util.Optional;
 
-/**
- * In maintenance mode no server is demoted. The key is kept until the last WAL segment is archived:
- * the remote primary may need it from there.
- */
+/** The node keeps the leader key. In maintenance mode no server is demoted. */
 final class ClusterDemoted extends Rule {
   ClusterDemoted() {
     super(
