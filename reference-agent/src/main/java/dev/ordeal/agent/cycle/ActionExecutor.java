@@ -4,9 +4,7 @@ import static dev.ordeal.agent.policy.model.Comparables.max;
 
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.AgentMemory;
-import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Decision;
-import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
@@ -42,6 +40,7 @@ final class ActionExecutor {
   private final Mailbox<WakeReason> wakes;
   private final ServerJobs work;
   private final Bootstrap bootstrap;
+  private final DerivedKeys keys;
 
   ActionExecutor(
       AgentParts parts,
@@ -60,6 +59,7 @@ final class ActionExecutor {
     this.wakes = wakes;
     this.work = work;
     this.bootstrap = new Bootstrap(parts);
+    this.keys = new DerivedKeys(parts, agentState);
   }
 
   /**
@@ -107,7 +107,7 @@ final class ActionExecutor {
       }
       case Action.CreateInitialize(String value) -> wake(dcs.createInitialize(me, value));
       case Action.WriteInitialize(String value) -> done(() -> dcs.writeInitialize(value));
-      case Action.RestoreConfiguration() -> restoreConfiguration(seen);
+      case Action.RestoreConfiguration() -> keys.restoreConfiguration(seen);
       case Action.AskForSwitchover() -> {
         dcs.writeFailover(Map.of("leader", me));
         yield wake(true);
@@ -115,9 +115,9 @@ final class ActionExecutor {
       case Action.ClearFailover(long revision) -> dcs.clearFailover(revision);
       case Action.WriteSync(var state) -> dcs.writeSync(state, me).isPresent();
       case Action.DeleteSync(long revision) -> dcs.deleteSync(revision, me);
-      case Action.WriteHistory() -> history(seen);
+      case Action.WriteHistory() -> keys.writeHistory(seen);
       case Action.WriteFailsafe(Map<String, String> addresses) -> dcs.writeFailsafe(addresses, me);
-      case Action.WriteStatus() -> status(seen);
+      case Action.WriteStatus() -> keys.writeStatus(seen);
       case Action.SetSynchronousNames(String names) -> {
         // Recorded first: the write may take effect even if it fails.
         agentState.remember(memory -> memory.withNamesWritten(names));
@@ -393,40 +393,5 @@ final class ActionExecutor {
     return seen.settings().isSynchronous()
         ? seen.settings().failover().primaryStopTimeout().orElse(DEFAULT_STOP_TIMEOUT)
         : DEFAULT_STOP_TIMEOUT;
-  }
-
-  /** A value written in the meantime takes precedence. */
-  private boolean restoreConfiguration(Observation seen) {
-    boolean restored =
-        parts
-            .dcs()
-            .replaceConfiguration(
-                agentState.configuration().orElse(parts.bootstrapConfiguration()),
-                seen.store().configuration().revision());
-    if (restored) {
-      parts.log().warning("invalid /config in the DCS; restored the last valid configuration");
-    }
-    return restored;
-  }
-
-  private boolean status(Observation seen) {
-    ClusterStatus status =
-        new ClusterStatus(
-            seen.server().wal().position(),
-            SlotPositions.of(seen, agentState.slots()),
-            agentState.retention().published(seen));
-    return status.equals(seen.store().status()) || parts.dcs().writeStatus(status, seen.me());
-  }
-
-  private boolean history(Observation seen) {
-    List<HistoryLine> lines =
-        TimelineHistory.merged(
-            parts.postgres().timelineHistory(),
-            seen.server().wal().timeline().orElse(1),
-            seen.store().timelines().history().orElse(List.of()),
-            seen.settings().maximumTimelinesHistory(),
-            Timestamps.iso(parts.world().wallClock()),
-            seen.me());
-    return parts.dcs().writeHistory(lines, seen.me());
   }
 }

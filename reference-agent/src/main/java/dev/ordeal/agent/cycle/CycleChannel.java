@@ -1,11 +1,11 @@
 package dev.ordeal.agent.cycle;
 
-import java.util.concurrent.ConcurrentLinkedQueue;
 import dev.ordeal.agent.policy.model.NameHolder;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.replication.SlotRetention;
 import java.util.Optional;
 import java.util.Queue;
-import dev.ordeal.agent.policy.replication.SlotRetention;
-import dev.ordeal.agent.policy.model.StoreView;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Connects other tasks to the cycle: they read what it has published, and send it reports. */
 final class CycleChannel {

@@ -1,17 +1,17 @@
 package dev.ordeal.agent.cycle;
 
+import static dev.ordeal.agent.policy.model.Comparables.clamp;
+
+import dev.ordeal.agent.policy.PeersToAsk;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.replication.SlotNames;
+import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import dev.ordeal.names.Lsn;
 import java.util.Map;
-import dev.ordeal.world.Moment;
-import dev.ordeal.agent.policy.model.Observation;
-import dev.ordeal.agent.policy.PeersToAsk;
-import dev.ordeal.agent.policy.replication.SlotNames;
 import java.util.SortedMap;
 import java.util.TreeMap;
-
-import static dev.ordeal.agent.policy.model.Comparables.clamp;
 
 /** Asks all members to keep following a leader that cannot reach the store. */
 record FailsafeRound(AgentParts parts, AgentState agentState, LeaseKeeper keeper) {

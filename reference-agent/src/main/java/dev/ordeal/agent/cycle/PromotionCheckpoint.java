@@ -1,9 +1,9 @@
 package dev.ordeal.agent.cycle;
 
-import org.jspecify.annotations.Nullable;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the checkpoint after a promotion, however that ended: diverged members delay their rewind

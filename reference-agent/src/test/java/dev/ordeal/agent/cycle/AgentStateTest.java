@@ -1,13 +1,13 @@
 package dev.ordeal.agent.cycle;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.time.Instant;
-import dev.ordeal.world.Moment;
-import dev.ordeal.agent.policy.model.StoreView;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 class AgentStateTest {
   private static final Moment NOW = new Moment(0);
