@@ -74,8 +74,8 @@ public record EtcdLaunch(StorePlan store, Optional<Secrets> secrets) implements 
     return Map.of("protocol", "https", "username", login.user(), "password", login.password());
   }
 
-  /** With these variables, {@code etcdctl} in a member's container logs in as the administrator. */
-  public static Map<String, String> etcdctlVariables(Secrets secrets) {
+  @Override
+  public Map<String, String> clientVariables(Secrets secrets) {
     Credentials login = secrets.administrator().login();
     return Map.of(
         "ETCDCTL_ENDPOINTS", "https://127.0.0.1:" + CLIENT_PORT,

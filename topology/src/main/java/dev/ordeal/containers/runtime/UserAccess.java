@@ -4,10 +4,10 @@ import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.containers.addresses.Addresses;
 import dev.ordeal.containers.application.ShellCommand;
 import dev.ordeal.containers.application.SqlCommand;
-import dev.ordeal.containers.etcd.EtcdLaunch;
 import dev.ordeal.containers.sessions.ClientAddresses;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.containers.sessions.WorkloadTables;
+import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
 import dev.ordeal.environment.EnvironmentFailed;
@@ -16,7 +16,6 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
@@ -55,8 +54,7 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
   }
 
   /**
-   * A script needs no options for {@code psql} in a node, nor for {@code etcdctl} in a member of
-   * etcd.
+   * A script needs no options for {@code psql} in a node, nor for the store's client in a member.
    */
   Command.Running start(Command command, NodeName member, Map<String, String> variables) {
     Login login = mightiest();
@@ -80,8 +78,10 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
               "PGDATABASE",
               login.database()));
     }
-    if (plan.store().kind() == StoreKind.ETCD && plan.store().members().contains(member)) {
-      containers.secrets().map(EtcdLaunch::etcdctlVariables).ifPresent(all::putAll);
+    if (containers.secrets().isPresent() && plan.store().members().contains(member)) {
+      StoreLaunch store =
+          StoreLaunch.of(plan.store(), plan.nodes(), plan.images(), containers.secrets());
+      containers.secrets().map(store::clientVariables).ifPresent(all::putAll);
     }
     try {
       return new ShellCommand(containers.member(member), command, all);

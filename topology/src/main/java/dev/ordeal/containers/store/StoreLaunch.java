@@ -39,6 +39,11 @@ public interface StoreLaunch {
   /** The settings with which an agent logs in, for the store's section of {@code patroni.yml}. */
   Map<String, Object> agentLogin(Secrets secrets);
 
+  /** With these variables, the store's own client in a member logs in as the administrator. */
+  default Map<String, String> clientVariables(Secrets secrets) {
+    return Map.of();
+  }
+
   /** The container of a node, with what the store needs there. */
   default MemberContainerPlan node(MemberContainerPlan node) {
     return node;
