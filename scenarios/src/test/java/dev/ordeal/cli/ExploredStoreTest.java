@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.ExplorationState;
 import dev.ordeal.terminal.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,10 @@ class ExploredStoreTest {
   @Test
   void an_exploration_stays_on_its_store() {
     assertThat(explore("consul", "--store", "consul").exitCode()).isZero();
-    assertThat(explore("consul").output()).contains("2 schedules (seeds 1 to 2, on Consul)");
+    assertThat(explore("consul").output())
+        .contains(
+            "2 schedules (seeds 1 to 2, on Consul)",
+            "ordeal replay SEED --generator 2 --store consul");
     ExplorationState state = ExplorationState.read(folder.resolve("consul"));
     assertThat(state.store()).contains(StoreKind.CONSUL);
 
@@ -49,6 +54,17 @@ class ExploredStoreTest {
     assertRefused(explore("new", "--store", store), words);
     assertRefused(Called.with("replay", "1", "--store", store, "--runs", "" + folder), words);
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void an_exploration_of_an_unknown_generator_is_not_continued() throws IOException {
+    assertThat(explore("later", "--environment", "three-nodes").output())
+        .contains("ordeal replay SEED --generator 2 --environment three-nodes");
+    Path file = folder.resolve("later/exploration.json");
+    Files.writeString(
+        file, Files.readString(file).replace("\"generator\" : 2", "\"generator\" : 99"));
+
+    assertRefused(explore("later"), "version 99 of the generator, which this release lacks");
   }
 
   @Test

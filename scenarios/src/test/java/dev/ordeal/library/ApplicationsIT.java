@@ -72,7 +72,8 @@ class ApplicationsIT {
             folder.resolve("key.pem").toString());
 
     assertThat(certify.exitCode()).as(certify.output() + certify.error()).isZero();
-    assertThat(RunFiles.text(certification, "certificate.html")).containsIgnoringCase("degraded");
+    assertThat(RunFiles.text(certification, "certificate.html"))
+        .contains("much longer than writes were out");
   }
 
   @Test

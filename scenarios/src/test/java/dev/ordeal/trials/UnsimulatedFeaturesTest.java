@@ -3,6 +3,7 @@ package dev.ordeal.trials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.plan.EnvironmentLibrary;
+import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.yaml.Problems;
 import org.junit.jupiter.api.Test;
@@ -13,12 +14,15 @@ class UnsimulatedFeaturesTest {
   private final Problems problems = new Problems();
 
   private boolean takes(String environment, String step, String promise) {
+    return Simulation.takes(scenario(environment, step, promise), problems);
+  }
+
+  private Scenario scenario(String environment, String step, String promise) {
     String text =
         "{ scenario: x, environment: { based-on: three-nodes, %s }, workload: { writes: 10/s }, steps: [%s], promises: { %s } }"
             .formatted(environment, step, promise);
-    return Simulation.takes(
-        ScenarioReader.read("s.yaml", text, EnvironmentLibrary.shipped(), problems).orElseThrow(),
-        problems);
+    return ScenarioReader.read("s.yaml", text, EnvironmentLibrary.shipped(), problems)
+        .orElseThrow();
   }
 
   @ParameterizedTest
@@ -50,5 +54,21 @@ class UnsimulatedFeaturesTest {
                 "leaders-at-once: { at-most: 1 }"))
         .isTrue();
     assertThat(problems.notes()).containsExactly("the simulation ignores `security`, `versions`");
+  }
+
+  @Test
+  void disturbed_calls_are_refused_only_in_containers() {
+    Scenario scenario =
+        scenario(
+            "archive: on",
+            "disturb-calls: { node: leader, share: 5% }",
+            "leaders-at-once: { at-most: 1 }");
+
+    assertThat(Simulation.suitsWorld(scenario, true, problems)).isTrue();
+    assertThat(Simulation.suitsWorld(scenario, false, problems)).isFalse();
+    assertThat(problems.inOrder())
+        .singleElement()
+        .asString()
+        .endsWith("`disturb-calls` works only in simulation; use --world simulated");
   }
 }
