@@ -166,8 +166,15 @@ final class Instance implements Host.Listener {
     senders.beginTimeline();
   }
 
-  /** A child was killed by a signal: all sessions end, and the server runs crash recovery. */
+  /**
+   * A child was killed by a signal: all sessions end, and the server runs crash recovery, unless it
+   * is shutting down.
+   */
   void crashRestart() {
+    if (phase == ServerPhase.STOPPING) {
+      onEnd.accept(this);
+      return;
+    }
     postmaster.replaceChildren();
     phase = ServerPhase.STARTING;
     wal.crash();
