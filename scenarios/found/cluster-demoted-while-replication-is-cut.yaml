@@ -11,7 +11,7 @@ steps:
   - after: 2s
     reconfigure: { standby_cluster.host: proxy, standby_cluster.port: 1 }
   - after: 12s
-    reconfigure: { standby_cluster: "null" }
+    reconfigure: { standby_cluster: null }
   - expect: { writes: flowing }
     within: 30s
 promises:

@@ -33,7 +33,7 @@ final class DemotedCluster implements ScheduleKind {
         new DraftStep(
             Duration.ofSeconds(RECOVERY_SECONDS),
             "reconfigure",
-            group(SETTING, "null"),
+            group(SETTING, Optional.empty()),
             Optional.empty()));
     steps.add(DraftStep.waiting(2));
     return steps;
