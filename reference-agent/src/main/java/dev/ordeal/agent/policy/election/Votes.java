@@ -33,7 +33,10 @@ public final class Votes {
 
   /** As {@link #suffice(Observation, Voter)}, if the key {@code sync} had this value. */
   public static boolean suffice(Observation seen, SyncState sync, Voter candidate) {
-    return !seen.settings().isQuorum()
+    // The key keeps its quorum until the leader has acted on a change to synchronous mode.
+    boolean counts =
+        seen.settings().isQuorum() || (seen.settings().isSynchronous() && sync.quorum() > 0);
+    return !counts
         || !sync.exists()
         || sync.leader().filter(candidate.name()::equalsIgnoreCase).isPresent()
         || count(seen, sync, candidate) >= sync.quorum();

@@ -88,6 +88,10 @@ public final class SynchronousSteps {
     Set<String> kept = new TreeSet<>(sync.standbys());
     kept.retainAll(picked);
     kept.retainAll(now.set());
+    if (sync.quorum() > 0 || now.count() < now.set().size()) {
+      // After quorum mode no single standby is known to have every commit.
+      kept.clear();
+    }
     List<Action> steps = new ArrayList<>();
     if (!kept.equals(sync.standbys())) {
       steps.add(new Action.WriteSync(SyncState.of(seen.me(), kept, 0, sync.revision())));

@@ -75,6 +75,17 @@ class SynchronousStepsTest {
   }
 
   @Test
+  void no_voter_of_a_quorum_stays_in_the_key_as_a_synchronous_standby() {
+    Seen seen =
+        leader().sync("node1", Set.of("node2", "node3"), 1).names("ANY 1 (node2,node3)", 10);
+    assertThat(
+            SynchronousSteps.next(
+                seen.standby("node2", "quorum", 900).standby("node3", "quorum", 800).now()))
+        .containsExactly(
+            new Action.WriteSync(key()), new Action.SetSynchronousNames("node2"), AGAIN);
+  }
+
+  @Test
   void strict_mode_waits_for_any_standby_rather_than_none() {
     Seen seen =
         Seen.leader().mode(SynchronousMode.ON, true, 1).sync("node1", Set.of(), 0).names("x", 1);
