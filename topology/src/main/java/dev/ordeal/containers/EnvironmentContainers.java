@@ -44,6 +44,7 @@ public final class EnvironmentContainers implements ContainerSet {
       Collections.synchronizedMap(new LinkedHashMap<>());
   private final MemberContainer toxiproxy;
   private final Optional<Secrets> secrets;
+  private final StoreLaunch store;
 
   /** Creates the network and the volumes; the containers are created when they start. */
   EnvironmentContainers(
@@ -62,7 +63,7 @@ public final class EnvironmentContainers implements ContainerSet {
           ARCHIVE, DataVolume.create(engine, id + "-" + ARCHIVE, plan.diskMegabytes(), labels));
     }
     toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
-    StoreLaunch store = storeLaunch(plan, secrets);
+    store = storeLaunch(plan, secrets);
     for (NodeName member : plan.store().members()) {
       members.put(
           member,
@@ -72,7 +73,7 @@ public final class EnvironmentContainers implements ContainerSet {
       members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
     }
     for (NodeName node : plan.nodes()) {
-      members.put(node, store.node(nodePlan(plan, node, store)).on(engine, network, id));
+      members.put(node, store.node(nodePlan(plan, node)).on(engine, network, id));
     }
   }
 
@@ -119,7 +120,7 @@ public final class EnvironmentContainers implements ContainerSet {
     return proxy.options().isolated() ? usual.with(Privileges.ISOLATED).withUser("root") : usual;
   }
 
-  private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node, StoreLaunch store) {
+  private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node) {
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put(
         "PATRONI_CONFIGURATION",
@@ -149,6 +150,11 @@ public final class EnvironmentContainers implements ContainerSet {
   @Override
   public Optional<Secrets> secrets() {
     return secrets;
+  }
+
+  @Override
+  public Map<String, String> storeClientVariables() {
+    return secrets.map(store::clientVariables).orElse(Map.of());
   }
 
   @Override

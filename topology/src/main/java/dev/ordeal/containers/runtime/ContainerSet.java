@@ -5,6 +5,7 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.security.Secrets;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.names.NodeName;
+import java.util.Map;
 import java.util.Optional;
 
 /** The containers of one environment, with their networks and volumes. */
@@ -19,6 +20,11 @@ public interface ContainerSet {
   /** Present if Ordeal has generated certificates and accounts for the members. */
   default Optional<Secrets> secrets() {
     return Optional.empty();
+  }
+
+  /** What the store's own client needs to log in, as environment variables. */
+  default Map<String, String> storeClientVariables() {
+    return Map.of();
   }
 
   /** The container of a node, a store member or a proxy. */

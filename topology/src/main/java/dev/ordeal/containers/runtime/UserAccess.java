@@ -7,7 +7,6 @@ import dev.ordeal.containers.application.SqlCommand;
 import dev.ordeal.containers.sessions.ClientAddresses;
 import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.containers.sessions.WorkloadTables;
-import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
 import dev.ordeal.environment.EnvironmentFailed;
@@ -78,10 +77,8 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
               "PGDATABASE",
               login.database()));
     }
-    if (containers.secrets().isPresent() && plan.store().members().contains(member)) {
-      StoreLaunch store =
-          StoreLaunch.of(plan.store(), plan.nodes(), plan.images(), containers.secrets());
-      containers.secrets().map(store::clientVariables).ifPresent(all::putAll);
+    if (plan.store().members().contains(member)) {
+      all.putAll(containers.storeClientVariables());
     }
     try {
       return new ShellCommand(containers.member(member), command, all);
