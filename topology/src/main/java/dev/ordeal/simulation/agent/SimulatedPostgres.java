@@ -34,9 +34,9 @@ import java.util.function.Function;
  * Connects the agent's own {@link PostgresServer} to a simulated server. Each agent process has its
  * own connection; the server may be older.
  *
- * <p>Not simulated: the text of configuration files, the pause of replay where parameters are too
- * small, callbacks and other scripts, custom methods to create replicas, logical slots, the
- * upstream of a standby cluster, the time of the last replayed transaction.
+ * <p>Not simulated: the text of configuration files, the pause of replay for other parameters than
+ * {@code max_connections}, callbacks and other scripts, custom methods to create replicas, logical
+ * slots, the upstream of a standby cluster, the time of the last replayed transaction.
  *
  * @param process the process of the agent
  * @param group the tasks of the agent

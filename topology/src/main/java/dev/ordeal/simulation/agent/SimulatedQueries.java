@@ -132,8 +132,8 @@ final class SimulatedQueries implements LocalQueries {
   }
 
   @Override
-  public boolean hasTooSmallParameters(ControlData control) {
-    return false;
+  public boolean hasTooSmallParameters(ControlData control) throws SQLException {
+    return work.reach().views().isReplayPaused();
   }
 
   @Override

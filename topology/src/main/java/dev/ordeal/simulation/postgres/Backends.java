@@ -3,7 +3,6 @@ package dev.ordeal.simulation.postgres;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -11,16 +10,14 @@ import java.util.Set;
  * agent's own sessions do not count.
  */
 final class Backends {
-  private static final int DEFAULT_CONNECTIONS = 100;
   private static final int KEPT_FOR_SUPERUSERS = 3;
 
   private final int limit;
   private final Set<Backend> all = new LinkedHashSet<>();
   private final Set<Backend> loggingIn = new LinkedHashSet<>();
 
-  Backends(Optional<String> maximumConnections) {
-    this.limit =
-        maximumConnections.map(Integer::valueOf).orElse(DEFAULT_CONNECTIONS) - KEPT_FOR_SUPERUSERS;
+  Backends(int maxConnections) {
+    this.limit = maxConnections - KEPT_FOR_SUPERUSERS;
   }
 
   /** Registers a backend whose client has not logged in yet. */

@@ -4,12 +4,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The data visible to transactions: the result of all applied records in WAL order. */
 final class CommittedRows {
   private final Map<String, Rows> rows = new HashMap<>();
   private final Map<String, Long> registers = new HashMap<>();
   private int applied;
+  private OptionalInt maxConnections = OptionalInt.empty();
 
   private static final class Rows {
     long[] numbers = new long[16];
@@ -32,13 +34,30 @@ final class CommittedRows {
 
   /** Applies all records that end at or before {@code position}. */
   void applyTo(WriteAheadLog wal, long position) {
-    while (applied < wal.size() && wal.at(applied).end() <= position) {
+    applyTo(wal, position, Integer.MAX_VALUE);
+  }
+
+  /** The same, but no further than a record that requires more connections than these. */
+  void applyTo(WriteAheadLog wal, long position, int connections) {
+    while (applied < wal.size()
+        && wal.at(applied).end() <= position
+        && !requiresMoreThan(connections)) {
       apply(wal.at(applied).change());
       applied++;
     }
   }
 
+  /** The primary's {@code max_connections}; empty if it has never changed. */
+  OptionalInt maxConnections() {
+    return maxConnections;
+  }
+
+  boolean requiresMoreThan(int connections) {
+    return maxConnections.orElse(0) > connections;
+  }
+
   void clear() {
+    maxConnections = OptionalInt.empty();
     rows.clear();
     registers.clear();
     applied = 0;
@@ -50,6 +69,7 @@ final class CommittedRows {
         rows.computeIfAbsent(writer, none -> new Rows()).add(number);
       }
       case WalChange.SetRegister(String key, long value) -> registers.put(key, value);
+      case WalChange.ParameterChange(int value) -> maxConnections = OptionalInt.of(value);
       case WalChange.Probe probe -> {}
       case WalChange.Tables tables -> {}
       case WalChange.EndOfRecovery end -> {}

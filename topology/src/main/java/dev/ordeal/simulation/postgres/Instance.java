@@ -28,6 +28,7 @@ final class Instance implements Host.Listener {
   private final Consumer<Instance> onEnd;
   private final long startedAt;
   private final SortedMap<String, String> startedWith;
+  private final int maxConnections;
   private final Backends backends;
   private final WalSenders senders;
   private final Commits commits;
@@ -60,14 +61,19 @@ final class Instance implements Host.Listener {
     this.onEnd = onEnd;
     this.startedAt = postmaster.now();
     this.startedWith = new TreeMap<>(data.files().parameters());
-    this.backends = new Backends(Optional.ofNullable(startedWith.get("max_connections")));
+    // The agent raises a standby's value on the command line.
+    this.maxConnections =
+        Math.max(
+            data.files().maxConnections(),
+            data.files().hasStandbySignal() ? data.requiredConnections() : 0);
+    this.backends = new Backends(maxConnections);
     this.senders = new WalSenders(postmaster, data, this::standbyAdvanced, this::waitsForStandbys);
     this.commits = new Commits(position -> data.tables.applyTo(data.wal, position));
     this.synchronous = new SynchronousReplication(data, commits, senders, acknowledgesEarly);
     this.wal = new WalWriter(postmaster, data, disk, commits, this::flushed);
     this.checkpointer = new Checkpointer(postmaster, data, disk, wal, this::isPrimary);
     this.statements = new Statements(this, postmaster.node(), data, disk, wal);
-    this.replay = new Replay(postmaster, data, archive);
+    this.replay = new Replay(postmaster, data, archive, maxConnections);
     this.archiver = new Archiver(postmaster, data, archive);
     this.receiver = newReceiver();
   }
@@ -117,6 +123,9 @@ final class Instance implements Host.Listener {
     phase = ServerPhase.PRIMARY;
     synchronous.readNames();
     archiver.archiveHistory();
+    if (data.recordConnections(maxConnections)) {
+      wal.flush();
+    }
   }
 
   /**
@@ -139,7 +148,7 @@ final class Instance implements Host.Listener {
   }
 
   private void endRecovery() {
-    if (phase != ServerPhase.REPLICA || promoting || !hasPromoteSignal) {
+    if (phase != ServerPhase.REPLICA || promoting || !hasPromoteSignal || replay.isPaused()) {
       return;
     }
     promoting = true;
@@ -222,7 +231,7 @@ final class Instance implements Host.Listener {
   private void stopAsReplica(ServerPhase before) {
     if (before == ServerPhase.REPLICA) {
       data.flushed = data.wal.end();
-      if (data.files().applyDelay().isZero()) {
+      if (data.files().applyDelay().isZero() && !replay.isPaused()) {
         data.replayAll();
       }
       data.recoveredTo(data.replayedTo());

@@ -16,6 +16,7 @@ final class Replay {
   private final Deque<Waiter> waiters = new ArrayDeque<>();
   private final ArchiveAccess archive;
   private final List<Runnable> deferred = new ArrayList<>();
+  private final int maxConnections;
   private boolean frozen;
   private int archiveRequests;
   private long delayNanos;
@@ -25,7 +26,12 @@ final class Replay {
 
   private record Waiter(long position, Runnable action) {}
 
-  Replay(SimulatedPostmaster postmaster, SimulatedDataDirectory data, ArchiveAccess archive) {
+  Replay(
+      SimulatedPostmaster postmaster,
+      SimulatedDataDirectory data,
+      ArchiveAccess archive,
+      int maxConnections) {
+    this.maxConnections = maxConnections;
     this.archive = archive;
     this.postmaster = postmaster;
     this.data = data;
@@ -42,7 +48,7 @@ final class Replay {
     if (frozen) {
       return;
     }
-    data.tables.applyTo(data.wal, delayNanos == 0 ? data.flushed : dueUntil());
+    data.tables.applyTo(data.wal, delayNanos == 0 ? data.flushed : dueUntil(), maxConnections);
     while (!waiters.isEmpty() && waiters.getFirst().position <= data.replayedTo()) {
       waiters.removeFirst().action.run();
     }
@@ -144,13 +150,18 @@ final class Replay {
     }
   }
 
+  /** Whether the primary has more connections: only a restart ends that pause, not a promotion. */
+  boolean isPaused() {
+    return data.files().hasStandbySignal() && data.tables.requiresMoreThan(maxConnections);
+  }
+
   boolean isFrozen() {
     return frozen;
   }
 
-  /** Whether it uses no CPU time, since it is frozen or waits for the archive. */
+  /** Whether it uses no CPU time, since it is frozen or paused, or waits for the archive. */
   boolean isIdle() {
-    return frozen || archiveRequests > 0;
+    return frozen || archiveRequests > 0 || isPaused();
   }
 
   /** The process is killed and replaced. */

@@ -63,6 +63,10 @@ public final class SimulatedConfigurationFiles {
     return applyDelay;
   }
 
+  int maxConnections() {
+    return Integer.parseInt(parameters.getOrDefault("max_connections", "100"));
+  }
+
   /** Whether {@code restore_command} is set. */
   boolean restores() {
     return restores;

@@ -51,6 +51,24 @@ public final class SimulatedDataDirectory {
   /** Where the WAL begins that it can send. */
   private long oldestWal;
 
+  /** {@code max_connections} at the first start of the cluster; 0 before. */
+  private int firstMaxConnections;
+
+  /** The value of the last primary, as in the control file; a standby needs at least that. */
+  int requiredConnections() {
+    return tables.maxConnections().orElse(firstMaxConnections);
+  }
+
+  /** Writes a record if the primary has another value than the last one; returns whether it did. */
+  boolean recordConnections(int connections) {
+    firstMaxConnections = firstMaxConnections == 0 ? connections : firstMaxConnections;
+    boolean changed = connections != requiredConnections();
+    if (changed) {
+      wal.write(timelines.current(), new WalChange.ParameterChange(connections));
+    }
+    return changed;
+  }
+
   public boolean awaitsArchiver() {
     return awaitsArchiver;
   }
@@ -143,6 +161,7 @@ public final class SimulatedDataDirectory {
   /** Deletes all data. */
   public void empty() {
     present = false;
+    firstMaxConnections = 0;
     oldestWal = 0;
     unfinished = false;
     wal.truncateTo(0);
@@ -168,6 +187,7 @@ public final class SimulatedDataDirectory {
   public void copy(SimulatedDataDirectory source) {
     long end = source.flushed;
     oldestWal = source.oldestWal;
+    firstMaxConnections = source.firstMaxConnections;
     present = true;
     unfinished = false;
     systemIdentifier = source.systemIdentifier;
@@ -212,11 +232,26 @@ public final class SimulatedDataDirectory {
     if (state.equals(IN_PRODUCTION)) {
       replayAll();
     }
+    dropAbandonedTimelines();
     flushed = wal.end();
     state = IN_RECOVERY;
     // PostgreSQL expects already replayed WAL in the new timeline's partial segment, and refuses a
     // timeline that is not a child of its history.
     return !fragment && !walFolder.newestExcludes(control().orElseThrow().position().bytes());
+  }
+
+  /**
+   * Recovery begins on the timeline of the control file. WAL of a later one is never read again if
+   * the newest timeline does not descend from it.
+   */
+  private void dropAbandonedTimelines() {
+    ControlData control = control().orElseThrow();
+    if (control.latestTimeline() < timelines.current() && walFolder.newestExcludes(0)) {
+      wal.truncateTo(timelines.endOf(control.latestTimeline()).orElseThrow());
+      timelines = timelines.until(control.latestTimeline());
+      tables.clear();
+      tables.applyTo(wal, control.position().bytes());
+    }
   }
 
   /** Drops all unflushed WAL. */

@@ -59,7 +59,7 @@ public final class SystemViews {
         new ServerAnswer.Replay(
             Optional.of(new Lsn(data.replayedTo())),
             Optional.empty(),
-            false,
+            isReplayPaused(),
             received.isEmpty() && instance.replay().isOutOfWal(),
             data.files().restores()),
         instance
@@ -89,6 +89,10 @@ public final class SystemViews {
     }
     clients.sort(Comparator.comparing(client -> client.connection().applicationName()));
     return clients;
+  }
+
+  public boolean isReplayPaused() {
+    return instance.replay().isPaused();
   }
 
   public boolean hasWalReceiver() {

@@ -56,11 +56,16 @@ public record Timelines(int current, List<HistoryLine> history) {
   }
 
   /** The end of timeline {@code older}; empty where it is not in the history. */
-  private Optional<Long> endOf(int older) {
+  Optional<Long> endOf(int older) {
     return history.stream()
         .filter(line -> line.timeline() == older)
         .map(line -> line.at().bytes())
         .findFirst();
+  }
+
+  /** The timelines while {@code older} was the current one. */
+  Timelines until(int older) {
+    return new Timelines(older, history.stream().filter(line -> line.timeline() < older).toList());
   }
 
   /** The history file of {@code timeline}; a number that was skipped is only reserved. */

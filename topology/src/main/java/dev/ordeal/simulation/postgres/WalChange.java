@@ -48,6 +48,14 @@ sealed interface WalChange {
   /** Fills the rest of a segment. */
   record SegmentSwitch(int bytes) implements WalChange {}
 
+  /** The primary has started with another {@code max_connections}. */
+  record ParameterChange(int maxConnections) implements WalChange {
+    @Override
+    public int bytes() {
+      return 56;
+    }
+  }
+
   record Checkpoint(boolean shutdown) implements WalChange {
     @Override
     public int bytes() {

@@ -8,8 +8,10 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Settings of a running server, and the saved copy of the dynamic configuration. */
 public interface SettingsContract extends ServerFixture {
@@ -36,6 +38,29 @@ public interface SettingsContract extends ServerFixture {
       place.world().sleep(Duration.ofMillis(1_200));
       assertThat(one.inspect().isPrimary()).isTrue();
       assertThat(one.pendingRestart()).isEmpty();
+    });
+  }
+
+  @Test
+  default void replay_pauses_until_a_restart_if_the_primary_has_more_connections() {
+    at(place -> {
+      Node one = Cluster.primary(place);
+      Node two = place.two();
+      Cluster.replica(place, two, one);
+      one.postgres().stop(StopMode.FAST, LIMIT);
+      one.postgres().configure(connections(place, 400));
+      one.postgres().startAsPrimary(LIMIT, () -> true);
+      Cluster.writes(one, 1);
+
+      place.until(
+          () -> two.postgres().inspect().isReplica() && two.postgres().replayWaitsForRestart());
+      assertThat(two.rows()).isEmpty();
+
+      two.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().startAsReplica(Optional.of(one.upstream()), LIMIT);
+      Cluster.catchesUp(place, two, one);
+      assertThat(two.rows()).containsExactly(1L);
+      assertThat(two.postgres().replayWaitsForRestart()).isFalse();
     });
   }
 
