@@ -138,6 +138,9 @@ steps:
   - delete-keys: status
   - delete-keys: sync
   - delete-keys: failsafe
+  - write-key: { key: status, value: "{" }
+  - store-snapshot: take
+  - store-snapshot: restore
   - expire-certificate: { member: leader, in: 5s }
   - rotate-certificate: every-node
   - revoke-access: leader

@@ -6,43 +6,49 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * The cluster becomes the standby of a primary that it cannot reach, suffers faults, and is
  * promoted again.
+ *
+ * @param onlyReplication whether the only fault cuts replication, from before the demotion
  */
-final class DemotedCluster implements ScheduleKind {
+record DemotedCluster(boolean onlyReplication) implements ScheduleKind {
   private static final String SETTING = "standby_cluster";
   private static final int MOST_FAULTS = 2;
 
   /** Until the leader's agent runs again, to which the last change is sent. */
-  private static final int RECOVERY_SECONDS = 25;
+  private static final Duration RECOVERY = Duration.ofSeconds(25);
 
   @Override
   public List<DraftStep> steps(RandomSteps randomSteps) {
     List<FaultKind> kinds = FaultKind.swarm(randomSteps);
     List<DraftStep> steps = new ArrayList<>();
+    if (onlyReplication) {
+      steps.add(FaultKind.CUT_REPLICATION.generate(randomSteps));
+    }
     Object nowhere = group(SETTING + ".host", "proxy", SETTING + ".port", 5432);
-    steps.add(new DraftStep(Duration.ZERO, "reconfigure", nowhere, Optional.empty()));
-    for (int i = randomSteps.between(0, MOST_FAULTS); i > 0; i--) {
+    steps.add(DraftStep.once(randomSteps.after(), "reconfigure", nowhere));
+    for (int i = onlyReplication ? 0 : randomSteps.between(0, MOST_FAULTS); i > 0; i--) {
       steps.add(randomSteps.pick(kinds).generate(randomSteps));
     }
     steps.add(randomSteps.finalWait());
-    steps.add(new DraftStep(Duration.ZERO, "heal", "everything", Optional.empty()));
+    steps.add(DraftStep.once(Duration.ZERO, "heal", "everything"));
     steps.add(
-        new DraftStep(
-            Duration.ofSeconds(RECOVERY_SECONDS),
-            "reconfigure",
-            group(SETTING, Optional.empty()),
-            Optional.empty()));
+        DraftStep.once(RECOVERY, "reconfigure", group(SETTING, Optional.empty())).asClosing());
     steps.add(DraftStep.waiting(2));
     return steps;
+  }
+
+  @Override
+  public SequencedMap<String, Object> promises(List<DraftStep> steps) {
+    return onlyReplication ? group("leader-changes", group("at-most", 0)) : group();
   }
 
   /** A standby cluster ignores synchronous mode, so a failover in it may lose the last writes. */
   @Override
   public List<String> excludedPromises(List<DraftStep> steps) {
-    return List.of(
-        ScheduleGenerator.LOST, ScheduleGenerator.LINEARIZABLE, ScheduleGenerator.TIMELINES_LOST);
+    return onlyReplication ? List.of() : ScheduleGenerator.ABOUT_LOST_WRITES;
   }
 }

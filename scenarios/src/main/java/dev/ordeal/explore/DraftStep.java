@@ -18,9 +18,15 @@ import java.util.Set;
  *     healed, or the end of the schedule heals it
  * @param background whether later steps do not wait for this operation, and its refusal is
  *     tolerated
+ * @param closing whether it ends a state from which no agent recovers, so that shrinking keeps it
  */
 record DraftStep(
-    Duration after, String verb, Object meaning, Optional<Duration> lasts, boolean background) {
+    Duration after,
+    String verb,
+    Object meaning,
+    Optional<Duration> lasts,
+    boolean background,
+    boolean closing) {
   /** Operations that always run in the background of later steps. */
   private static final Set<String> OPERATIONS =
       Set.of("switchover", "restart-server", "reinitialize");
@@ -30,11 +36,20 @@ record DraftStep(
   static final String DISTURB_CALLS = "disturb-calls";
 
   DraftStep(Duration after, String verb, Object meaning, Optional<Duration> lasts) {
-    this(after, verb, meaning, lasts, OPERATIONS.contains(verb));
+    this(after, verb, meaning, lasts, OPERATIONS.contains(verb), false);
   }
 
   DraftStep inBackground() {
-    return new DraftStep(after, verb, meaning, lasts, true);
+    return new DraftStep(after, verb, meaning, lasts, true, closing);
+  }
+
+  DraftStep asClosing() {
+    return new DraftStep(after, verb, meaning, lasts, background, true);
+  }
+
+  /** A step that needs no healing. */
+  static DraftStep once(Duration after, String verb, Object meaning) {
+    return new DraftStep(after, verb, meaning, Optional.empty());
   }
 
   /** Whether an agent may be unable to stop its server in time. */
@@ -72,10 +87,10 @@ record DraftStep(
   }
 
   DraftStep after(Duration other) {
-    return new DraftStep(other, verb, meaning, lasts, background);
+    return new DraftStep(other, verb, meaning, lasts, background, closing);
   }
 
   DraftStep lasting(Duration other) {
-    return new DraftStep(after, verb, meaning, Optional.of(other), background);
+    return new DraftStep(after, verb, meaning, Optional.of(other), background, closing);
   }
 }

@@ -28,6 +28,11 @@ final class EnvironmentVariations {
           group("member_slots_ttl", "8s"),
           group("slots", group("backup", group("type", "physical"))),
           group("ignore_slots", List.of(group("name", "node9", "type", "physical"))),
+          group(
+              "slots",
+              group(
+                  "changes",
+                  group("type", "logical", "database", "postgres", "plugin", "pgoutput"))),
           group("postgresql", group("use_slots", false)),
           group("postgresql", group("remove_data_directory_on_rewind_failure", true)),
           group(

@@ -54,12 +54,7 @@ record OperatorDecides(boolean maintenance) implements ScheduleKind {
   /** In maintenance mode a leader continues without the store, and so without the key. */
   @Override
   public List<String> excludedPromises(List<DraftStep> steps) {
-    List<String> excluded =
-        new ArrayList<>(
-            List.of(
-                ScheduleGenerator.LOST,
-                ScheduleGenerator.LINEARIZABLE,
-                ScheduleGenerator.TIMELINES_LOST));
+    List<String> excluded = new ArrayList<>(ScheduleGenerator.ABOUT_LOST_WRITES);
     if (maintenance) {
       excluded.addAll(
           List.of(

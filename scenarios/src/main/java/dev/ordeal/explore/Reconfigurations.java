@@ -13,6 +13,7 @@ final class Reconfigurations implements ScheduleKind {
   private static final int MOST_CHANGES = 3;
   private static final String MODE = "synchronous_mode";
   private static final String FAILSAFE = "failsafe_mode";
+  private static final String CONNECTIONS = "postgresql.parameters.max_connections";
 
   private static final List<Map<String, Object>> CHANGES =
       List.of(
@@ -25,10 +26,11 @@ final class Reconfigurations implements ScheduleKind {
           group("synchronous_mode_strict", false),
           group(FAILSAFE, true),
           group(FAILSAFE, false),
+          group("postgresql.parameters.synchronous_commit", "remote_write"),
           group("ttl", 5),
           group("ttl", 8),
-          group("postgresql.parameters.max_connections", 150),
-          group("postgresql.parameters.max_connections", 300));
+          group(CONNECTIONS, 150),
+          group(CONNECTIONS, 300));
 
   @Override
   public List<DraftStep> steps(RandomSteps randomSteps) {
@@ -39,6 +41,9 @@ final class Reconfigurations implements ScheduleKind {
       steps.add(
           new DraftStep(randomSteps.after(), "reconfigure", change, Optional.empty())
               .inBackground());
+      if (change.containsKey(CONNECTIONS)) {
+        steps.add(DraftStep.once(randomSteps.after(), "restart-server", "leader"));
+      }
       if (randomSteps.random().nextBoolean()) {
         steps.add(randomSteps.pick(kinds).generate(randomSteps));
       }

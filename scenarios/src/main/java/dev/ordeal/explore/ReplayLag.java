@@ -37,7 +37,7 @@ final class ReplayLag implements ScheduleKind {
             DraftStep.AWAIT,
             group("writes", "flowing"),
             Optional.of(RECOVERY_LIMIT)));
-    steps.add(new DraftStep(Duration.ZERO, "reconfigure", group(SETTING, 0), Optional.empty()));
+    steps.add(DraftStep.once(Duration.ZERO, "reconfigure", group(SETTING, 0)).asClosing());
     steps.add(DraftStep.waiting(2));
     return steps;
   }

@@ -20,8 +20,8 @@ import java.util.random.RandomGenerator;
 final class ScheduleGenerator {
   private static final int KIND_CASES = 9;
 
-  /** In version 2, the first eleven of so many cases are the kinds that it added. */
-  private static final int LATER_KIND_CASES = 22;
+  /** In version 2, the first fifteen of so many cases are the kinds that it added. */
+  private static final int LATER_KIND_CASES = 28;
 
   /**
    * The number of elections that the store may need after losing its leader, during which no lease
@@ -42,6 +42,7 @@ final class ScheduleGenerator {
   static final String LOST = "acknowledged-writes-lost";
   static final String LINEARIZABLE = "registers-linearizable";
   static final String TIMELINES_LOST = "timelines-lost";
+  static final List<String> ABOUT_LOST_WRITES = List.of(LOST, LINEARIZABLE, TIMELINES_LOST);
 
   private final List<DraftEnvironment> environments;
   private final int version;
@@ -130,8 +131,11 @@ final class ScheduleGenerator {
               random.nextBoolean() ? new FaultsDuringOperations() : new SuccessiveLeaderFailures());
       case 6, 7 -> new Reconfigurations();
       case 8 -> new OperatorDecides(random.nextBoolean());
-      case 9 -> new DemotedCluster();
+      case 9 -> new DemotedCluster(random.nextBoolean());
       case 10 -> new SlowLeader();
+      case 11, 12, 13 -> new KeysWritten();
+      case 14 ->
+          random.nextInt(5) == 0 ? new NodeWiped() : new StoreRestored(random.nextInt(3) == 0);
       default -> chooseKind(random, plan);
     };
   }

@@ -18,12 +18,14 @@ import java.util.Set;
  * The result of running a schedule once.
  *
  * @param broken the verdicts of broken promises
+ * @param held the promises that held
  * @param conclusive whether every promise could be judged
  * @param timeline the times of steps and turning points
  * @param events all the evidence
  */
 record ScheduleRun(
     List<Verdict> broken,
+    List<String> held,
     boolean conclusive,
     CoveredPaths paths,
     RunTimeline timeline,
@@ -48,6 +50,10 @@ record ScheduleRun(
       return new ScheduleRun(
           verdicts.stream().filter(verdict -> verdict.outcome() == Outcome.FAIL).toList(),
           verdicts.stream()
+              .filter(verdict -> verdict.outcome() == Outcome.PASS)
+              .map(Verdict::promise)
+              .toList(),
+          verdicts.stream()
               .filter(verdict -> !NEEDS_A_FAILOVER.contains(verdict.promise()))
               .noneMatch(verdict -> verdict.outcome() == Outcome.INCONCLUSIVE),
           CoveredPaths.of(seen),
@@ -62,7 +68,7 @@ record ScheduleRun(
   private static ScheduleRun failed(String promise, String detail) {
     var verdict = new Verdict(promise, "always", Outcome.FAIL, detail, List.of(), List.of());
     return new ScheduleRun(
-        List.of(verdict), true, CoveredPaths.none(), RunTimeline.NONE, List.of());
+        List.of(verdict), List.of(), true, CoveredPaths.none(), RunTimeline.NONE, List.of());
   }
 
   /** The broken promise to report; that of completed steps only if there is no other. */
@@ -80,5 +86,12 @@ record ScheduleRun(
 
   boolean breaks(String promise) {
     return broken.stream().anyMatch(verdict -> verdict.promise().equals(promise));
+  }
+
+  /** Whether the promise was judged, and held. */
+  boolean keeps(String promise) {
+    return List.of(STARTS, NO_ERROR).contains(promise)
+        ? !breaks(STARTS) && !breaks(NO_ERROR)
+        : held.contains(promise);
   }
 }

@@ -95,7 +95,7 @@ final class ScheduleShrinker {
         List<DraftStep> fewer = new ArrayList<>(draft.steps());
         fewer.subList(from, Math.min(fewer.size(), from + size)).clear();
         if (!fewer.isEmpty()
-            && !leavesSettingChanged(fewer)
+            && closingSteps(fewer) == closingSteps(draft.steps())
             && acceptEither(keepTimes(fewer, from, size), draft.withSteps(fewer))) {
           any = true;
         } else {
@@ -194,12 +194,8 @@ final class ScheduleShrinker {
     return ScheduleGenerator.promises(one.environment().plan()).containsKey(promise);
   }
 
-  /** A setting that is changed and reset must not stay changed: no agent would recover. */
-  private static boolean leavesSettingChanged(List<DraftStep> steps) {
-    return steps.stream()
-            .filter(step -> step.verb().equals("reconfigure") && !step.background())
-            .count()
-        == 1;
+  private static long closingSteps(List<DraftStep> steps) {
+    return steps.stream().filter(DraftStep::closing).count();
   }
 
   private boolean acceptEither(DraftScenario one, DraftScenario other) {

@@ -24,8 +24,10 @@ import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
 import dev.ordeal.environment.fault.SlowArchive;
 import dev.ordeal.environment.fault.Stop;
+import dev.ordeal.environment.fault.StoreSnapshot;
 import dev.ordeal.environment.fault.Throttle;
 import dev.ordeal.environment.fault.Wipe;
+import dev.ordeal.environment.fault.WriteKey;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
@@ -107,6 +109,24 @@ final class FaultSyntax {
           Scalars.PERCENT.that(share -> share > 0, "the share must be greater than 0%", ""),
           "The share of the calls of each affected kind.");
 
+  private static final Field<String> KEY =
+      Field.required(
+          "key",
+          Scalars.TEXT
+              .that(
+                  key ->
+                      key.matches("[^/\\p{Cntrl}]+(/[^/\\p{Cntrl}]+)*")
+                          && !key.matches("(.*/)?\\.\\.?(/.*)?"),
+                  "the key must be a path below that of the cluster",
+                  "use a name such as status or members/node1")
+              .that(
+                  key -> !key.equals(DeleteKeys.Keys.LEADER.path()),
+                  "the leader key cannot be written",
+                  "use `delete-keys` or `failover`"),
+          "The key, relative to the cluster's path.");
+  private static final Field<String> VALUE =
+      Field.required("value", Scalars.TEXT, "Its new value.");
+
   private FaultSyntax() {}
 
   /** The verb of a step that injects the fault. */
@@ -181,6 +201,14 @@ final class FaultSyntax {
           onNodes(type, (node, values) -> new SlowArchive(node, values.need(DELAY)), DELAY);
       case DISTURB_CALLS ->
           onNodes(type, (node, values) -> new DisturbCalls(node, values.need(SHARE)), SHARE);
+      case WRITE_KEY ->
+          Form.of("`" + type.yamlName() + "`", KEY, VALUE)
+              .partly()
+              .map(values ->
+                  new StepAction.OnKeys(type, new WriteKey(values.need(KEY), values.need(VALUE))));
+      case STORE_SNAPSHOT ->
+          Scalars.oneOf("a use of the snapshot", StoreSnapshot.Use.class)
+              .map(use -> new StepAction.OnKeys(type, new StoreSnapshot(use)));
       case SQL -> CommandSyntax.SQL;
       case EXEC -> CommandSyntax.EXEC;
       case DELETE_KEYS ->

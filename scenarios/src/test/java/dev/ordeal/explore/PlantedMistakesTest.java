@@ -32,6 +32,8 @@ class PlantedMistakesTest {
             "a seed that breaks %s; PlantedMistakesExplored stores a new schedule",
             stored.promise())
         .isPresent();
-    assertThat(stored.isBroken(seed.orElseThrow(), Set.of())).as("without the mistake").isFalse();
+    assertThat(stored.isKeptByCorrectAgent(seed.orElseThrow()))
+        .as("held without the mistake")
+        .isTrue();
   }
 }

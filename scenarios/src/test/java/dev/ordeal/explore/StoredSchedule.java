@@ -41,4 +41,8 @@ record StoredSchedule(Scenario scenario, String promise, long seed) {
   boolean isBroken(long withSeed, Set<Misbehaviour> planted) {
     return ScheduleRun.of(scenario, withSeed, planted).breaks(promise);
   }
+
+  boolean isKeptByCorrectAgent(long withSeed) {
+    return ScheduleRun.of(scenario, withSeed, Set.of()).keeps(promise);
+  }
 }

@@ -32,6 +32,7 @@ final class SimulatedCluster {
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private final SimulatedArchive archive = new SimulatedArchive();
   private final SimulatedStore store;
+  private final StoreFaults storeFaults = new StoreFaults(this);
   private final Map<NodeName, SimulatedProxy> proxies = new LinkedHashMap<>();
   private final OsProcess clients;
   private final OsProcess judge;
@@ -123,6 +124,10 @@ final class SimulatedCluster {
 
   SimulatedStore store() {
     return store;
+  }
+
+  StoreFaults storeFaults() {
+    return storeFaults;
   }
 
   SimulatedProxy proxy(NodeName name) {

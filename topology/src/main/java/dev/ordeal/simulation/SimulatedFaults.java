@@ -31,18 +31,18 @@ import dev.ordeal.environment.fault.Slow;
 import dev.ordeal.environment.fault.SlowArchive;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.fault.Stop;
+import dev.ordeal.environment.fault.StoreSnapshot;
 import dev.ordeal.environment.fault.Throttle;
 import dev.ordeal.environment.fault.UserFault;
 import dev.ordeal.environment.fault.Wipe;
+import dev.ordeal.environment.fault.WriteKey;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.simulation.agent.SimulatedAgent;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** Injects all faults by changing the state of the simulated components. */
@@ -72,15 +72,18 @@ final class SimulatedFaults implements Faults {
       case Slice slice -> LinkFaults.slice(cluster, slice);
       case Reset reset -> LinkFaults.reset(cluster, reset);
       case PromoteServer promote -> promote(cluster, promote);
-      case RevokeLease revoke -> revoke(cluster, revoke);
-      case DeleteKeys delete -> delete(cluster, delete);
+      case RevokeLease revoke -> cluster.storeFaults().revoke(revoke);
+      case DeleteKeys delete -> cluster.storeFaults().delete(delete);
+      case WriteKey write -> cluster.storeFaults().write(write);
+      case StoreSnapshot snapshot -> cluster.storeFaults().snapshot(snapshot);
+      case Wipe wipe -> wipe(cluster, wipe);
       case CutArchive cut -> SettingFaults.cutArchive(cluster, cut);
       case SlowArchive slow -> SettingFaults.slowArchive(cluster, slow);
       case DisturbCalls calls -> SettingFaults.disturbCalls(cluster, calls);
       case FillDisk fill -> SettingFaults.fillDisk(cluster, fill);
       case SlowDisk slow -> SettingFaults.slowDisk(cluster, slow);
       case Skew skew -> SettingFaults.skew(cluster, skew);
-      case ExpireCertificate _, RotateCertificate _, RevokeAccess _, Wipe _, UserFault _ ->
+      case ExpireCertificate _, RotateCertificate _, RevokeAccess _, UserFault _ ->
           throw new FaultUnavailable(
               fault.yamlName() + " cannot be simulated; run the scenario in containers");
     };
@@ -136,6 +139,17 @@ final class SimulatedFaults implements Faults {
     SimulatedPart part = partToStop(cluster, fault.component());
     part.kill().run();
     return ended(cluster, fault, part, "SIGKILL", "the agent starts it again");
+  }
+
+  private static AppliedFault wipe(SimulatedCluster cluster, Wipe fault) throws FaultUnavailable {
+    if (!(fault.component() instanceof Component.Node(NodeName host))) {
+      throw new FaultUnavailable(
+          "`wipe` of a store member cannot be simulated; run the scenario in containers");
+    }
+    SimulatedPart part = SimulatedPart.of(cluster, fault.component());
+    part.kill().run();
+    cluster.node(host).server().data().empty();
+    return ended(cluster, fault, part, "SIGKILL, then deletion", "");
   }
 
   private static AppliedFault stop(SimulatedCluster cluster, Stop fault) throws FaultUnavailable {
@@ -254,39 +268,6 @@ final class SimulatedFaults implements Faults {
         fault,
         "pg_promote()",
         () -> effectIf(promoted, fault.node() + " left recovery"),
-        "for the agents to repair");
-  }
-
-  private static AppliedFault revoke(SimulatedCluster cluster, RevokeLease fault)
-      throws FaultUnavailable {
-    String key = SimulatedAgent.memberKey(cluster.plan(), fault.node());
-    OptionalLong lease = cluster.store().revokeLeaseOf(key);
-    if (lease.isEmpty()) {
-      throw new FaultUnavailable(fault.node() + " has no lease, or the store has no leader");
-    }
-    return InjectedFault.momentary(
-        cluster.world(),
-        fault,
-        "lease revoke",
-        () ->
-            effectIf(
-                cluster.store().hasForgotten(lease.getAsLong()),
-                "the lease of " + fault.node() + " no longer exists"),
-        "for the agents to repair");
-  }
-
-  private static AppliedFault delete(SimulatedCluster cluster, DeleteKeys fault)
-      throws FaultUnavailable {
-    String keys = SimulatedAgent.prefix(cluster.plan()) + fault.keys().path();
-    int deleted = cluster.store().deleteBelow(keys);
-    if (deleted == 0) {
-      throw new NoFaultTarget("there is no key " + keys + ", or the store has no leader");
-    }
-    return InjectedFault.momentary(
-        cluster.world(),
-        fault,
-        "range delete",
-        () -> Optional.of("the store has deleted " + deleted + " keys"),
         "for the agents to repair");
   }
 }

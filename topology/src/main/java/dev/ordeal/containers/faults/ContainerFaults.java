@@ -27,9 +27,11 @@ import dev.ordeal.environment.fault.Slow;
 import dev.ordeal.environment.fault.SlowArchive;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.fault.Stop;
+import dev.ordeal.environment.fault.StoreSnapshot;
 import dev.ordeal.environment.fault.Throttle;
 import dev.ordeal.environment.fault.UserFault;
 import dev.ordeal.environment.fault.Wipe;
+import dev.ordeal.environment.fault.WriteKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,14 +78,16 @@ public final class ContainerFaults implements Faults {
       case Skew skew -> ClockSkewing.apply(context, skew);
       case PromoteServer promote -> ServerPromoting.apply(context, promote);
       case RevokeLease revoke -> LeaseRevoking.apply(context, revoke);
-      case DeleteKeys delete -> KeyDeleting.apply(context, delete);
+      case DeleteKeys delete -> KeyFaults.delete(context, delete);
+      case WriteKey write -> KeyFaults.write(context, write);
       case ExpireCertificate expire -> CertificateReplacing.expire(context, expire);
       case RotateCertificate rotate -> CertificateReplacing.rotate(context, rotate);
       case Wipe wipe -> wiping.apply(wipe);
       case CutArchive cut -> ArchiveFaults.apply(context, cut, cut.hangs() ? "hang" : "fail");
       case SlowArchive slow ->
           ArchiveFaults.apply(context, slow, Double.toString(slow.delay().toMillis() / 1000.0));
-      case DisturbCalls _ -> throw new FaultUnavailable("`disturb-calls` works only in simulation");
+      case DisturbCalls _, StoreSnapshot _ ->
+          throw new FaultUnavailable("`" + fault.yamlName() + "` works only in simulation");
       case UserFault _ -> throw new IllegalArgumentException("only the engine knows its command");
       case RevokeAccess revoke -> AccessRevoking.apply(context, revoke);
     };

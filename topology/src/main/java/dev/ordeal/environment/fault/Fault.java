@@ -61,5 +61,5 @@ public sealed interface Fault {
   }
 
   /** Acts on keys in the store. */
-  sealed interface OnKeys extends Fault permits DeleteKeys, RevokeAccess {}
+  sealed interface OnKeys extends Fault permits DeleteKeys, RevokeAccess, WriteKey, StoreSnapshot {}
 }

@@ -52,7 +52,13 @@ public enum FaultType {
   SQL("sql", "Runs statements on a node's server, as the superuser.", "", End.HEAL),
   EXEC("exec", "Runs a shell script in a member's container.", "", End.HEAL),
   DISTURB_CALLS(
-      "disturb-calls", "In simulation, calls of a node's agent fail or take long.", "", End.HEAL);
+      "disturb-calls", "In simulation, calls of a node's agent fail or take long.", "", End.HEAL),
+  WRITE_KEY("write-key", "A key of the cluster is written from outside.", "", End.AGENTS),
+  STORE_SNAPSHOT(
+      "store-snapshot",
+      "In simulation, a snapshot of the store is taken or restored.",
+      "",
+      End.AGENTS);
 
   /** What ends a fault. */
   public enum End {
@@ -112,6 +118,6 @@ public enum FaultType {
 
   /** Whether the simulation can apply it. */
   public boolean isSimulated() {
-    return !needsSecurity() && this != WIPE && this != SQL && this != EXEC;
+    return !needsSecurity() && this != SQL && this != EXEC;
   }
 }

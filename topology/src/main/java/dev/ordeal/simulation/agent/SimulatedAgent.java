@@ -5,7 +5,6 @@ import dev.ordeal.agent.cycle.AgentParts;
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.Postgres;
-import dev.ordeal.agent.cycle.Watchdog;
 import dev.ordeal.agent.peers.PeerCalls;
 import dev.ordeal.agent.peers.RestPeers;
 import dev.ordeal.agent.policy.rules.HaPolicy;
@@ -110,7 +109,7 @@ public final class SimulatedAgent {
                         PeerCalls.class,
                         new SimulatedPeerCalls(world, context.network(), process))),
             context.guardian(),
-            Watchdog.NONE,
+            context.calls().watchdog(),
             context.log(),
             () -> {},
             code -> kill());

@@ -55,9 +55,10 @@ final class EtcdInspection extends RaftInspection<EtcdServer> {
   }
 
   /** Merges the changes from all members and drops duplicates by their revision. */
-  private static final class KeyChanges {
+  private final class KeyChanges {
     private final Mailbox<LeaderKey> changes;
     private long last = -1;
+    private int restores = restores();
 
     KeyChanges(Mailbox<LeaderKey> changes) {
       this.changes = changes;
@@ -71,6 +72,10 @@ final class EtcdInspection extends RaftInspection<EtcdServer> {
     }
 
     boolean hasValue() {
+      if (restores != restores()) {
+        restores = restores();
+        last = -1;
+      }
       return last >= 0;
     }
 

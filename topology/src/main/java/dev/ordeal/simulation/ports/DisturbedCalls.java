@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.ports;
 
+import dev.ordeal.agent.cycle.Watchdog;
 import dev.ordeal.world.SimulatedWorld;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,16 +17,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DisturbedCalls {
   private static final int ONE_METHOD_IN = 3;
+  private static final int ONE_WATCHDOG_IN = 8;
   private static final double SHORTEST_NANOS = 1e6;
   private static final double LONGEST_NANOS = 5e9;
 
   private final SimulatedWorld world;
   private final RandomGenerator random;
+  private final RandomGenerator devices;
   private final List<InForce> faults = new ArrayList<>();
 
   private final class InForce {
     private final Map<String, Boolean> picked = new HashMap<>();
     private final double share;
+    private final boolean breaksWatchdog = devices.nextInt(ONE_WATCHDOG_IN) == 0;
 
     InForce(double share) {
       this.share = share;
@@ -40,6 +44,7 @@ public final class DisturbedCalls {
   public DisturbedCalls(SimulatedWorld world, String node) {
     this.world = world;
     this.random = world.random("calls of " + node);
+    this.devices = world.random("devices of " + node);
   }
 
   /**
@@ -63,6 +68,20 @@ public final class DisturbedCalls {
               method, (_, call) -> isHit(name) ? disturbed(name, how, call) : call.proceed());
         });
     return InterceptedPort.on(port, target, interceptors);
+  }
+
+  /**
+   * A required watchdog device that never resets the machine, and is unusable during some faults.
+   */
+  public Watchdog watchdog() {
+    Map<String, InterceptedPort.Interceptor> interceptors = new HashMap<>();
+    interceptors.put("activate", (_, _) -> !isWatchdogBroken());
+    interceptors.put("forbidsLeading", (_, _) -> isWatchdogBroken());
+    return InterceptedPort.on(Watchdog.class, Watchdog.NONE, interceptors);
+  }
+
+  private boolean isWatchdogBroken() {
+    return !faults.isEmpty() && faults.getLast().breaksWatchdog;
   }
 
   private boolean isHit(String name) {

@@ -35,6 +35,7 @@ public abstract class RaftCluster<C, M extends RaftMember<C, ?, M>> implements S
   private final List<RaftDisk<C>> disks = new ArrayList<>();
   private final List<@Nullable M> servers = new ArrayList<>();
   private long lastRequest;
+  private int restores;
 
   protected RaftCluster(
       SimulatedWorld world, Network network, StorePlan plan, Delays delays, RaftSettings settings) {
@@ -141,10 +142,21 @@ public abstract class RaftCluster<C, M extends RaftMember<C, ?, M>> implements S
     RaftDisk<C> source = disk(leaders().getFirst().name());
     List<RaftEntry<C>> applied = source.after(0).subList(0, (int) source.applied);
     return () -> {
+      restores++;
       members().forEach(this::kill);
       disks.replaceAll(_ -> RaftDisk.restoredFrom(applied));
       members().forEach(this::start);
     };
+  }
+
+  /** How often it has been restored from a snapshot. */
+  public final int restores() {
+    return restores;
+  }
+
+  @Override
+  public final boolean hasLeader() {
+    return !leaders().isEmpty();
   }
 
   /** The members that are neither dead nor frozen. */

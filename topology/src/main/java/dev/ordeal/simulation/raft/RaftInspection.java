@@ -82,6 +82,11 @@ public abstract class RaftInspection<M extends RaftMember<?, ?, M>> implements S
     return Optional.empty();
   }
 
+  /** Changes with each restore from a snapshot, after which revisions are used again. */
+  protected final int restores() {
+    return cluster.restores();
+  }
+
   /** The link from the probes to the client port of a member. */
   protected final Link linkTo(NodeName member) {
     return new Link(Network.JUDGE, member.value(), cluster.clientPort());

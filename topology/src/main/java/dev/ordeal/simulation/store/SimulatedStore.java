@@ -71,6 +71,9 @@ public interface SimulatedStore {
    */
   int deleteBelow(String prefix);
 
+  /** Whether a running member acts as the leader. */
+  boolean hasLeader();
+
   /**
    * Takes a snapshot of the leader's data.
    *

@@ -83,16 +83,21 @@ final class ZooKeeperInspection extends RaftInspection<ZooKeeperServer> {
   }
 
   /** Merges what the members report, and drops what is older than the last report. */
-  private static final class KeyChanges {
+  private final class KeyChanges {
     private final Mailbox<LeaderKey> changes;
     private Optional<DataTree.Stored> last = Optional.empty();
     private long zxid = -1;
+    private int restores = restores();
 
     KeyChanges(Mailbox<LeaderKey> changes) {
       this.changes = changes;
     }
 
     void offer(Response.Stat stat) {
+      if (restores != restores()) {
+        restores = restores();
+        zxid = -1;
+      }
       if (stat.zxid() <= zxid) {
         return;
       }
