@@ -25,14 +25,16 @@ record OperatorDecides(boolean maintenance) implements ScheduleKind {
     }
     for (int i = randomSteps.between(1, MOST_OPERATIONS); i > 0; i--) {
       steps.add(randomSteps.pick(kinds).generate(randomSteps));
-      steps.add(operation(randomSteps));
+      steps.add(operation(randomSteps, steps));
     }
     steps.add(randomSteps.finalWait());
     return steps;
   }
 
-  private DraftStep operation(RandomSteps randomSteps) {
-    if (maintenance && randomSteps.between(1, MOST_OPERATIONS) == 1) {
+  /** Two manual promotions may begin timelines that nothing can tell apart. */
+  private DraftStep operation(RandomSteps randomSteps, List<DraftStep> before) {
+    boolean isFirst = before.stream().noneMatch(step -> step.verb().equals("promote-server"));
+    if (maintenance && isFirst && randomSteps.between(1, MOST_OPERATIONS) == 1) {
       return new DraftStep(randomSteps.after(), "promote-server", "any-replica", Optional.empty());
     }
     if (maintenance && randomSteps.random().nextBoolean()) {

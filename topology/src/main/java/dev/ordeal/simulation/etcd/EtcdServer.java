@@ -162,6 +162,14 @@ public final class EtcdServer extends RaftMember<EntryCommand, KeyValues.Applied
         answer.accept(new EtcdResponse.NoLease());
         return;
       }
+      if (lessor.hasExpired(lease, now())) {
+        waitUntil(
+            () -> !keys.knows(lease),
+            requestLimit,
+            () -> answer.accept(new EtcdResponse.NoLease()),
+            () -> {});
+        return;
+      }
       long seconds = keys.seconds(lease);
       lessor.refresh(lease, seconds, now());
       answer.accept(new EtcdResponse.Leased(lease, seconds));

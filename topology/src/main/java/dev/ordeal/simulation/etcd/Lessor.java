@@ -37,6 +37,11 @@ final class Lessor {
     return Math.max(0, expiries.getOrDefault(lease, now) - now) / SECOND;
   }
 
+  /** Such a lease cannot be renewed, although it may not be revoked yet. */
+  boolean hasExpired(long lease, long now) {
+    return expiries.getOrDefault(lease, Long.MAX_VALUE) <= now;
+  }
+
   /** The expired leases; each is returned again until it is forgotten. */
   List<Long> expired(long now) {
     List<Long> expired = new ArrayList<>();

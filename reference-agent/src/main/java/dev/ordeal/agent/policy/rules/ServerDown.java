@@ -67,7 +67,9 @@ final class ServerDown extends Rule {
           new Action.ReleaseLeaderKey());
     }
     boolean another = Eligibility.anotherCouldLead(seen);
-    if (seen.settings().failover().primaryStartTimeout().isZero() && another) {
+    // A primary that was stopped to become the standby leader has not failed.
+    boolean isDemoted = seen.isStandbyCluster() && !seen.server().data().standbySignal();
+    if (seen.settings().failover().primaryStartTimeout().isZero() && another && !isDemoted) {
       return decide(
           "primary is down and another node is eligible; failing over immediately because"
               + " primary_start_timeout is 0",
