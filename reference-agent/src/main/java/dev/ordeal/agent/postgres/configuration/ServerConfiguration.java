@@ -22,7 +22,9 @@ public final class ServerConfiguration {
   private volatile Optional<Upstream> upstream = Optional.empty();
   private volatile Optional<String> synchronousNames = Optional.empty();
   private volatile boolean upstreamIsKnown;
-  private boolean unread;
+
+  /** A previous agent may have ended between writing the files and the reload. */
+  private boolean unread = true;
 
   public ServerConfiguration(ConfigurationWriter files) {
     this.files = files;

@@ -68,6 +68,15 @@ final class ServerConfigurationTest {
   }
 
   @Test
+  void a_new_agent_reloads_files_that_its_predecessor_may_only_have_written() throws IOException {
+    configuration.write(true);
+
+    makeDataDirectory();
+
+    assertThat(configuration.write(true)).isTrue();
+  }
+
+  @Test
   void write_returns_whether_a_file_has_changed() throws IOException {
     assertThat(writeAndMarkAsRead(true)).isTrue();
     assertThat(writeAndMarkAsRead(true)).isFalse();
