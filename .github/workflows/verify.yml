@@ -38,7 +38,9 @@ jobs:
         run: mvn --batch-mode verify
       - name: Full tier
         if: env.FULL == 'true' && matrix.store == 'etcd'
-        run: mvn --batch-mode verify -Pfull -Dordeal.stores=etcd
+        run: |
+          sudo apt-get update && sudo apt-get install --yes spin
+          mvn --batch-mode verify -Pfull -Dordeal.stores=etcd
       - name: Library on another store
         if: matrix.store != 'etcd'
         run: >-
