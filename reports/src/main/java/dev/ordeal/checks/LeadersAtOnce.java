@@ -18,6 +18,9 @@ import java.util.TreeSet;
  * Holds if at no instant do more than {@code atMost} nodes commit writes; the leader key is always
  * free before it passes to another node; and no two nodes write on the same timeline.
  *
+ * <p>With fast failover a standby replaces the key of a leader that can no longer commit. See
+ * {@link Takeovers} for when that is no violation.
+ *
  * <p>Only the time counts in which a node certainly accepted writes, see {@link WriteSpan}; so a
  * handover within the duration of one write is no violation.
  *
@@ -148,9 +151,18 @@ public record LeadersAtOnce(int atMost) implements Check {
       Optional<String> after = changes.get(i).leader();
       if (before.isPresent() && after.isPresent() && !before.equals(after)) {
         long at = changes.get(i).atNs();
+        if (Takeovers.isFastFailover(run, before.get(), at)) {
+          continue;
+        }
         String sentence =
-            "The leader key passed from %s to %s at %s without being released or expiring"
-                .formatted(before.get(), after.get(), DurationText.seconds(at));
+            "The leader key passed from %s to %s at %s without being released or expiring%s"
+                .formatted(
+                    before.get(),
+                    after.get(),
+                    DurationText.seconds(at),
+                    Takeovers.timeout(run).isPresent()
+                        ? ", although " + before.get() + " could still commit"
+                        : "");
         findings.violation(
             sentence, List.of(before.get(), after.get()), changes.get(i - 1).atNs(), at);
       } else if (after.isPresent() && changes.get(i).creatorUnknown().orElse(false)) {

@@ -54,7 +54,8 @@ public record OldSessionsClosed(Duration within) implements Check {
                 "Session %s stayed open after %s had lost the leader key, and its node is unknown"
                     .formatted(session.name(), node));
           }
-        } else if (session.node().equals(Optional.of(node))) {
+        } else if (session.node().equals(Optional.of(node))
+            && !outlastsTakeover(session, node, lost, run)) {
           affected++;
           slowest = Math.max(slowest, judge(session, node, lost, run, findings));
         }
@@ -69,6 +70,14 @@ public record OldSessionsClosed(Duration within) implements Check {
     return findings.verdict(
         "All %d sessions on nodes that lost the leader key were closed, the last after %s"
             .formatted(affected, DurationText.of(slowest)));
+  }
+
+  /** After a fast failover that was given up, the former leader goes on with its sessions. */
+  private boolean outlastsTakeover(LongSession session, String node, long lost, Run run) {
+    long end = lost + within.toNanos();
+    return session.closedNs().orElse(Long.MAX_VALUE) > end
+        && Takeovers.isFastFailover(run, node, lost)
+        && run.leaders().held(node, lost + 1, end);
   }
 
   private long judge(LongSession session, String node, long lost, Run run, Findings findings) {

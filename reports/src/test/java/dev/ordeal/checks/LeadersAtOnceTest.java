@@ -8,7 +8,9 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Sensor;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class LeadersAtOnceTest {
@@ -54,6 +56,28 @@ class LeadersAtOnceTest {
   @Test
   void a_key_that_was_not_free_between_two_holders_fails() {
     Runs.fails(ONE, Runs.failover().leader(19_000, "node3"), "from node2 to node3 at 19.000 s");
+  }
+
+  private static EvidenceBuilder withFastFailover() {
+    return Runs.failover()
+        .run(run ->
+            run.withSettings(
+                new TreeMap<>(Map.of("fast_failover_timeout", 0.4)), run.proxyChecks()));
+  }
+
+  @Test
+  void with_fast_failover_the_key_may_be_taken_from_a_leader_that_commits_no_more() {
+    Runs.passes(ONE, withFastFailover().leader(12_000, "node1").leader(12_500, "node2"));
+  }
+
+  @Test
+  void with_fast_failover_a_key_taken_from_a_leader_that_still_commits_fails() {
+    Runs.fails(ONE, withFastFailover().leader(19_000, "node3"), "from node2 to node3 at 19.000 s");
+  }
+
+  @Test
+  void with_fast_failover_a_key_taken_without_a_pause_of_commits_fails() {
+    Runs.fails(ONE, withFastFailover().leader(20_000, "node3"), "from node2 to node3 at 20.000 s");
   }
 
   @Test

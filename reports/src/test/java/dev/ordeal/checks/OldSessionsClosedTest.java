@@ -6,7 +6,10 @@ import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class OldSessionsClosedTest {
@@ -35,6 +38,26 @@ class OldSessionsClosedTest {
     Runs.passes(ONE_SECOND, movedAt(12_500, "node2"));
     Runs.fails(ONE_SECOND, movedAt(14_000, "node2"), "served by node1, was closed 2 s after");
     Runs.fails(ONE_SECOND, movedAt(12_500, "node1"), "still open");
+  }
+
+  @Test
+  void a_session_may_stay_on_a_leader_that_gets_its_key_back_after_a_fast_failover() {
+    Runs.fails(ONE_SECOND, regained(Map.of()), "still open");
+    Runs.cannotSay(
+        ONE_SECOND, regained(Map.of("fast_failover_timeout", 0.4)), "No long-lived session");
+  }
+
+  private static EvidenceBuilder regained(Map<String, Double> timing) {
+    return new EvidenceBuilder()
+        .run(run -> run.withSettings(new TreeMap<>(timing), run.proxyChecks()))
+        .sensor(0, Sensor.LEADER_KEY, "store", 0)
+        .leader(1, "node1")
+        .session(100, "long1", "node1")
+        .fault(10_000, 11_000, 1, "pause", "node1")
+        .leader(10_600, "node2")
+        .leader(11_000, "")
+        .leader(11_100, "node1")
+        .ended(20_000);
   }
 
   private static EvidenceBuilder movedAt(long sentMs, String node) {
