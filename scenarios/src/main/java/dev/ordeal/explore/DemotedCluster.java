@@ -36,7 +36,7 @@ record DemotedCluster(boolean onlyReplication) implements ScheduleKind {
     steps.add(randomSteps.finalWait());
     steps.add(DraftStep.once(Duration.ZERO, "heal", "everything"));
     steps.add(
-        DraftStep.once(RECOVERY, "reconfigure", group(SETTING, Optional.empty())).asClosing());
+        DraftStep.once(RECOVERY, "reconfigure", group(SETTING, Optional.empty())).asEssential());
     steps.add(DraftStep.waiting(2));
     return steps;
   }

@@ -10,6 +10,7 @@ import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.snakeyaml.engine.v2.api.Dump;
@@ -35,9 +36,15 @@ record DraftEnvironment(
     return new DraftEnvironment(other, store, changes);
   }
 
+  /** A map is added to the one that the key has already. */
   DraftEnvironment with(String key, Object value) {
     SequencedMap<String, Object> more = new LinkedHashMap<>(changes);
     more.put(key, value);
+    if (changes.get(key) instanceof Map<?, ?> old && value instanceof Map<?, ?> added) {
+      Map<Object, Object> both = new LinkedHashMap<>(old);
+      both.putAll(added);
+      more.put(key, both);
+    }
     return new DraftEnvironment(name, store, more);
   }
 

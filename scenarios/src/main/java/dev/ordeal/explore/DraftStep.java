@@ -18,7 +18,8 @@ import java.util.Set;
  *     healed, or the end of the schedule heals it
  * @param background whether later steps do not wait for this operation, and its refusal is
  *     tolerated
- * @param closing whether it ends a state from which no agent recovers, so that shrinking keeps it
+ * @param essential whether shrinking must keep it: it ends a state from which no agent recovers, or
+ *     names targets
  */
 record DraftStep(
     Duration after,
@@ -26,7 +27,7 @@ record DraftStep(
     Object meaning,
     Optional<Duration> lasts,
     boolean background,
-    boolean closing) {
+    boolean essential) {
   /** Operations that always run in the background of later steps. */
   private static final Set<String> OPERATIONS =
       Set.of("switchover", "restart-server", "reinitialize");
@@ -40,10 +41,10 @@ record DraftStep(
   }
 
   DraftStep inBackground() {
-    return new DraftStep(after, verb, meaning, lasts, true, closing);
+    return new DraftStep(after, verb, meaning, lasts, true, essential);
   }
 
-  DraftStep asClosing() {
+  DraftStep asEssential() {
     return new DraftStep(after, verb, meaning, lasts, background, true);
   }
 
@@ -87,10 +88,10 @@ record DraftStep(
   }
 
   DraftStep after(Duration other) {
-    return new DraftStep(other, verb, meaning, lasts, background, closing);
+    return new DraftStep(other, verb, meaning, lasts, background, essential);
   }
 
   DraftStep lasting(Duration other) {
-    return new DraftStep(after, verb, meaning, Optional.of(other), background, closing);
+    return new DraftStep(after, verb, meaning, Optional.of(other), background, essential);
   }
 }

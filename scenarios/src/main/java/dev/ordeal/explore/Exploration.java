@@ -1,6 +1,7 @@
 package dev.ordeal.explore;
 
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.simulation.mistakes.Misbehaviour;
@@ -37,6 +38,7 @@ public final class Exploration {
   /** The version that new explorations use. */
   public static final int LATEST_GENERATOR = 2;
 
+  private static final int ENVIRONMENTS_OF_FIRST_GENERATOR = 7;
   private static final int REPEAT_EVERY = 100;
 
   /** The promise that is reported as broken if the second run gave other evidence. */
@@ -150,6 +152,12 @@ public final class Exploration {
             .draft()
             .text());
     return file;
+  }
+
+  /** The environments that a version of the generator uses unless it is given others. */
+  public static List<String> defaultEnvironments(int generator) {
+    List<String> all = EnvironmentLibrary.shippedNames();
+    return generator == FIRST_GENERATOR ? all.subList(0, ENVIRONMENTS_OF_FIRST_GENERATOR) : all;
   }
 
   /** The name of a file or folder, with the store appended unless it is the default one. */

@@ -2,6 +2,7 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
+import dev.ordeal.environment.plan.ConnectionSecurity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +58,8 @@ final class KeysWritten implements ScheduleKind {
     steps.add(randomSteps.finalWait());
     blocking.ifPresent(key -> {
       // Without a leader that overwrites it, such a key prevents elections until it is deleted.
-      steps.add(DraftStep.once(Duration.ZERO, "heal", "everything").asClosing());
-      steps.add(DraftStep.once(Duration.ofSeconds(15), "delete-keys", key).asClosing());
+      steps.add(DraftStep.once(Duration.ZERO, "heal", "everything").asEssential());
+      steps.add(DraftStep.once(Duration.ofSeconds(15), "delete-keys", key).asEssential());
     });
     return steps;
   }
@@ -94,7 +95,7 @@ final class KeysWritten implements ScheduleKind {
             "role", randomSteps.pick("master", "primary", "replica", "unheard of"),
             "tags", randomSteps.pick(TAGS));
     if (randomSteps.random().nextBoolean()) {
-      member.put("api_url", "http://" + node(randomSteps) + ":8008/patroni");
+      member.put("api_url", ConnectionSecurity.NONE.url(node(randomSteps) + ":8008") + "/patroni");
     }
     for (String position : List.of("xlog_location", "receive_lsn", "replay_lsn")) {
       if (randomSteps.random().nextBoolean()) {

@@ -27,6 +27,7 @@ final class Reconfigurations implements ScheduleKind {
           group(FAILSAFE, true),
           group(FAILSAFE, false),
           group("postgresql.parameters.synchronous_commit", "remote_write"),
+          group("fast_failover", false),
           group("ttl", 5),
           group("ttl", 8),
           group(CONNECTIONS, 150),

@@ -37,7 +37,7 @@ final class ReplayLag implements ScheduleKind {
             DraftStep.AWAIT,
             group("writes", "flowing"),
             Optional.of(RECOVERY_LIMIT)));
-    steps.add(DraftStep.once(Duration.ZERO, "reconfigure", group(SETTING, 0)).asClosing());
+    steps.add(DraftStep.once(Duration.ZERO, "reconfigure", group(SETTING, 0)).asEssential());
     steps.add(DraftStep.waiting(2));
     return steps;
   }

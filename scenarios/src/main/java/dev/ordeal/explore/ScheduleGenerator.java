@@ -2,6 +2,7 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
+import dev.ordeal.environment.FastFailoverSetting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.plan.StoreKind;
@@ -76,6 +77,11 @@ final class ScheduleGenerator {
     RandomGenerator random = RealWorld.of(seed).random("schedule");
     DraftEnvironment environment = environments.get(random.nextInt(environments.size()));
     EnvironmentPlan plan = environment.plan();
+    if (version > 1 && hasFastFailover(plan)) {
+      environment =
+          FastFailoverSchedules.environment(environment, RandomSteps.of(random, plan, version));
+      plan = environment.plan();
+    }
     ScheduleKind kind = version == 1 ? chooseKind(random, plan) : chooseLaterKind(random, plan);
     if (version > 1) {
       DraftEnvironment varied =
@@ -121,6 +127,9 @@ final class ScheduleGenerator {
   }
 
   private ScheduleKind chooseLaterKind(RandomGenerator random, EnvironmentPlan plan) {
+    if (hasFastFailover(plan)) {
+      return FastFailoverSchedules.kind(random);
+    }
     return switch (random.nextInt(LATER_KIND_CASES)) {
       case 0, 1 -> new ReplayLag();
       case 2 -> new HangingPromotion(plan, random.nextBoolean());
@@ -140,6 +149,10 @@ final class ScheduleGenerator {
     };
   }
 
+  private static boolean hasFastFailover(EnvironmentPlan plan) {
+    return FastFailoverSetting.timeout(plan.agent().configuration()).isPresent();
+  }
+
   private static boolean isFailsafe(EnvironmentPlan plan) {
     return isOn(plan, "failsafe_mode");
   }
@@ -154,7 +167,7 @@ final class ScheduleGenerator {
 
   private static SequencedMap<String, Object> workload(EnvironmentPlan plan) {
     SequencedMap<String, Object> workload = group("writes", "50/s", "reads", "20/s");
-    if (keepsWrites(plan)) {
+    if (keepsWrites(plan) && !hasFastFailover(plan)) {
       workload.put("registers", "10/s");
     }
     workload.put("long-sessions", 3);
@@ -164,7 +177,7 @@ final class ScheduleGenerator {
   /**
    * The promises that hold under any faults. They limit no failover time, and forbid lost writes
    * only with synchronous replication. In failsafe mode a leader may accept writes without the key
-   * and keep its sessions.
+   * and keep its sessions; with fast failover a former leader may serve stale reads.
    */
   static SequencedMap<String, Object> promises(EnvironmentPlan plan) {
     SequencedMap<String, Object> promises = group(LEADERS_AT_ONCE, group("at-most", 1));
@@ -174,6 +187,8 @@ final class ScheduleGenerator {
     }
     if (keepsWrites(plan)) {
       promises.put(LOST, group("exactly", 0));
+    }
+    if (keepsWrites(plan) && !hasFastFailover(plan)) {
       promises.put(LINEARIZABLE, group("limit", "10s", "unacknowledged-reads", "ignored"));
     }
     if (isOn(plan, "check_timeline")) {

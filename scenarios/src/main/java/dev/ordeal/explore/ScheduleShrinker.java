@@ -95,7 +95,7 @@ final class ScheduleShrinker {
         List<DraftStep> fewer = new ArrayList<>(draft.steps());
         fewer.subList(from, Math.min(fewer.size(), from + size)).clear();
         if (!fewer.isEmpty()
-            && closingSteps(fewer) == closingSteps(draft.steps())
+            && essentialSteps(fewer) == essentialSteps(draft.steps())
             && acceptEither(keepTimes(fewer, from, size), draft.withSteps(fewer))) {
           any = true;
         } else {
@@ -194,8 +194,8 @@ final class ScheduleShrinker {
     return ScheduleGenerator.promises(one.environment().plan()).containsKey(promise);
   }
 
-  private static long closingSteps(List<DraftStep> steps) {
-    return steps.stream().filter(DraftStep::closing).count();
+  private static long essentialSteps(List<DraftStep> steps) {
+    return steps.stream().filter(DraftStep::essential).count();
   }
 
   private boolean acceptEither(DraftScenario one, DraftScenario other) {

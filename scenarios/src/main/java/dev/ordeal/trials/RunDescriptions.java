@@ -3,7 +3,9 @@ package dev.ordeal.trials;
 import dev.ordeal.environment.EffectiveSettings;
 import dev.ordeal.environment.EffectiveSettings.AgentTimes;
 import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.FastFailoverSetting;
 import dev.ordeal.environment.configuration.ImportedProxy;
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -11,6 +13,8 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.Step;
+import dev.ordeal.language.StepAction;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
@@ -58,7 +62,7 @@ final class RunDescriptions {
             .map(it -> it.model().reads().balance())
             .or(() -> plan.route().balance().map(ProxyPlan.Balance::word))
             .orElse(""),
-        timing(AgentTimes.of(plan.agent())),
+        timing(plannedTimes(scenario, plan.agent())),
         OrdealVersion.asEntry(),
         MACHINE,
         runsUsersFiles ? environmentFile(scenario, file) : Optional.empty(),
@@ -74,10 +78,12 @@ final class RunDescriptions {
     var versions = new TreeMap<>(run.versions());
     versions.putAll(environment.versions());
     EffectiveSettings settings = environment.settings();
-    return run.withVersions(versions)
-        .withSettings(
-            settings.agent().map(RunDescriptions::timing).orElseGet(TreeMap::new),
-            settings.proxy());
+    SortedMap<String, Double> timing =
+        settings.agent().map(RunDescriptions::timing).orElseGet(TreeMap::new);
+    Optional.ofNullable(run.agentTiming().get(FastFailoverSetting.TIMEOUT))
+        .filter(_ -> !timing.isEmpty())
+        .ifPresent(planned -> timing.merge(FastFailoverSetting.TIMEOUT, planned, Math::min));
+    return run.withVersions(versions).withSettings(timing, settings.proxy());
   }
 
   private static Optional<String> environmentFile(Scenario scenario, Path file) {
@@ -86,11 +92,26 @@ final class RunDescriptions {
         .map(found -> found.toAbsolutePath().normalize().toString());
   }
 
+  /** Fast failover also counts if a step turns it on. */
+  private static AgentTimes plannedTimes(Scenario scenario, AgentPlan agent) {
+    AgentTimes times = AgentTimes.of(agent);
+    for (Step step : scenario.steps()) {
+      if (step.action() instanceof StepAction.Reconfigure(var keys)
+          && agent.kind() == AgentPlan.Kind.REFERENCE) {
+        times = times.with(keys);
+      }
+    }
+    return times;
+  }
+
   private static SortedMap<String, Double> timing(AgentTimes times) {
     SortedMap<String, Double> timing = new TreeMap<>();
     timing.put("ttl", seconds(times.timeToLive()));
     timing.put("loop_wait", seconds(times.loopWait()));
     timing.put("retry_timeout", seconds(times.retryTimeout()));
+    times
+        .fastFailover()
+        .ifPresent(timeout -> timing.put(FastFailoverSetting.TIMEOUT, seconds(timeout)));
     return timing;
   }
 

@@ -50,6 +50,8 @@ class CompositionTest {
           "StoreForm",
           "StoreRules",
           "Versions",
+          // Planted mistakes name the store that they need.
+          "Misbehaviour",
           // The help of the option --store.
           "StoreOption",
           "ExploredStore",

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestFactory;
  * time. Each must have the outcome its file expects, or be listed here with the reason.
  *
  * <p>On the other stores it plays the scenarios that have {@code store} in their name, and all with
- * {@code -Dordeal.whole-library=true}.
+ * {@code -Dordeal.whole-library=true}, except for fast failover, which needs etcd.
  */
 final class SimulatedLibraryTest {
   private static final List<Path> FOLDERS = List.of(Path.of("library"), Path.of("found"));
@@ -55,7 +55,10 @@ final class SimulatedLibraryTest {
   private static List<Path> filesForOtherStores() throws IOException {
     boolean all = Boolean.getBoolean("ordeal.whole-library");
     List<Path> files =
-        files().stream().filter(file -> all || name(file).contains("store")).toList();
+        files().stream()
+            .filter(file -> all || name(file).contains("store"))
+            .filter(file -> !file.startsWith("library/fast-failover"))
+            .toList();
     assertThat(files).hasSizeGreaterThan(10);
     return files;
   }

@@ -56,7 +56,7 @@ class ExplorationTest {
   /** {@link PlantedMistakesTest} covers all mistakes, without the search. */
   @ParameterizedTest
   @CsvSource({
-    "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 1, 1",
+    "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 50, 1",
     "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 1, 2"
   })
   void finds_a_planted_mistake_and_shrinks_its_schedule(

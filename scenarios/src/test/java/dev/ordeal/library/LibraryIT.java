@@ -47,12 +47,14 @@ class LibraryIT {
           : HOME.resolve("scenarios/library");
 
   /**
-   * Switchover, secured failover, guardian and a mixed cluster; {@code OwnProjectIT} runs a crash.
+   * Switchover, secured and fast failover, guardian and a mixed cluster; {@code OwnProjectIT} runs
+   * a crash.
    */
   private static final Set<String> GATE =
       Set.of(
           "switchover-under-load.yaml",
           "secured-primary-loses-power.yaml",
+          "power-loss-with-fast-failover.yaml",
           "agent-freezes.yaml",
           "mixed-synchronous-then-quorum.yaml");
 
@@ -128,8 +130,14 @@ class LibraryIT {
         || name(file).equals("two-writers.yaml");
   }
 
-  /** Proxies, poolers, clients and most commands do not depend on the store. */
+  /**
+   * Proxies, poolers, clients and most commands do not depend on the store. Fast failover needs
+   * etcd.
+   */
   private static boolean isForEachStore(Path file) {
+    if (file.getParent().endsWith("fast-failover")) {
+      return false;
+    }
     return file.getParent().endsWith("commands")
         ? name(file).contains("volume")
         : !isOfProduction(file) || name(file).matches("(secured|account|certificate).*");

@@ -6,7 +6,10 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.ProxyChecks;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The settings in effect that decide how long a failover takes.
@@ -15,10 +18,39 @@ import java.util.Optional;
  * @param proxy empty if there is no HAProxy, or its configuration could not be read
  */
 public record EffectiveSettings(Optional<AgentTimes> agent, Optional<ProxyChecks> proxy) {
-  /** Patroni's {@code ttl}, {@code loop_wait} and {@code retry_timeout}. */
-  public record AgentTimes(Duration timeToLive, Duration loopWait, Duration retryTimeout) {
+  /**
+   * Patroni's {@code ttl}, {@code loop_wait} and {@code retry_timeout}.
+   *
+   * @param fastFailover {@code fast_failover_timeout}, if reference agents have that feature on
+   */
+  public record AgentTimes(
+      Duration timeToLive,
+      Duration loopWait,
+      Duration retryTimeout,
+      Optional<Duration> fastFailover) {
+    public AgentTimes(Duration timeToLive, Duration loopWait, Duration retryTimeout) {
+      this(timeToLive, loopWait, retryTimeout, Optional.empty());
+    }
+
     public static AgentTimes of(AgentPlan agent) {
-      return new AgentTimes(agent.timeToLive(), agent.loopWait(), agent.retryTimeout());
+      var times = new AgentTimes(agent.timeToLive(), agent.loopWait(), agent.retryTimeout());
+      return agent.kind() == AgentPlan.Kind.REFERENCE ? times.with(agent.configuration()) : times;
+    }
+
+    /**
+     * A copy after these keys of the dynamic configuration are set. Once fast failover is on it
+     * counts as on, with its shortest timeout.
+     */
+    public AgentTimes with(Map<String, String> configuration) {
+      Map<String, String> keys = new TreeMap<>(configuration);
+      fastFailover.ifPresent(known -> {
+        keys.put(FastFailoverSetting.NAME, "on");
+        keys.putIfAbsent(FastFailoverSetting.TIMEOUT, known.toMillis() + "ms");
+      });
+      Optional<Duration> shortest =
+          Stream.concat(fastFailover.stream(), FastFailoverSetting.timeout(keys).stream())
+              .min(Duration::compareTo);
+      return new AgentTimes(timeToLive, loopWait, retryTimeout, shortest);
     }
   }
 

@@ -17,6 +17,7 @@ import dev.ordeal.environment.fault.PromoteServer;
 import dev.ordeal.environment.fault.RevokeLease;
 import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.fault.SlowDisk;
+import dev.ordeal.environment.fault.WriteKey;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Mailbox;
@@ -161,6 +162,8 @@ class NodeFaultsIT {
       started.applyAndCheck(new DeleteKeys(DeleteKeys.Keys.CONFIG));
       return true;
     });
+    started.applyAndCheck(new WriteKey("failover", "{}"));
+    started.applyAndCheck(new DeleteKeys(DeleteKeys.Keys.FAILOVER));
   }
 
   @Test

@@ -24,6 +24,9 @@ import dev.ordeal.environment.fault.PromoteServer;
 import dev.ordeal.environment.fault.Restart;
 import dev.ordeal.environment.fault.RevokeLease;
 import dev.ordeal.environment.fault.SlowDisk;
+import dev.ordeal.environment.fault.StoreSnapshot;
+import dev.ordeal.environment.fault.Wipe;
+import dev.ordeal.environment.fault.WriteKey;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
@@ -187,6 +190,47 @@ final class FaultsTest {
             applied(environment, new DeleteKeys(each));
           }
           assertThat(SimulationTestSupport.leader(environment)).isEqualTo(leader);
+        });
+  }
+
+  @Test
+  void a_written_key_exists_until_an_earlier_snapshot_is_restored() {
+    SimulationTestSupport.run(
+        "three-nodes",
+        (world, environment) -> {
+          Fault restore = new StoreSnapshot(StoreSnapshot.Use.RESTORE);
+          Fault write = new WriteKey("failsafe/x", "1");
+          assertThatThrownBy(() -> environment.faults().apply(restore))
+              .hasMessageContaining("no snapshot was taken");
+          applied(environment, new StoreSnapshot(StoreSnapshot.Use.TAKE));
+          applied(environment, write);
+          applied(environment, new DeleteKeys(DeleteKeys.Keys.FAILSAFE));
+          applied(environment, write);
+
+          applied(environment, restore);
+
+          world.sleep(SECOND.multipliedBy(20));
+          assertThat(environment.probes().storeLeader(SECOND)).isPresent();
+          assertThatThrownBy(
+                  () -> environment.faults().apply(new DeleteKeys(DeleteKeys.Keys.FAILSAFE)))
+              .hasMessageContaining("there is no key");
+        });
+  }
+
+  @Test
+  void a_wiped_node_is_copied_again() {
+    SimulationTestSupport.run(
+        "three-nodes",
+        (world, environment) -> {
+          NodeName node = SimulationTestSupport.leader(environment);
+          var data = ((SimulatedEnvironment) environment).running().node(node).server().data();
+
+          AppliedFault wipe = applied(environment, new Wipe(new Component.Node(node)));
+
+          assertThat(data.hasCluster()).isFalse();
+          wipe.heal();
+          world.sleep(SECOND.multipliedBy(30));
+          assertThat(environment.probes().server(node, SECOND).streaming()).isTrue();
         });
   }
 

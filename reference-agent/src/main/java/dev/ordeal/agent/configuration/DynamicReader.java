@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  */
 public final class DynamicReader {
   private static final DynamicSettings DEFAULTS = DynamicSettings.DEFAULTS;
+  private static final Duration FAST_TIMEOUT = Duration.ofMillis(400);
+  private static final Duration LEAST_FAST_TIMEOUT = Duration.ofMillis(100);
   private static final List<String> RECOVERY_OF_STANDBY_CLUSTER =
       List.of("restore_command", "archive_cleanup_command", "recovery_min_apply_delay");
   private static final List<String> OWN_RECOVERY_PARAMETERS =
@@ -197,7 +199,20 @@ public final class DynamicReader {
         root.truth("check_timeline", defaults.checkTimeline()),
         seconds("primary_start_timeout", "master_start_timeout")
             .orElse(defaults.primaryStartTimeout()),
-        seconds("primary_stop_timeout", "master_stop_timeout").filter(Duration::isPositive));
+        seconds("primary_stop_timeout", "master_stop_timeout").filter(Duration::isPositive),
+        fastTimeout());
+  }
+
+  private Optional<Duration> fastTimeout() {
+    Duration timeout = root.seconds("fast_failover_timeout").orElse(FAST_TIMEOUT);
+    if (timeout.compareTo(LEAST_FAST_TIMEOUT) < 0) {
+      warnings.add(
+          "fast_failover_timeout is below its minimum; using "
+              + LEAST_FAST_TIMEOUT.toMillis()
+              + "ms");
+      timeout = LEAST_FAST_TIMEOUT;
+    }
+    return root.truth("fast_failover", false) ? Optional.of(timeout) : Optional.empty();
   }
 
   private SynchronousReplication synchronous(boolean standbyCluster) {

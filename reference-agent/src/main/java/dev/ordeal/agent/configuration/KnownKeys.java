@@ -37,7 +37,8 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
       of("ttl loop_wait retry_timeout maximum_lag_on_failover maximum_lag_on_syncnode"
               + " max_timelines_history check_timeline primary_start_timeout master_start_timeout"
               + " primary_stop_timeout master_stop_timeout synchronous_mode synchronous_mode_strict"
-              + " synchronous_node_count failsafe_mode pause member_slots_ttl ignore_slots")
+              + " synchronous_node_count failsafe_mode pause member_slots_ttl ignore_slots"
+              + " fast_failover fast_failover_timeout")
           .with("postgresql", POSTGRESQL.open())
           .with(List.of("slots", "permanent_slots", "permanent_replication_slots"), FREE)
           .with(

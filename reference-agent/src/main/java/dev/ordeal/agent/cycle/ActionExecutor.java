@@ -41,6 +41,7 @@ final class ActionExecutor {
   private final ServerJobs work;
   private final Bootstrap bootstrap;
   private final DerivedKeys keys;
+  private final Voting voting;
 
   ActionExecutor(
       AgentParts parts,
@@ -60,6 +61,7 @@ final class ActionExecutor {
     this.work = work;
     this.bootstrap = new Bootstrap(parts);
     this.keys = new DerivedKeys(parts, agentState);
+    this.voting = new Voting(parts);
   }
 
   /**
@@ -81,7 +83,8 @@ final class ActionExecutor {
           wakes.put(new WakeReason.Requested());
           return tookKey;
         }
-        tookKey = tookKey || action instanceof Action.TakeLeaderKey;
+        tookKey =
+            tookKey || action instanceof Action.TakeLeaderKey || action instanceof Action.TakeOver;
       } catch (PortFailure e) {
         parts.log().warning(e.getMessage());
         return tookKey;
@@ -96,6 +99,11 @@ final class ActionExecutor {
     Postgres postgres = parts.postgres();
     return switch (action) {
       case Action.TakeLeaderKey() -> took(seen, takes(seen, decision.promotes()));
+      case Action.TakeOver() ->
+          took(seen, dcs.takeOver(seen.store(), me, lease(seen), TimelineClaim.next(seen)));
+      case Action.OpenBallot() -> wake(voting.open(seen));
+      case Action.Vote(long priority) -> wake(voting.vote(seen, priority));
+      case Action.CloseBallot() -> wake(voting.close(seen, decision));
       case Action.MoveLeaderKey() -> took(seen, dcs.moveLeaderKey(me, lease(seen)));
       case Action.ReleaseLeaderKey() -> {
         if (seen.server().isDown() && cycle.role().current() == MemberRole.PRIMARY) {
@@ -185,7 +193,7 @@ final class ActionExecutor {
       case Action.Promote() -> {
         // A node that has just taken the key claimed the timeline in the same request.
         Optional<TimelineClaim> claimed =
-            decision.actions().contains(new Action.TakeLeaderKey())
+            decision.takesKey()
                 ? Optional.of(TimelineClaim.next(seen))
                 : TimelineClaim.withKey(seen);
         TimelineClaim claim = claimed.orElseGet(() -> TimelineClaim.next(seen));

@@ -1,7 +1,6 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.CyclePace;
-import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
@@ -9,6 +8,7 @@ import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
+import dev.ordeal.agent.policy.takeover.FastFailover;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskFailed;
@@ -42,6 +42,8 @@ public final class Agent {
   private final MemberKey memberKey;
   private final CycleSleep cycleSleep;
   private final LogicalSlotTask logicalSlots;
+  private final LeaderProbe leaderProbe;
+  private final IsolationWatch isolation;
 
   private volatile DynamicSettings settings = DynamicSettings.DEFAULTS;
   private DynamicSettings serverSettings = DynamicSettings.DEFAULTS;
@@ -66,8 +68,11 @@ public final class Agent {
             parts.log(),
             () -> wakes.put(new WakeReason.LeaseChanged()));
     this.jobs = new JobRunner(world, group, wakes, parts.log());
-    this.observer = new Observer(parts, agentState, keeper, jobs, pending, group);
+    this.leaderProbe = new LeaderProbe(parts, group, () -> wakes.put(new WakeReason.Requested()));
+    this.observer =
+        new Observer(parts, agentState, keeper, jobs, pending, group, leaderProbe::contact);
     this.requests = new AgentRequests(parts, channel, jobs, pending, wakes, group);
+    this.isolation = new IsolationWatch(parts, group, requests);
     this.memberKey = new MemberKey(parts, agentState, keeper, pending);
     this.cycleSleep =
         new CycleSleep(
@@ -173,17 +178,21 @@ public final class Agent {
     Observation seen = observer.observe(settings);
     settings = seen.settings();
     HaPolicy.standing(seen).forEach(standing -> actor.act(seen, standing));
-    configureServer(seen.serverSettings());
-    keepConfiguration(seen);
+    if (!FastFailover.keepsConfiguration(seen, serverSettings)) {
+      configureServer(seen.serverSettings());
+      keepConfiguration(seen);
+    }
     Decision decision = parts.policy().decide(seen);
     // Whether the key was won is known only afterwards.
-    boolean contested = decision.actions().contains(new Action.TakeLeaderKey());
+    boolean contested = decision.takesKey();
     if (!contested) {
       log(decision);
     }
     updateRole(seen, MemberValue.role(seen, channel.role().current()));
     agentState.remember(seen);
     publish(seen, decision, seen.isNamedLeader(), seen.job().isPresent());
+    leaderProbe.keep(seen);
+    isolation.keep(seen);
     long jobsBefore = jobs.begun();
     boolean tookKey = actor.act(seen, decision);
     Decision outcome = contested && !tookKey ? lost(decision) : decision;
@@ -317,7 +326,8 @@ public final class Agent {
             new NodeSnapshot.Leadership(
                 leadsUntil(seen, holdsKey),
                 agentState.failsafeAgreedAt().isPresent(),
-                seen.node().watchdogFailed()),
+                seen.node().watchdogFailed(),
+                FastFailover.obstacle(seen)),
             jobs.current(),
             new NodeSnapshot.Restarts(
                 parts.postgres().pendingRestart(), memberKey.scheduledRestart()),

@@ -9,6 +9,7 @@ import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.takeover.FastFailover;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
@@ -42,6 +43,8 @@ final class AgentRequests implements Requests {
   private final LatestSnapshot published;
   private final ScheduledRestarts scheduledRestarts;
   private boolean becamePrimary;
+  private NodeSnapshot.Leadership leadership;
+  private boolean isolated;
   private volatile Optional<ServerStatus> status = Optional.empty();
   private volatile Moment statusAt;
 
@@ -62,6 +65,7 @@ final class AgentRequests implements Requests {
     this.restarted = world.mailbox();
     this.statusAt = world.monotonic().minus(FRESH.multipliedBy(2));
     this.published = new LatestSnapshot(world, Blank.node(world.monotonic()));
+    this.leadership = published.last().leadership();
     this.scheduledRestarts =
         new ScheduledRestarts(parts, pending, wakes, published, this::serverStatus);
   }
@@ -77,12 +81,19 @@ final class AgentRequests implements Requests {
     NodeSnapshot last = published.last();
     becamePrimary = becamePrimary && jobActive && last.server().isPrimary();
     boolean outdated = becamePrimary || cycle.role().demotions() != demotions;
+    leadership = fresh.leadership();
     NodeSnapshot known = outdated ? last : fresh;
     published.put(with(fresh, known.server(), known.role()));
   }
 
   /** The server is about to be stopped for another leader. */
   synchronized void steppingDown() {
+    published.put(with(published.last(), published.last().server(), published.last().role()));
+  }
+
+  /** Whether this primary may have been replaced without its knowledge. */
+  synchronized void isolated(boolean now) {
+    isolated = now;
     published.put(with(published.last(), published.last().server(), published.last().role()));
   }
 
@@ -122,7 +133,7 @@ final class AgentRequests implements Requests {
         old.storeRead(),
         server,
         role,
-        old.leadership(),
+        isolated ? leadership.suspended() : leadership,
         jobs.current(),
         old.restarts(),
         old.lastCycle());
@@ -256,12 +267,17 @@ final class AgentRequests implements Requests {
     if (now.server().isPrimary()) {
       return new Outcome(false, "Running as a leader");
     }
+    String name = String.valueOf(leader.getOrDefault("name", ""));
+    if (FastFailover.takesPart(now.settings())
+        && FastFailover.hasDeposed(cycle.store(), now.server(), parts.identity().name(), name)) {
+      return new Outcome(false, "Voted for another leader");
+    }
     boolean ours = leader.containsKey("agent");
     Duration timeToLive = now.settings().timing().timeToLive();
     Duration remembered = ours ? timeToLive : max(timeToLive, PATRONI_MINIMUM_TTL);
     cycle.report(
         new Report.FailsafeLeader(
-            String.valueOf(leader.getOrDefault("name", "")),
+            name,
             SlotPositions.read(Optional.ofNullable(leader.get("slots"))),
             world.monotonic().plus(remembered)));
     return new Outcome(true, "Accepted");

@@ -24,7 +24,7 @@ final class Blank {
         new NodeSnapshot.StoreRead(false, Instant.EPOCH, now),
         server(ServerState.STOPPED),
         MemberRole.UNINITIALIZED,
-        new NodeSnapshot.Leadership(Optional.empty(), false, false),
+        new NodeSnapshot.Leadership(Optional.empty(), false, false, Optional.empty()),
         Optional.empty(),
         new NodeSnapshot.Restarts(Map.of(), Optional.empty()),
         new NodeSnapshot.LastCycle(now, "", ""));

@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
 import dev.ordeal.agent.policy.MemoryUpdate;
+import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -61,7 +62,12 @@ final class CycleSleep {
 
   private boolean needsCycle(WakeReason wake) {
     return switch (wake) {
-      case WakeReason.StoreChanged(String key) -> !isIgnored(key);
+      case WakeReason.StoreChanged(String key) -> {
+        if (key.equals(Ballot.KEY)) {
+          agentState.remember(memory -> memory.withBallotChanged(parts.world().monotonic()));
+        }
+        yield !isIgnored(key);
+      }
       case WakeReason.ServerEnded() -> {
         requests.serverEnded();
         yield true;

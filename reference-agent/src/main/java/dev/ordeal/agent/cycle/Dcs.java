@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -82,6 +83,27 @@ public interface Dcs {
    * or a timeline has been claimed, since {@code outdated} and {@code seen} were read.
    */
   boolean replaceLeaderKey(LeaderKey outdated, String name, LeaseId lease, TimelineClaim seen);
+
+  /**
+   * Creates {@code ballot} under the lease of {@code leader}; false if it exists or the leader key
+   * has changed. Only with {@link StoreCapability#HANDOVER} and {@link
+   * StoreCapability#SHARED_REVISIONS}.
+   */
+  boolean openBallot(LeaderKey leader);
+
+  /** Writes {@code votes/<name>} under the same lease; false if {@code ballot} has been closed. */
+  boolean vote(Ballot ballot, String name, Ballot.Vote vote, LeaderKey leader);
+
+  /** Deletes the key {@code ballot}, if it exists, and the known votes of {@code ballot}. */
+  void closeBallot(Ballot ballot);
+
+  /**
+   * Replaces another member's leader key. The same request writes {@code claim}, restricts {@code
+   * sync} to {@code name} and deletes {@code ballot}.
+   *
+   * @return false if one of these keys or {@code config} has changed since {@code seen}
+   */
+  boolean takeOver(StoreView seen, String name, LeaseId lease, TimelineClaim claim);
 
   /** Moves the leader key to {@code lease} if it names {@code name} already. */
   boolean moveLeaderKey(String name, LeaseId lease);

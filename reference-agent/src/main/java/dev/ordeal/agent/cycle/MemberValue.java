@@ -3,10 +3,12 @@ package dev.ordeal.agent.cycle;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
+import dev.ordeal.agent.policy.takeover.FastFailover;
 import dev.ordeal.names.Lsn;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -43,6 +45,9 @@ final class MemberValue {
       value.put("pending_restart_reason", pendingRestart);
     }
     scheduledRestart.ifPresent(restart -> value.put("scheduled_restart", restart.written()));
+    if (FastFailover.takesPart(seen.settings())) {
+      value.put(Member.FAST_FAILOVER, true);
+    }
     if (seen.settings().paused()) {
       value.put("pause", true);
     }

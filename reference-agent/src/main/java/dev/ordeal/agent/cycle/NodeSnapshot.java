@@ -50,9 +50,17 @@ public record NodeSnapshot(
    *
    * @param until until when it counts as leader; absent if it is not the leader
    * @param failsafeActive whether it leads without the store because all members agreed
+   * @param withoutFastFailover why the lease decides although {@code fast_failover} is on
    */
   public record Leadership(
-      Optional<Moment> until, boolean failsafeActive, boolean watchdogFailed) {}
+      Optional<Moment> until,
+      boolean failsafeActive,
+      boolean watchdogFailed,
+      Optional<String> withoutFastFailover) {
+    Leadership suspended() {
+      return new Leadership(Optional.empty(), failsafeActive, watchdogFailed, withoutFastFailover);
+    }
+  }
 
   /**
    * Pending and scheduled restarts.

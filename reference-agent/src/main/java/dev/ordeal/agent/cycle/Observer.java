@@ -6,6 +6,7 @@ import static dev.ordeal.agent.policy.model.Comparables.min;
 import dev.ordeal.agent.policy.PeersToAsk;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaderContact;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.PeerReport;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Collects the observation of a cycle: the store, the server, the lease and, if needed, the peers.
@@ -62,6 +64,7 @@ final class Observer {
   private final WalComparisonQuery walComparison;
   private final LeaderLeaseQuery leaderLease;
   private final ProgressWatch progress;
+  private final Function<StoreView, LeaderContact> leaderContact;
   private Optional<Stall> stall = Optional.empty();
   private final DuplicateMemberName duplicateName;
   private Moment serverAsked;
@@ -79,7 +82,9 @@ final class Observer {
       LeaseKeeper keeper,
       JobRunner jobs,
       PendingRequests pending,
-      TaskGroup group) {
+      TaskGroup group,
+      Function<StoreView, LeaderContact> leaderContact) {
+    this.leaderContact = leaderContact;
     this.parts = parts;
     this.agentState = agentState;
     this.role = agentState.channel().role();
@@ -338,7 +343,8 @@ final class Observer {
         new PeerReport(
             answers,
             agentState.acceptedLeader(parts.world().monotonic()).map(Report.FailsafeLeader::name),
-            failsafeAgreed),
+            failsafeAgreed,
+            leaderContact.apply(agentState.store())),
         busy.or(jobs::current),
         pending.wanted(
             parts.canBootstrap(),

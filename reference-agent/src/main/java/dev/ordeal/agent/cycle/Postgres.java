@@ -133,6 +133,23 @@ public interface Postgres {
   void follow(Optional<Upstream> upstream);
 
   /**
+   * Removes the upstream of a running replica, and waits until no WAL receiver runs or can start.
+   * That needs all received WAL to be replayed.
+   *
+   * @return the end of its WAL, which it cannot confirm more than until it gets an upstream again
+   */
+  Server.Wal disconnect(Duration limit);
+
+  /** Does not connect yet. */
+  ServerProbe probe(Upstream server);
+
+  /**
+   * By the name of each standby in lower case, a text that changes whenever it confirms WAL or
+   * probes this server; empty if the server does not answer.
+   */
+  Optional<Map<String, String>> standbyActivity();
+
+  /**
    * Runs the user's script before a promotion; long. Refused if the script forbids the promotion.
    */
   void beforePromotion();

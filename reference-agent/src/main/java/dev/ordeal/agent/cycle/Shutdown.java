@@ -2,12 +2,14 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.NameHolder;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.replication.SlotNames;
+import dev.ordeal.agent.policy.takeover.FastFailover;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -109,6 +111,9 @@ final class Shutdown {
     value.put("role", role.text());
     value.put("version", MemberIdentity.CONTRACT_VERSION);
     value.put("agent", MemberIdentity.AGENT);
+    if (FastFailover.takesPart(settings)) {
+      value.put(Member.FAST_FAILOVER, true);
+    }
     keeper.view().id().ifPresent(lease -> parts.dcs().writeMember(me, value, lease));
   }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.rules.LeaderToBePromoted;
 import dev.ordeal.agent.policy.synchronous.SynchronousPace;
+import dev.ordeal.agent.policy.takeover.Suspicion;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,6 +57,7 @@ public final class CyclePace {
         TakeoverDelay.after(seen).map(TakeoverDelay::until).filter(seen.now()::isBefore);
     Moment due = sooner(seen.now().plus(sleep), vacant);
     due = sooner(due, LeaderToBePromoted.waitsUntil(seen));
+    due = sooner(due, Suspicion.nextCycle(seen));
     if (seen.isNamedLeader() && seen.server().isPrimary()) {
       Moment demote = lease.demoteBy().plus(LEAST_SLEEP);
       due = demote.isAfter(seen.now()) && demote.isBefore(due) ? demote : due;

@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.AgentMemory.Failures;
 import dev.ordeal.agent.policy.model.AgentMemory.LastLeader;
 import dev.ordeal.agent.policy.model.AgentMemory.OwnServer;
 import dev.ordeal.agent.policy.model.AgentMemory.Synchronous;
+import dev.ordeal.agent.policy.model.BallotMemory;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LastStoreRead;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -40,7 +41,8 @@ public final class MemoryUpdate {
         seen.storeReachable() ? Optional.of(LastStoreRead.of(seen)) : before.lastRead(),
         TakeoverDelay.after(seen),
         before.takeUnanswered() && !seen.server().isPrimary(),
-        synchronous(seen));
+        synchronous(seen),
+        BallotMemory.after(seen));
   }
 
   private static OwnServer server(Observation seen) {

@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
+import dev.ordeal.agent.cycle.ServerProbe;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
@@ -28,6 +29,7 @@ import dev.ordeal.agent.postgres.control.ServerStart;
 import dev.ordeal.agent.postgres.control.ServerStop;
 import dev.ordeal.agent.postgres.control.ServerTools;
 import dev.ordeal.agent.postgres.control.SlotUpkeep;
+import dev.ordeal.agent.postgres.control.StandbyActivity;
 import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.ControlData;
@@ -211,6 +213,26 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   @Override
   public void follow(Optional<Upstream> source) {
     streaming.follow(source);
+  }
+
+  @Override
+  public Server.Wal disconnect(Duration limit) {
+    return streaming.disconnect(limit);
+  }
+
+  @Override
+  public ServerProbe probe(Upstream server) {
+    return parts.upstream().probe(server);
+  }
+
+  @Override
+  public Optional<Map<String, String>> standbyActivity() {
+    try {
+      return Optional.of(
+          StandbyActivity.of(parts.queries().senderActivity(), parts.world().monotonic()));
+    } catch (SQLException e) {
+      return Optional.empty();
+    }
   }
 
   @Override

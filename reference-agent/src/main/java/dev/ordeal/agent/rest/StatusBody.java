@@ -10,6 +10,7 @@ import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The body of {@code /patroni} and of the health checks. Flags that are false are omitted. */
@@ -33,6 +34,9 @@ final class StatusBody {
     addFlag(body, "pause", snapshot.settings().paused());
     addFlag(body, "cluster_unlocked", node.isUnlocked());
     addFlag(body, "failsafe_mode_is_active", snapshot.leadership().failsafeActive());
+    if (snapshot.settings().failover().fastTimeout().isPresent()) {
+      body.put("fast_failover", fastFailover(snapshot.leadership().withoutFastFailover()));
+    }
     body.put("dcs_last_seen", snapshot.storeRead().wallClock().getEpochSecond());
     Map<String, Object> tags = TagRules.published(snapshot.tags());
     if (!tags.isEmpty()) {
@@ -59,6 +63,13 @@ final class StatusBody {
     patroni.put("name", identity.name());
     body.put("patroni", patroni);
     return body;
+  }
+
+  private static Map<String, Object> fastFailover(Optional<String> obstacle) {
+    Map<String, Object> state = new LinkedHashMap<>();
+    state.put("available", obstacle.isEmpty());
+    obstacle.ifPresent(reason -> state.put("reason", reason));
+    return state;
   }
 
   private static void addServer(Map<String, @Nullable Object> body, ServerStatus server) {

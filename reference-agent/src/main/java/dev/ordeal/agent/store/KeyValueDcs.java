@@ -4,6 +4,7 @@ import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.Lease;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.json.Json;
+import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -126,11 +127,49 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
         List.of(put("leader", name, lease)));
   }
 
-  private boolean acquire(String what, LeaseId lease, List<Condition> when, List<Write.Put> then) {
+  @Override
+  public boolean openBallot(LeaderKey leader) {
+    return commit(
+        "create /ballot",
+        List.of(absent(Ballot.KEY), unchanged("leader", leader.modRevision())),
+        List.of(put(Ballot.KEY, leader.name(), leader.lease())));
+  }
+
+  @Override
+  public boolean vote(Ballot ballot, String name, Ballot.Vote vote, LeaderKey leader) {
+    return commit(
+        "vote",
+        List.of(unchanged(Ballot.KEY, ballot.revision())),
+        List.of(put(BallotKeys.VOTES + name, BallotKeys.encode(vote), leader.lease())));
+  }
+
+  @Override
+  public void closeBallot(Ballot ballot) {
+    commit("delete /ballot", List.of(), BallotKeys.deletions(ballot));
+  }
+
+  @Override
+  public boolean takeOver(StoreView seen, String name, LeaseId lease, TimelineClaim claim) {
+    return acquire(
+        "replace the leader key",
+        lease,
+        List.of(
+            unchanged("leader", seen.leader().orElseThrow().modRevision()),
+            unchanged(Ballot.KEY, seen.ballot().orElseThrow().revision()),
+            unchanged("sync", seen.sync().revision()),
+            unchanged("config", seen.configuration().revision()),
+            unchanged("timeline", claim.revision())),
+        List.of(put("leader", name, lease), claimed(claim)),
+        put("sync", StoreEncoding.sync(SyncState.of(name, Set.of(), 0, 0))),
+        new Write.Delete(Ballot.KEY));
+  }
+
+  private boolean acquire(
+      String what, LeaseId lease, List<Condition> when, List<Write.Put> then, Write... more) {
     return recorder.changeLeaderKey(
         lease,
         () ->
-            new SignedTransaction(what, when, then, recorder.writes(lease))
+            new SignedTransaction(what, when, then, recorded(lease, more))
                 .commit(world, store, limit, deadline -> recorder.confirm(lease, deadline)));
   }
 

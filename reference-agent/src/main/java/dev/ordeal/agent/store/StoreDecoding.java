@@ -81,7 +81,8 @@ final class StoreDecoding {
         renewal,
         statusSeen,
         UnreadableKeys.in(entries, values),
-        bootstrapping(entries));
+        bootstrapping(entries),
+        BallotKeys.decode(entries));
   }
 
   /**
@@ -288,7 +289,7 @@ final class StoreDecoding {
     return Optional.ofNullable(object.get(name)).map(Coercion::text);
   }
 
-  private static Optional<Long> number(Map<String, Object> object, String name) {
+  static Optional<Long> number(Map<String, Object> object, String name) {
     Object value = object.get(name);
     if (value instanceof Integer || value instanceof Long) {
       return Coercion.whole(value);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -263,5 +264,19 @@ class DynamicReaderTest {
         Map.of("host", "far", "archive_cleanup_command", "clean", "recovery_min_apply_delay", "1h");
     assertThat(settings(Map.of("standby_cluster", cluster)).postgresql().recoveryParameters())
         .isEqualTo(Map.of("archive_cleanup_command", "clean", "recovery_min_apply_delay", "1h"));
+  }
+
+  @Test
+  void fast_failover_has_a_timeout_only_while_it_is_on() {
+    Function<Map<String, Object>, Optional<Duration>> timeout =
+        config -> read(config).settings().failover().fastTimeout();
+    assertThat(timeout.apply(Map.of("fast_failover_timeout", 1))).isEmpty();
+    assertThat(timeout.apply(Map.of("fast_failover", true))).contains(Duration.ofMillis(400));
+    assertThat(timeout.apply(Map.of("fast_failover", "on", "fast_failover_timeout", "250ms")))
+        .contains(Duration.ofMillis(250));
+    Map<String, Object> tooShort = Map.of("fast_failover", true, "fast_failover_timeout", 0.01);
+    assertThat(timeout.apply(tooShort)).contains(Duration.ofMillis(100));
+    assertThat(read(tooShort).warnings())
+        .containsExactly("fast_failover_timeout is below its minimum; using 100ms");
   }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaderContact;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
@@ -95,7 +96,14 @@ class ActionExecutorTest {
           LeaseKeeper keeper =
               new LeaseKeeper(world, dcs, parts.guard(), Watchdog.NONE, parts.log(), () -> {});
           Observer observer =
-              new Observer(parts, agentState, keeper, jobs, new PendingRequests(), group);
+              new Observer(
+                  parts,
+                  agentState,
+                  keeper,
+                  jobs,
+                  new PendingRequests(),
+                  group,
+                  _ -> LeaderContact.NONE);
           var checkpoint = new PromotionCheckpoint(parts, group, agentState);
           agentState.promotionBegins();
           checkpoint.beginIfDue(observer.observe(DynamicSettings.DEFAULTS));

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.LeaderContact;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.TaskGroup;
@@ -26,7 +27,7 @@ record CycleParts(AgentState agentState, JobRunner jobs, Observer observer, Acti
     return new CycleParts(
         agentState,
         jobs,
-        new Observer(parts, agentState, keeper, jobs, pending, group),
+        new Observer(parts, agentState, keeper, jobs, pending, group, _ -> LeaderContact.NONE),
         new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaderContact;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
@@ -381,7 +382,15 @@ class ObserverTest {
       jobs = new JobRunner(world, group, world.mailbox(), Ports.log());
       LeaseKeeper keeper =
           new LeaseKeeper(world, dcs, parts.guard(), Watchdog.NONE, parts.log(), () -> {});
-      observer = new Observer(parts, agentState, keeper, jobs, new PendingRequests(), group);
+      observer =
+          new Observer(
+              parts,
+              agentState,
+              keeper,
+              jobs,
+              new PendingRequests(),
+              group,
+              _ -> LeaderContact.NONE);
     }
 
     Observation observes() {

@@ -1,12 +1,14 @@
 package dev.ordeal.agent.policy;
 
 import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.BallotMemory;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LastStoreRead;
+import dev.ordeal.agent.policy.model.LeaderContact;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.LeaseView;
@@ -151,7 +153,8 @@ public final class Seen {
         Optional.empty(),
         false,
         new AgentMemory.Synchronous(
-            names, namesSince, namesEffectiveAt, leavingSince, Optional.empty(), Optional.empty()));
+            names, namesSince, namesEffectiveAt, leavingSince, Optional.empty(), Optional.empty()),
+        BallotMemory.NONE);
   }
 
   private static Member member(String name, Tags tags) {
@@ -375,7 +378,7 @@ public final class Seen {
     return this;
   }
 
-  Seen toldByFailsafe(String name) {
+  public Seen toldByFailsafe(String name) {
     failsafeLeader = Optional.of(name);
     return this;
   }
@@ -460,7 +463,8 @@ public final class Seen {
                 new LastStoreRead(now.minus(time), LEASE, false, 0, 0, 0, Optional.empty())),
             memory.vacancy(),
             memory.takeUnanswered(),
-            memory.synchronous());
+            memory.synchronous(),
+            BallotMemory.NONE);
     return this;
   }
 
@@ -627,7 +631,8 @@ public final class Seen {
             renewal,
             statusSeen,
             unreadable,
-            bootstrapping);
+            bootstrapping,
+            Optional.empty());
     Server server =
         new Server(
             state,
@@ -648,7 +653,7 @@ public final class Seen {
         settings,
         new Observation.StoreReport(reachable, store, lease, leaseLeft, capabilities),
         new Observation.ServerReport(server, silentSince, fit, stall, replayNeedsRestart),
-        new Observation.PeerReport(peers, failsafeLeader, failsafeAgreed),
+        new Observation.PeerReport(peers, failsafeLeader, failsafeAgreed, LeaderContact.NONE),
         job,
         wanted,
         memory);

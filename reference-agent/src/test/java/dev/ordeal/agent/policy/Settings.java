@@ -29,7 +29,7 @@ public final class Settings {
 
   private Settings() {}
 
-  static DynamicSettings synchronous(SynchronousMode mode, boolean strict, int count) {
+  public static DynamicSettings synchronous(SynchronousMode mode, boolean strict, int count) {
     var settings = new Settings();
     settings.synchronous = new SynchronousReplication(mode, strict, count, -1);
     return settings.made();
@@ -83,7 +83,29 @@ public final class Settings {
   public static DynamicSettings failingOverAtOnce() {
     var settings = new Settings();
     settings.failover =
-        new Failover(DEFAULTS.failover().maximumLag(), false, Duration.ZERO, Optional.empty());
+        new Failover(
+            DEFAULTS.failover().maximumLag(),
+            false,
+            Duration.ZERO,
+            Optional.empty(),
+            Optional.empty());
+    return settings.made();
+  }
+
+  /** {@code base} with a {@code fast_failover_timeout} of 400 ms. */
+  public static DynamicSettings fastFailover(DynamicSettings base) {
+    var settings = new Settings();
+    settings.synchronous = base.synchronous();
+    settings.paused = base.paused();
+    settings.postgresql = base.postgresql();
+    Failover defaults = DEFAULTS.failover();
+    settings.failover =
+        new Failover(
+            defaults.maximumLag(),
+            false,
+            defaults.primaryStartTimeout(),
+            Optional.empty(),
+            Optional.of(Duration.ofMillis(400)));
     return settings.made();
   }
 
@@ -102,7 +124,12 @@ public final class Settings {
     settings.synchronous = new SynchronousReplication(mode, false, 1, -1);
     Failover defaults = DEFAULTS.failover();
     settings.failover =
-        new Failover(defaults.maximumLag(), true, defaults.primaryStartTimeout(), Optional.empty());
+        new Failover(
+            defaults.maximumLag(),
+            true,
+            defaults.primaryStartTimeout(),
+            Optional.empty(),
+            Optional.empty());
     return settings.made();
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.Lease;
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -189,6 +190,26 @@ final class FakeDcs implements Dcs {
 
   @Override
   public void watch(Consumer<String> onChange) {
+    throw notOfRest();
+  }
+
+  @Override
+  public boolean openBallot(LeaderKey leader) {
+    throw notOfRest();
+  }
+
+  @Override
+  public boolean vote(Ballot ballot, String name, Ballot.Vote vote, LeaderKey leader) {
+    throw notOfRest();
+  }
+
+  @Override
+  public void closeBallot(Ballot ballot) {
+    throw notOfRest();
+  }
+
+  @Override
+  public boolean takeOver(StoreView seen, String name, LeaseId lease, TimelineClaim claim) {
     throw notOfRest();
   }
 }

@@ -84,7 +84,7 @@ final class Nodes {
                   Optional.of(LEADER_AT)),
               new Server.Replication(Optional.empty(), streaming, List.of(), "")),
           role,
-          new NodeSnapshot.Leadership(leadsUntil, failsafeActive, watchdogFailed),
+          new NodeSnapshot.Leadership(leadsUntil, failsafeActive, watchdogFailed, Optional.empty()),
           job,
           new NodeSnapshot.Restarts(pendingRestart, scheduledRestart),
           new NodeSnapshot.LastCycle(cycleEnded, "follow", "following a leader"));

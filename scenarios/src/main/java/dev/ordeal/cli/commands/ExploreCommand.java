@@ -6,7 +6,6 @@ import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.options.ShippedEnvironments;
 import dev.ordeal.cli.output.ExplorationPrinter;
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.Exploration;
 import dev.ordeal.explore.ExplorationState;
@@ -97,7 +96,8 @@ public final class ExploreCommand extends Subcommand {
         ExplorationState.isIn(settings.folder())
             ? ExplorationState.read(settings.folder()).storeKind()
             : settings.store();
-    boolean usesAll = settings.environments().equals(EnvironmentLibrary.shippedNames());
+    boolean usesAll =
+        settings.environments().equals(Exploration.defaultEnvironments(settings.generator()));
     return "ordeal replay SEED --generator "
         + settings.generator()
         + (kind == StoreKind.DEFAULT ? "" : " --store " + kind.product())
@@ -124,7 +124,7 @@ public final class ExploreCommand extends Subcommand {
     Shard part = Shard.read(shard).orElseThrow(() -> invalidInput(InputErrors.invalidShard(shard)));
     requireValidInput();
     return new Exploration.Settings(
-        environments.names(),
+        environments.names(version),
         kind,
         seed,
         limit.isPresent() && !spec.commandLine().getParseResult().hasMatchedOption("--runs")

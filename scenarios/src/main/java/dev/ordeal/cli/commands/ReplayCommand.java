@@ -38,7 +38,8 @@ public final class ReplayCommand extends Subcommand {
     int version = generator.read(errors).orElse(Exploration.FIRST_GENERATOR);
     runs.check(errors);
     requireValidInput();
-    Path file = Exploration.writeScenario(environments.names(), kind, version, seed, runs.path());
+    Path file =
+        Exploration.writeScenario(environments.names(version), kind, version, seed, runs.path());
     CommandLine ordeal = spec.commandLine().getParent();
     return ExitCode.of(
         ordeal.execute(

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.options;
 
 import dev.ordeal.environment.plan.EnvironmentLibrary;
+import dev.ordeal.explore.Exploration;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -14,10 +15,10 @@ public final class ShippedEnvironments {
       description =
           "Built-in environments to generate schedules for (default: all). `replay` needs the same"
               + " list as `explore`.")
-  private List<String> names = EnvironmentLibrary.shippedNames();
+  private List<String> names = List.of();
 
-  public List<String> names() {
-    return names;
+  public List<String> names(int generator) {
+    return names.isEmpty() ? Exploration.defaultEnvironments(generator) : names;
   }
 
   /** Adds an error for each name that is not a built-in environment. */

@@ -5,7 +5,9 @@ import dev.ordeal.environment.configuration.PatroniTimes;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,7 +35,12 @@ public record AgentTimesProbe(HttpService api, boolean patroni) {
               time(config, "ttl", 30),
               time(config, "loop_wait", 10),
               time(config, "retry_timeout", 10));
-      return Optional.of(patroni && adjusts(limit) ? adjusted(written) : written);
+      if (!patroni) {
+        Map<String, String> keys = new TreeMap<>();
+        config.forEachEntry((key, value) -> keys.put(key, value.toString()));
+        return Optional.of(written.with(keys));
+      }
+      return Optional.of(adjusts(limit) ? adjusted(written) : written);
     } catch (IOException | JacksonException | NumberFormatException e) {
       return Optional.empty();
     }

@@ -29,6 +29,8 @@ final class PatroniKeys {
   static final Set<String> PASSED_ON =
       Set.of(
           "failsafe_mode",
+          "fast_failover",
+          "fast_failover_timeout",
           "check_timeline",
           "primary_start_timeout",
           "master_start_timeout",

@@ -29,7 +29,8 @@ public final class EnvironmentLibrary {
           "three-nodes-least-times",
           "three-nodes-failsafe",
           "three-nodes-check-timeline",
-          "five-stores");
+          "five-stores",
+          "three-nodes-fast-failover");
 
   private static final List<String> EXTENSIONS = List.of(".yaml", ".yml");
   private static final String OWN_FOLDER = "environments";

@@ -24,6 +24,10 @@ final class OutgoingConnections {
     this.process = process;
   }
 
+  String host() {
+    return process.host().name();
+  }
+
   /** Waits for a new connection; empty where it is refused or exceeds {@link #LIMIT}. */
   Optional<Connection> open(String host, int port) {
     Mailbox<Optional<Connection>> opened = world.mailbox();

@@ -142,6 +142,16 @@ final class SimulatedQueries implements LocalQueries {
   }
 
   @Override
+  public boolean sleepsWithoutUpstream() throws SQLException {
+    return work.reach().views().sleepsWithoutUpstream();
+  }
+
+  @Override
+  public List<SenderActivity> senderActivity() throws SQLException {
+    return rest.reach().views().senderActivity();
+  }
+
+  @Override
   public Optional<Long> backendInRecovery() throws SQLException {
     return work.reach().isPrimary() ? Optional.empty() : Optional.of(server.incarnation());
   }

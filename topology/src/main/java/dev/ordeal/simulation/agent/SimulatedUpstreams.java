@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.agent;
 
+import dev.ordeal.agent.cycle.ServerProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.UpstreamQueries;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
@@ -37,6 +38,11 @@ record SimulatedUpstreams(
   @Override
   public boolean hasWal(Upstream source, int timeline, Lsn next) throws SQLException {
     return ask(source, server -> server.data().hasWalFrom(next.bytes()));
+  }
+
+  @Override
+  public ServerProbe probe(Upstream source) {
+    return new SimulatedProbe(world, connections, source, servers.apply(source.host()));
   }
 
   private <T> T ask(Upstream source, Function<SimulatedServer, T> question) throws SQLException {

@@ -15,6 +15,7 @@ import dev.ordeal.simulation.raft.RaftCluster;
 import dev.ordeal.simulation.raft.RaftSettings;
 import dev.ordeal.simulation.store.StoreInspection;
 import dev.ordeal.world.SimulatedWorld;
+import io.etcd.jetcd.Client;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -98,7 +99,11 @@ public final class SimulatedEtcd extends RaftCluster<EntryCommand, EtcdServer> {
             .toList();
     return new KeyValueDcs(
         world(),
-        new EtcdStore(world(), members, client.tasks(), client.namespace(), client.scope()));
+        client
+            .mistakes()
+            .in(
+                new EtcdStore(
+                    world(), members, client.tasks(), client.namespace(), client.scope())));
   }
 
   @Override

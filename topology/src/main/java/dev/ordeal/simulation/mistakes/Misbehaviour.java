@@ -105,7 +105,18 @@ public enum Misbehaviour {
   TRUSTS_A_ZOOKEEPER_MEMBER_ALONE(StoreKind.ZOOKEEPER),
 
   /** After a lost connection the agent opens a new session, and takes it for the old one. */
-  OPENS_A_NEW_SESSION_FOR_A_NEW_CONNECTION(StoreKind.ZOOKEEPER);
+  OPENS_A_NEW_SESSION_FOR_A_NEW_CONNECTION(StoreKind.ZOOKEEPER),
+
+  // ---- fast failover
+
+  /** A standby votes as soon as it has reloaded, while its WAL receiver may still run. */
+  VOTES_BEFORE_THE_RECEIVER_STOPPED(StoreKind.ETCD),
+  /** A server that is started connects to the leader, although it may have voted. */
+  FORGETS_ITS_VOTE_IN_A_RESTART(StoreKind.ETCD),
+  /** A ballot is won with only {@code quorum} votes. */
+  TAKES_OVER_WITH_ONE_VOTE_TOO_FEW(StoreKind.ETCD),
+  /** The leader key is replaced although the key {@code sync} has changed since the count. */
+  TAKES_OVER_WITHOUT_COMPARING_SYNC(StoreKind.ETCD);
 
   private final Optional<StoreKind> store;
 

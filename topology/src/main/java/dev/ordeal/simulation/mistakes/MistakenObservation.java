@@ -1,12 +1,15 @@
 package dev.ordeal.simulation.mistakes;
 
+import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.LeaseView;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.PeerReport;
 import dev.ordeal.agent.policy.model.Observation.StoreReport;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +39,7 @@ final class MistakenObservation {
         original.settings(),
         new StoreReport(
             original.storeReachable(),
-            store(original.store(), noLag, noTimelines),
+            withBallotMistakes(store(original.store(), noLag, noTimelines), original.server()),
             lease(original),
             original.fromStore().leaderLease(),
             original.fromStore().capabilities()),
@@ -44,10 +47,45 @@ final class MistakenObservation {
         new PeerReport(
             noLag ? withoutPositions(peers.answers()) : peers.answers(),
             remembers ? onceByFailsafe : peers.failsafeLeader(),
-            peers.failsafeAgreed()),
+            peers.failsafeAgreed(),
+            peers.leaderContact()),
         original.job(),
         original.wanted(),
         original.memory());
+  }
+
+  private StoreView withBallotMistakes(StoreView store, Server server) {
+    if (store.ballot().isEmpty()) {
+      return store;
+    }
+    boolean forgets =
+        planted.contains(Misbehaviour.FORGETS_ITS_VOTE_IN_A_RESTART) && !server.isRunning();
+    SyncState sync = store.sync();
+    int fewer = planted.contains(Misbehaviour.TAKES_OVER_WITH_ONE_VOTE_TOO_FEW) ? 1 : 0;
+    return with(
+        store,
+        new SyncState(
+            sync.leader(), sync.standbys(), Math.max(0, sync.quorum() - fewer), sync.revision()),
+        store.ballot().filter(_ -> !forgets));
+  }
+
+  private static StoreView with(StoreView store, SyncState sync, Optional<Ballot> ballot) {
+    return new StoreView(
+        store.leader(),
+        store.members(),
+        store.configuration(),
+        store.initialize(),
+        store.failover(),
+        store.timelines(),
+        store.released(),
+        store.status(),
+        sync,
+        store.failsafe(),
+        store.renewal(),
+        store.statusSeen(),
+        store.unreadable(),
+        store.bootstrapping(),
+        ballot);
   }
 
   private LeaseView lease(Observation original) {
@@ -78,7 +116,8 @@ final class MistakenObservation {
             original.renewal(),
             original.statusSeen(),
             original.unreadable(),
-            original.bootstrapping())
+            original.bootstrapping(),
+            original.ballot())
         : original;
   }
 

@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Policy;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.control.LocalQueries;
+import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.simulation.ports.InterceptedPort;
 import java.util.EnumSet;
 import java.util.List;
@@ -64,7 +65,19 @@ public final class Mistakes {
     if (include(Misbehaviour.TAKES_THE_RECEIVED_TIMELINE_FOR_ITS_OWN)) {
       queries = withStatus(queries, Mistakes::onReceivedTimeline);
     }
+    if (include(Misbehaviour.VOTES_BEFORE_THE_RECEIVER_STOPPED)) {
+      queries =
+          InterceptedPort.on(
+              LocalQueries.class, queries, Map.of("sleepsWithoutUpstream", (_, _) -> true));
+    }
     return queries;
+  }
+
+  /** Adds the planted mistakes to one agent's transactions. */
+  public KeyValueStore in(KeyValueStore original) {
+    return include(Misbehaviour.TAKES_OVER_WITHOUT_COMPARING_SYNC)
+        ? UncomparedSync.in(original)
+        : original;
   }
 
   private static LocalQueries withStatus(LocalQueries queries, UnaryOperator<ServerAnswer> change) {

@@ -74,7 +74,9 @@ final class PortDisturbances {
     ports.put(Dcs.class, store);
     ports.put(PeerCalls.class, named(slowOr(NO_ANSWER), "get", "post"));
     ports.put(LocalQueries.class, queries);
-    ports.put(UpstreamQueries.class, all(UpstreamQueries.class, _ -> true, slowOr(SQL)));
+    ports.put(
+        UpstreamQueries.class,
+        all(UpstreamQueries.class, PortDisturbances::throwsAny, slowOr(SQL)));
     ports.put(WalFolder.class, wal);
     ports.put(ConfigurationWriter.class, named(only(REFUSED), "write"));
     ports.put(DataFiles.class, files);

@@ -26,7 +26,11 @@ public final class TurningPoints {
           "claimTimeline",
           "writeHistory",
           "writeSync",
-          "deleteSync");
+          "deleteSync",
+          "openBallot",
+          "vote",
+          "closeBallot",
+          "takeOver");
   private static final List<String> SERVER_CALLS =
       List.of(
           "bootstrap",
@@ -35,6 +39,7 @@ public final class TurningPoints {
           "startAsReplica",
           "rewind",
           "follow",
+          "disconnect",
           "promote",
           "stop",
           "checkpoint",

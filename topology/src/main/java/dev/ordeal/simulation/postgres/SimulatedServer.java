@@ -2,6 +2,7 @@ package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
+import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
@@ -294,6 +295,14 @@ public final class SimulatedServer {
   /** Incremented by every start and every crash of a backend. */
   public long incarnation() {
     return incarnation;
+  }
+
+  /** Handles a standby's probe; false if it answers with an error. */
+  public boolean answerProbe(String name, Connection over) {
+    if (acceptsConnections()) {
+      running().senders().probed(name, over);
+    }
+    return acceptsConnections();
   }
 
   /** Whether a standby uses the slot. */

@@ -3,6 +3,7 @@ package dev.ordeal.simulation.postgres;
 import dev.ordeal.agent.configuration.SettingRow;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.slots.PhysicalSlots;
 import dev.ordeal.agent.postgres.storage.WalRecords;
 import dev.ordeal.names.Lsn;
@@ -93,6 +94,18 @@ public final class SystemViews {
 
   public boolean isReplayPaused() {
     return instance.replay().isPaused();
+  }
+
+  public boolean sleepsWithoutUpstream() {
+    return !instance.isPrimary()
+        && !instance.isPromoting()
+        && !instance.receiver().hasSource()
+        && instance.replay().isOutOfWal()
+        && !instance.replay().isIdle();
+  }
+
+  public List<LocalQueries.SenderActivity> senderActivity() {
+    return instance.senders().activity();
   }
 
   public boolean hasWalReceiver() {

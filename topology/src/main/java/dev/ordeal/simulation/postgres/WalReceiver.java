@@ -74,6 +74,10 @@ final class WalReceiver {
     return connection != null;
   }
 
+  boolean hasSource() {
+    return source.isPresent();
+  }
+
   boolean streams() {
     return sender != null;
   }

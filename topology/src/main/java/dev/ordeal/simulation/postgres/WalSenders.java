@@ -1,9 +1,12 @@
 package dev.ordeal.simulation.postgres;
 
+import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.simulation.network.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** The walsenders of a server: one for each standby that streams from it. */
@@ -13,6 +16,7 @@ final class WalSenders {
   private final Runnable onAdvance;
   private final BooleanSupplier isAwaited;
   private final List<WalSender> all = new ArrayList<>();
+  private final SortedMap<String, Long> probes = new TreeMap<>();
 
   /**
    * @param onAdvance runs when a standby disconnects, or reports its positions while {@code
@@ -46,6 +50,19 @@ final class WalSenders {
     all.add(sender);
     connection.whenLostByServer(() -> forget(sender));
     return Optional.of(sender);
+  }
+
+  void probed(String name, Connection over) {
+    over.whenLostByServer(() -> probes.remove(name));
+    probes.merge(name, 1L, Long::sum);
+  }
+
+  List<LocalQueries.SenderActivity> activity() {
+    List<LocalQueries.SenderActivity> rows = new ArrayList<>();
+    probes.forEach((name, count) -> rows.add(new LocalQueries.SenderActivity(name, count + " ")));
+    all.forEach(
+        sender -> rows.add(new LocalQueries.SenderActivity(sender.name(), sender.flushed() + " ")));
+    return rows;
   }
 
   List<WalSender> all() {
@@ -101,5 +118,6 @@ final class WalSenders {
   void crash() {
     List.copyOf(all).forEach(WalSender::close);
     all.clear();
+    probes.clear();
   }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What etcd guarantees beyond {@link DcsContract}. */
-public interface EtcdContract extends DcsContract {
+public interface EtcdContract extends DcsContract, BallotContract {
   @Override
   default Set<StoreCapability> capabilities() {
     return EnumSet.allOf(StoreCapability.class);

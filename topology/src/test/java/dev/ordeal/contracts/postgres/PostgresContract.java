@@ -15,4 +15,5 @@ public interface PostgresContract
         FrozenProcessContract,
         ArchiveContract,
         SynchronousContract,
+        VotingContract,
         SettingsContract {}

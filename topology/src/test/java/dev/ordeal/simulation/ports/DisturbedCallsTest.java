@@ -2,6 +2,7 @@ package dev.ordeal.simulation.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.cycle.ServerProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.UpstreamQueries;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
@@ -70,6 +71,11 @@ class DisturbedCallsTest {
 
   private static final class CountingPort implements UpstreamQueries {
     private int calls;
+
+    @Override
+    public ServerProbe probe(Upstream source) {
+      throw new UnsupportedOperationException();
+    }
 
     @Override
     public TimelineFork.There timelines(Upstream source) {

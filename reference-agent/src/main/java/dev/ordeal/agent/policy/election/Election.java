@@ -38,6 +38,11 @@ public final class Election {
         .or(() -> votes(seen));
   }
 
+  /** Why this node cannot lead, whatever the state of the others. */
+  public static Optional<String> ownObjection(Observation seen) {
+    return preconditions(seen).or(() -> unreadableKey(seen)).or(() -> position(seen));
+  }
+
   private static Optional<String> preconditions(Observation seen) {
     if (seen.settings().paused() && !isCandidate(seen)) {
       return Optional.of(
@@ -226,7 +231,7 @@ public final class Election {
     }
     long priority = answer.tags().failoverPriority();
     long mine = seen.tags().failoverPriority();
-    return ahead == 0 && !formerLeader && priority > mine
+    return ahead == 0 && !formerLeader && priority > mine && Votes.suffice(seen, peer)
         ? Optional.of(
             answer.name()
                 + " has equally tolerable WAL position and priority "

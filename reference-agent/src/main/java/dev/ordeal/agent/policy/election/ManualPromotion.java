@@ -15,7 +15,7 @@ public final class ManualPromotion {
    * Whether no leader started {@code timeline}: agents claim a timeline in the store before they
    * promote, and leaders write history for all but the first one.
    */
-  static boolean isOn(Observation seen, Optional<Integer> timeline) {
+  public static boolean isOn(Observation seen, Optional<Integer> timeline) {
     int newest = Math.max(seen.store().timelines().claim().timeline(), seen.store().timeline());
     return timeline.filter(each -> each > Math.max(1, newest)).isPresent();
   }

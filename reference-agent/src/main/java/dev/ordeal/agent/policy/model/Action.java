@@ -53,6 +53,22 @@ public sealed interface Action {
   /** Writes {@code status} from the server's positions. */
   record WriteStatus() implements Action {}
 
+  // ---- fast failover
+
+  /** Creates {@code ballot}, unless it exists or the leader key has changed. */
+  record OpenBallot() implements Action {}
+
+  /** Stops the WAL receiver, and then writes the end of the WAL, if the ballot is still open. */
+  record Vote(long priority) implements Action {}
+
+  record CloseBallot() implements Action {}
+
+  /**
+   * Replaces the leader key, restricts {@code sync} to this node, claims the next timeline and
+   * closes the ballot, all at once. Refused if any of these keys or {@code config} has changed.
+   */
+  record TakeOver() implements Action {}
+
   // ---- the server
 
   /** Sets {@code synchronous_standby_names} and reloads. */

@@ -20,7 +20,8 @@ public record AgentMemory(
     Optional<LastStoreRead> lastRead,
     Optional<TakeoverDelay> vacancy,
     boolean takeUnanswered,
-    Synchronous synchronous) {
+    Synchronous synchronous,
+    BallotMemory ballots) {
 
   /**
    * This agent's server.
@@ -102,7 +103,8 @@ public record AgentMemory(
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
-              Optional.empty()));
+              Optional.empty()),
+          BallotMemory.NONE);
 
   /** A copy that records new {@code synchronous_standby_names} in the configuration. */
   public AgentMemory withNamesWritten(String names) {
@@ -120,24 +122,34 @@ public record AgentMemory(
             known.namesEffectiveAt,
             known.leavingSince,
             known.keyReplaced,
-            Optional.of(names)));
+            Optional.of(names)),
+        ballots);
   }
 
   /** A copy that records an unanswered request for the free key. */
   public AgentMemory withTakeUnanswered() {
-    return new AgentMemory(server, failures, lastLeader, lastRead, vacancy, true, synchronous);
+    return new AgentMemory(
+        server, failures, lastLeader, lastRead, vacancy, true, synchronous, ballots);
   }
 
   /** A copy that records that this agent stops its server for another leader. */
   public AgentMemory withSteppedDown() {
     OwnServer stopping = new OwnServer(server.wasPrimary, server.startedAt, true);
     return new AgentMemory(
-        stopping, failures, lastLeader, lastRead, vacancy, takeUnanswered, synchronous);
+        stopping, failures, lastLeader, lastRead, vacancy, takeUnanswered, synchronous, ballots);
+  }
+
+  /** A copy that records a change of the key {@code ballot}, which no read may show. */
+  public AgentMemory withBallotChanged(Moment now) {
+    var changed =
+        new BallotMemory(ballots.openSince(), Optional.of(now), ballots.votersMissingSince());
+    return new AgentMemory(
+        server, failures, lastLeader, lastRead, vacancy, takeUnanswered, synchronous, changed);
   }
 
   public AgentMemory with(Failures latest) {
     return new AgentMemory(
-        server, latest, lastLeader, lastRead, vacancy, takeUnanswered, synchronous);
+        server, latest, lastLeader, lastRead, vacancy, takeUnanswered, synchronous, ballots);
   }
 
   /** Whether a recent promotion failed, so that other members go first. */

@@ -21,4 +21,9 @@ public record Decision(String rule, String reason, List<Action> actions) {
   public boolean promotes() {
     return actions.stream().anyMatch(Action.Promote.class::isInstance);
   }
+
+  /** Whether it tries to acquire the leader key, which may be refused. */
+  public boolean takesKey() {
+    return actions.contains(new Action.TakeLeaderKey()) || actions.contains(new Action.TakeOver());
+  }
 }

@@ -45,12 +45,14 @@ public record DynamicSettings(
    * @param primaryStartTimeout how long a crashed or starting primary keeps the key; zero: fail
    *     over at once
    * @param primaryStopTimeout in synchronous mode, limit of a stop before SIGKILL
+   * @param fastTimeout {@code fast_failover_timeout}; empty while {@code fast_failover} is off
    */
   public record Failover(
       long maximumLag,
       boolean checkTimeline,
       Duration primaryStartTimeout,
-      Optional<Duration> primaryStopTimeout) {}
+      Optional<Duration> primaryStopTimeout,
+      Optional<Duration> fastTimeout) {}
 
   /**
    * Synchronous replication.
@@ -131,7 +133,8 @@ public record DynamicSettings(
   public static final DynamicSettings DEFAULTS =
       new DynamicSettings(
           new Timing(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10)),
-          new Failover(1_048_576, false, Duration.ofSeconds(300), Optional.empty()),
+          new Failover(
+              1_048_576, false, Duration.ofSeconds(300), Optional.empty(), Optional.empty()),
           new SynchronousReplication(SynchronousMode.OFF, false, 1, -1),
           false,
           false,

@@ -27,6 +27,9 @@ public record Member(
     Map<String, Object> written,
     LeaseId lease) {
 
+  /** A field of the value while that setting is on. */
+  public static final String FAST_FAILOVER = "fast_failover";
+
   /**
    * Its replication progress.
    *
@@ -72,6 +75,11 @@ public record Member(
   /** Whether a reference agent wrote it; Patroni writes no {@code agent} field. */
   public boolean isReferenceAgent() {
     return written.containsKey("agent");
+  }
+
+  /** Whether its agent takes part in ballots. */
+  public boolean hasFastFailover() {
+    return written.containsKey(FAST_FAILOVER);
   }
 
   public boolean isStreaming() {

@@ -79,7 +79,8 @@ public record Observation(
   public record PeerReport(
       SortedMap<String, PeerAnswer> answers,
       Optional<String> failsafeLeader,
-      boolean failsafeAgreed) {
+      boolean failsafeAgreed,
+      LeaderContact leaderContact) {
     public PeerReport {
       answers = Collections.unmodifiableSortedMap(new TreeMap<>(answers));
     }

@@ -24,6 +24,7 @@ import java.util.TreeSet;
  * @param renewal the last one that a leader has recorded
  * @param statusSeen when this agent first saw this revision of {@code status}
  * @param bootstrapping the member that has claimed an unfinished bootstrap, if that is recorded
+ * @param ballot present while standbys vote on replacing the leader
  */
 public record StoreView(
     Optional<LeaderKey> leader,
@@ -39,7 +40,8 @@ public record StoreView(
     Optional<RecordedRenewal> renewal,
     Optional<Moment> statusSeen,
     Set<UnreadableKey> unreadable,
-    Optional<String> bootstrapping) {
+    Optional<String> bootstrapping,
+    Optional<Ballot> ballot) {
 
   /**
    * The key {@code config}.
@@ -80,7 +82,7 @@ public record StoreView(
     failsafe = Collections.unmodifiableMap(new LinkedHashMap<>(failsafe));
   }
 
-  /** A view without a recorded renewal, an unreadable key or a recorded bootstrap. */
+  /** A view without a recorded renewal, an unreadable key, a recorded bootstrap or a ballot. */
   public StoreView(
       Optional<LeaderKey> leader,
       SortedMap<String, Member> members,
@@ -106,6 +108,7 @@ public record StoreView(
         Optional.empty(),
         Optional.empty(),
         Set.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -142,7 +145,8 @@ public record StoreView(
             renewal,
             statusSeen,
             unreadable,
-            bootstrapping);
+            bootstrapping,
+            ballot);
   }
 
   /** The cluster's system identifier, if {@code initialize} holds one. */

@@ -132,7 +132,7 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
       return byRecordedRenewal(seen);
     }
     boolean missedNothing = wasReadRecently(seen) && !wasClaimed(seen);
-    if (missedNothing && wasReleased(seen)) {
+    if (missedNothing && wasReleased(seen) && !wasTakeoverGivenUp(seen)) {
       return seen.now();
     }
     return seen.memory()
@@ -156,6 +156,26 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
     return mayHaveMissedPatroni(seen)
         ? max(known, FormerPatroniLeader.byStatus(seen).orElse(unknown))
         : known;
+  }
+
+  /**
+   * Whether the node that released the key has restored the key {@code sync} of its predecessor,
+   * which may still run after a fast failover.
+   */
+  private static boolean wasTakeoverGivenUp(Observation seen) {
+    return seen.store()
+        .sync()
+        .leader()
+        .filter(name -> !seen.memory().lastLeader().name().equals(Optional.of(name)))
+        .filter(name ->
+            seen.store()
+                .member(name)
+                .filter(member -> member.role() != MemberRole.PRIMARY)
+                .isEmpty())
+        .filter(name ->
+            seen.settings().failover().fastTimeout().isPresent()
+                || seen.store().member(name).filter(Member::hasFastFailover).isPresent())
+        .isPresent();
   }
 
   /** Whether a member took the key for a promotion since the previous read. */

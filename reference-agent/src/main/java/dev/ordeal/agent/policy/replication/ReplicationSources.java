@@ -15,8 +15,15 @@ public final class ReplicationSources {
   /**
    * The upstream that this node should have; empty if it only restores from the archive. While a
    * standby cluster has a leader, only that one streams from the remote primary.
+   *
+   * <p>While a ballot is open no server is given an upstream. That is what makes a vote last, also
+   * through a restart of server or agent.
    */
   public static Optional<Upstream> upstream(Observation seen) {
+    return seen.store().ballot().isPresent() ? Optional.empty() : withoutBallot(seen);
+  }
+
+  private static Optional<Upstream> withoutBallot(Observation seen) {
     if (seen.tags().noStream()) {
       return Optional.empty();
     }
@@ -28,8 +35,14 @@ public final class ReplicationSources {
             .replicateFrom()
             .filter(name -> !name.equals(seen.me()))
             .flatMap(seen.store()::member)
-            .filter(Member::isRunning);
+            .filter(member -> member.isRunning() && !isFormerPrimary(seen, member));
     return preferred.or(seen::otherLeader).filter(Member::hasAddress).map(of -> upstream(seen, of));
+  }
+
+  /** After a fast failover it still runs, and any standby could let it acknowledge commits. */
+  private static boolean isFormerPrimary(Observation seen, Member member) {
+    return (member.role() == MemberRole.PRIMARY || member.role() == MemberRole.DEMOTED)
+        && !seen.store().isLeader(member.name());
   }
 
   /** The leader's server, unless this node is the leader. */

@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
 /** The node keeps the leader key. In maintenance mode no server is demoted. */
@@ -15,7 +16,7 @@ final class ClusterDemoted extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     boolean leads = seen.isNamedLeader() && seen.server().isPrimary();
     return leads && seen.isStandbyCluster() && !seen.settings().paused()
         ? decide(

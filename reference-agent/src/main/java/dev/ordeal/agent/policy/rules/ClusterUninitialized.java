@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
 /**
@@ -24,7 +25,7 @@ final class ClusterUninitialized extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (seen.store().initialize().isPresent()) {
       return Optional.empty();
     }

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
@@ -18,7 +19,7 @@ final class DataDirectoryEmpty extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!seen.server().isWithoutData() || !seen.server().isDown()) {
       return Optional.empty();
     }

@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +23,7 @@ public final class DiskFull extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!concerns(seen) || isAlreadyRequested(seen)) {
       return Optional.empty();
     }

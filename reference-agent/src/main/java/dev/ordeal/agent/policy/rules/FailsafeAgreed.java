@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
 /** The members' agreement stands in for a renewal of the lease. */
@@ -14,7 +15,7 @@ final class FailsafeAgreed extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     return seen.fromPeers().failsafeAgreed()
         ? decide("all members have accepted this leader", new Action.ExtendByFailsafe())
         : Optional.empty();

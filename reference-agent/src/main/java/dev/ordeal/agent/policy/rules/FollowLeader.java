@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
@@ -14,7 +15,7 @@ final class FollowLeader extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     Optional<Member> leader = seen.otherLeader();
     if (leader.isEmpty()) {
       return Optional.empty();
@@ -28,7 +29,9 @@ final class FollowLeader extends Rule {
     if (seen.settings().paused() && seen.server().isPrimary()) {
       return decide("PAUSE: no action. I am (" + seen.me() + "), a primary without the lock");
     }
-    if (!leader.get().hasAddress() || !seen.server().isReplica()) {
+    if (!leader.get().hasAddress()
+        || !seen.server().isReplica()
+        || seen.store().ballot().isPresent()) {
       return decide(reason);
     }
     Optional<Upstream> wanted = ReplicationSources.upstream(seen);

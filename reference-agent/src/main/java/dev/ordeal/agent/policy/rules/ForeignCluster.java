@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
 final class ForeignCluster extends Rule {
@@ -13,7 +14,7 @@ final class ForeignCluster extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     Optional<String> mine = seen.server().data().systemIdentifier();
     Optional<String> theirs = seen.store().systemIdentifier();
     if (mine.isEmpty() || theirs.isEmpty() || mine.equals(theirs)) {

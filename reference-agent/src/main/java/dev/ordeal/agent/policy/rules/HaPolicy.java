@@ -3,6 +3,11 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Policy;
+import dev.ordeal.agent.policy.model.Rule;
+import dev.ordeal.agent.policy.takeover.BallotClosed;
+import dev.ordeal.agent.policy.takeover.BallotOpened;
+import dev.ordeal.agent.policy.takeover.BallotVoted;
+import dev.ordeal.agent.policy.takeover.BallotWon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +16,8 @@ import java.util.Optional;
 public final class HaPolicy implements Policy {
   /** Each of these applies in every cycle that it concerns, before the first of the others. */
   private static final List<Rule> STANDING =
-      List.of(new FailsafeAgreed(), new ServerGuarded(), new ReplayNeedsRestart());
+      List.of(
+          new FailsafeAgreed(), new ServerGuarded(), new ReplayNeedsRestart(), new BallotClosed());
 
   private static final List<Rule> RULES =
       List.of(
@@ -41,6 +47,9 @@ public final class HaPolicy implements Policy {
           new Promotion(),
           new HandoverInProgress(),
           new DiskFull(),
+          new BallotWon(),
+          new BallotVoted(),
+          new BallotOpened(),
           new WalDiverged(),
           new WalMissing(),
           new StandbyLeader(),

@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,8 +18,8 @@ public final class HandoverInProgress extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
-    if (!seen.leads() || !leadsByServer(seen)) {
+  public Optional<Decision> evaluate(Observation seen) {
+    if (!seen.leads() || !leadsByServer(seen) || isMissingFromSync(seen)) {
       return Optional.empty();
     }
     return seen.store().failover().flatMap(request -> answer(seen, request));
@@ -27,6 +28,13 @@ public final class HandoverInProgress extends Rule {
   /** Whether the server runs in a leader's role: as primary, or as replica in a standby cluster. */
   public static boolean leadsByServer(Observation seen) {
     return seen.server().isPrimary() || seen.isStandbyCluster() && seen.server().isReplica();
+  }
+
+  /** A manually promoted leader writes the key first, or it could not be elected again. */
+  private static boolean isMissingFromSync(Observation seen) {
+    return seen.settings().isSynchronous()
+        && seen.server().isPrimary()
+        && seen.store().sync().leader().filter(name -> !name.equals(seen.me())).isPresent();
   }
 
   private Optional<Decision> answer(Observation seen, ManualFailover request) {

@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
 /** A cycle neither waits for a running job nor begins a second one. */
@@ -16,7 +17,7 @@ public final class JobInProgress extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     return seen.job()
         .filter(job -> job.kind() != Job.Kind.HAND_OVER || mayGoOn(seen))
         .filter(job -> !isSuperseded(seen, job))

@@ -10,6 +10,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.Stall;
 import dev.ordeal.agent.policy.model.SyncState;
@@ -37,7 +38,7 @@ public final class JobStalled extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     return overdue(seen).flatMap(stall -> endJob(seen, stall));
   }
 

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
 /** After a restart or the loss of its lease an agent keeps its key. */
@@ -16,7 +17,7 @@ final class KeyUnderOldLease extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!seen.isNamedLeader()) {
       return Optional.empty();
     }

@@ -3,7 +3,9 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
+import dev.ordeal.agent.policy.takeover.FastFailover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +20,15 @@ final class LeaderDuties extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!seen.isNamedLeader()) {
       return Optional.empty();
     }
     List<Action> actions = new ArrayList<>();
     Housekeeping.leader(seen, actions);
-    actions.addAll(SynchronousSteps.next(seen));
+    if (!FastFailover.awaitsVoters(seen)) {
+      actions.addAll(SynchronousSteps.next(seen));
+    }
     return decide("no action. I am (" + seen.me() + "), the leader with the lock", actions);
   }
 }

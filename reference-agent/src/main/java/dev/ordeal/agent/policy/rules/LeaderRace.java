@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ final class LeaderRace extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (seen.store().leader().isPresent() || !seen.server().isReplica()) {
       return Optional.empty();
     }

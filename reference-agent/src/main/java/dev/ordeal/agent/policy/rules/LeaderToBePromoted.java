@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -26,7 +27,7 @@ public final class LeaderToBePromoted extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     return waitsUntil(seen).isPresent()
         ? decide(
             "waiting until the new leader "

@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
 final class PausedReplicaLeads extends Rule {
@@ -14,7 +15,7 @@ final class PausedReplicaLeads extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!seen.settings().paused()
         || !seen.isNamedLeader()
         || !seen.server().isReplica()

@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.UnreadableKey;
 import java.util.Optional;
@@ -19,7 +20,7 @@ final class PrimaryWithoutKey extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (seen.store().leader().isPresent() || !seen.server().isPrimary()) {
       return Optional.empty();
     }
@@ -33,6 +34,11 @@ final class PrimaryWithoutKey extends Rule {
           "demoting self because my timeline " + mine + " is behind the cluster's " + clusters,
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
+    if (wasReplaced(seen, mine)) {
+      return decide(
+          "demoting self because " + seen.store().sync().leader().orElse("") + " has taken over",
+          new Action.Demote(StopMode.IMMEDIATE, false));
+    }
     if (seen.answers().stream().anyMatch(PeerAnswer::primary)) {
       return decide(
           "demoting self because another node is primary and I do not have the lock",
@@ -44,5 +50,17 @@ final class PrimaryWithoutKey extends Rule {
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
     return decide("acquired session lock as a leader", new Action.TakeLeaderKey());
+  }
+
+  /**
+   * After a fast failover this server still runs, and its successor may have written no history. In
+   * maintenance mode one on a timeline beyond the history was promoted by the operator.
+   */
+  private static boolean wasReplaced(Observation seen, int timeline) {
+    if (seen.settings().paused() && timeline > Math.max(1, seen.store().timeline())) {
+      return false;
+    }
+    return seen.store().timelines().claim().timeline() > timeline
+        && seen.store().sync().leader().filter(name -> !name.equals(seen.me())).isPresent();
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.election.Switchovers;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ final class Promotion extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!seen.leads() || !seen.server().isReplica() || seen.isStandbyCluster()) {
       return Optional.empty();
     }

@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
@@ -17,7 +18,7 @@ final class Reinitialization extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!isRequested(seen) || LeaderToBePromoted.waitsUntil(seen).isPresent()) {
       return Optional.empty();
     }

@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
@@ -21,7 +22,7 @@ final class ReplicaStarting extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     boolean starts =
         seen.server().state() == ServerState.STARTING
             && seen.server().data().standbySignal()

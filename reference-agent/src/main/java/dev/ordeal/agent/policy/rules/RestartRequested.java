@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
@@ -21,7 +22,7 @@ final class RestartRequested extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!seen.wanted().restart() || !canBeStarted(seen)) {
       return Optional.empty();
     }
@@ -46,7 +47,11 @@ final class RestartRequested extends Rule {
   private static Action restart(Observation seen) {
     Server server = seen.server();
     if (server.isRunning()) {
-      return new Action.Restart(server.isPrimary(), server.replication().upstream());
+      // The observed upstream may be from before a vote.
+      boolean mayHaveVoted = seen.settings().failover().fastTimeout().isPresent();
+      return new Action.Restart(
+          server.isPrimary(),
+          mayHaveVoted ? ReplicationSources.upstream(seen) : server.replication().upstream());
     }
     boolean anotherLeads = seen.otherLeader().isPresent();
     return new Action.Restart(

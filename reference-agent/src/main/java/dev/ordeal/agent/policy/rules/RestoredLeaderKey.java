@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.NewestLeaderKey;
 import dev.ordeal.agent.policy.model.NewestLeaderKey.Restored;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.UnreadableKey;
@@ -29,7 +30,7 @@ public final class RestoredLeaderKey extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (mayTakeBack(seen)) {
       return seen.lease().id().isPresent()
           ? decide(

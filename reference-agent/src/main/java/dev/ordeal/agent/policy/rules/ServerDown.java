@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
@@ -21,7 +22,7 @@ final class ServerDown extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!seen.server().isDown() || seen.server().data().directory() != Server.DataDirectory.VALID) {
       return Optional.empty();
     }

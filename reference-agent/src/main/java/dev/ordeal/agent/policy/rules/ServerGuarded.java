@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +25,7 @@ final class ServerGuarded extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     boolean mayWrite =
         seen.server().mayTakeWrites()
             || seen.job().filter(job -> GUARDED_JOBS.contains(job.kind())).isPresent();

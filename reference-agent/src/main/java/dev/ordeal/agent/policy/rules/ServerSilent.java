@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -33,7 +34,7 @@ public final class ServerSilent extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     // During a handover the candidates have been found eligible already and are not asked again.
     return concerns(seen) && (seen.job().isPresent() || Eligibility.anotherCouldLead(seen))
         ? decide(

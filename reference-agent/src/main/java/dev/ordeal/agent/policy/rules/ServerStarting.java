@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ final class ServerStarting extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (seen.server().isRunning() || seen.server().isDown()) {
       return Optional.empty();
     }

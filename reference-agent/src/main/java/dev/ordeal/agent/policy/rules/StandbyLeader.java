@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.election.Switchovers;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class StandbyLeader extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (!seen.isNamedLeader() || !seen.isStandbyCluster() || !seen.server().isReplica()) {
       return Optional.empty();
     }

@@ -2,6 +2,7 @@ package dev.ordeal.agent.policy.rules;
 
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
 /** The last rule: it always returns a decision. */
@@ -11,7 +12,7 @@ final class WaitForLeader extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     return decide("no action. I am (" + seen.me() + "), waiting for a leader");
   }
 }

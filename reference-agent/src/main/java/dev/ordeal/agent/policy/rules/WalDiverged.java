@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
@@ -20,7 +21,7 @@ final class WalDiverged extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     if (seen.fromServer().walComparison() != WalComparison.DIVERGED
         || !seen.server().isReplica()
         || seen.settings().paused()) {

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
@@ -23,7 +24,7 @@ final class WalMissing extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     WalComparison comparison = seen.fromServer().walComparison();
     boolean duplicateTimeline = comparison == WalComparison.DUPLICATE_TIMELINE;
     boolean lost =

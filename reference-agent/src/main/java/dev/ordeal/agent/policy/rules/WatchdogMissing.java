@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ final class WatchdogMissing extends Rule {
   }
 
   @Override
-  Optional<Decision> evaluate(Observation seen) {
+  public Optional<Decision> evaluate(Observation seen) {
     boolean wouldLead = seen.isNamedLeader() || seen.store().leader().isEmpty();
     if (!seen.node().watchdogFailed() || seen.settings().paused() || !wouldLead) {
       return Optional.empty();

@@ -31,11 +31,16 @@ public final class SynchronousSteps {
       return stale.exists() ? List.of(new Action.DeleteSync(stale.revision())) : List.of();
     }
     SyncState alone = SyncState.of(seen.me(), Set.of(), 0, seen.store().sync().revision());
+    return List.of(new Action.WriteSync(alone), namesBeforePromotion(settings));
+  }
+
+  /** A new leader has no synchronous standby yet. */
+  public static Action namesBeforePromotion(DynamicSettings settings) {
     SynchronousNames names =
         settings.synchronous().strict()
             ? SynchronousNames.allStandbys(settings.isQuorum())
             : SynchronousNames.NONE;
-    return List.of(new Action.WriteSync(alone), new Action.SetSynchronousNames(names.toString()));
+    return new Action.SetSynchronousNames(names.toString());
   }
 
   /**

@@ -60,6 +60,12 @@ public final class ConfigurationReload {
     reloadIf(parts.configuration().write(replica));
   }
 
+  /** As {@link #rewrite} for a replica, but reloads even if no file has changed. */
+  void rewriteAndReload() {
+    parts.configuration().write(true);
+    reloadIf(true);
+  }
+
   private void reloadIf(boolean changed) {
     if (changed && parts.postmaster().isAlive()) {
       loadedBefore = loadedAt();

@@ -45,6 +45,23 @@ public interface LocalQueries {
 
   boolean hasWalReceiver() throws SQLException;
 
+  /**
+   * Whether {@code primary_conninfo} is empty and the startup process sleeps between two attempts
+   * to find WAL. It has then stopped the WAL receiver, and reloads before the next attempt.
+   */
+  boolean sleepsWithoutUpstream() throws SQLException;
+
+  /**
+   * A WAL sender.
+   *
+   * @param name {@code application_name}
+   * @param last the last confirmed position and the time of the last command, in any form
+   */
+  record SenderActivity(String name, String last) {}
+
+  /** In a stable order; asked in {@link Session#REST}. */
+  List<SenderActivity> senderActivity() throws SQLException;
+
   /** The process ids of logical WAL senders; asked in {@link Session#HEARTBEAT}. */
   List<Long> logicalSenders() throws SQLException;
 

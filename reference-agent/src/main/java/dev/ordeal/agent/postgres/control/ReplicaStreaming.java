@@ -1,7 +1,9 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.world.Moment;
 import java.sql.SQLException;
@@ -40,6 +42,39 @@ public final class ReplicaStreaming {
     } catch (PortFailure e) {
       parts.configuration().streamFrom(before);
       throw e;
+    }
+  }
+
+  /**
+   * Removes the upstream, and returns the end of the WAL once nothing more can be received.
+   *
+   * <p>That no WAL receiver runs would not show this: the startup process may not have reloaded
+   * yet, and start another. The postmaster passes SIGHUP on to it before it accepts the next
+   * connection.
+   */
+  public Server.Wal disconnect(Duration limit) {
+    Moment end = parts.world().monotonic().plus(limit);
+    // Not undone after a failure: the server may still read the files.
+    parts.configuration().streamFrom(Optional.empty());
+    reload.rewriteAndReload();
+    try {
+      if (!parts.queries().answersNewConnection(limit)) {
+        throw new PortFailure.Unavailable(
+            "could not stop the WAL receiver: the postmaster does not answer");
+      }
+      while (!parts.queries().sleepsWithoutUpstream()) {
+        if (parts.world().monotonic().isAfter(end)) {
+          throw new PortFailure.Unavailable(
+              "could not stop the WAL receiver yet: recovery is still replaying WAL or reading the"
+                  + " archive");
+        }
+        parts.pauseBetweenChecks();
+      }
+      ServerAnswer answer = parts.query(LocalQueries.Session.WORK);
+      return new Server.Wal(
+          answer.timeline(), answer.position(), answer.received(), answer.replayed());
+    } catch (SQLException e) {
+      throw new PortFailure.Unavailable("could not stop the WAL receiver: " + e.getMessage(), e);
     }
   }
 

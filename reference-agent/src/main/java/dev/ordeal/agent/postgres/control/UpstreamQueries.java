@@ -1,5 +1,6 @@
 package dev.ordeal.agent.postgres.control;
 
+import dev.ordeal.agent.cycle.ServerProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
 import dev.ordeal.names.Lsn;
@@ -12,4 +13,7 @@ public interface UpstreamQueries {
 
   /** Whether {@code source} can stream WAL from {@code next}. */
   boolean hasWal(Upstream source, int timeline, Lsn next) throws SQLException;
+
+  /** Does not connect yet. */
+  ServerProbe probe(Upstream source);
 }

@@ -28,6 +28,15 @@ record JdbcQueries(
   private static final String RECEIVERS =
       "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'walreceiver'";
 
+  private static final String SLEEPS_WITHOUT_UPSTREAM =
+      "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'startup'"
+          + " AND wait_event = 'RecoveryRetrieveRetryInterval'"
+          + " AND current_setting('primary_conninfo') = ''";
+  private static final String SENDER_ACTIVITY =
+      "SELECT a.application_name, concat(w.flush_lsn,"
+          // Without track_activities a probe leaves no trace, so every sender counts as active.
+          + " coalesce(a.state_change, clock_timestamp()))"
+          + " FROM pg_stat_get_wal_senders() AS w, pg_stat_get_activity(w.pid) AS a";
   private static final String LOGICAL_SENDERS =
       "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walsender' AND datid IS NOT NULL";
 
@@ -78,6 +87,20 @@ record JdbcQueries(
   @Override
   public boolean hasWalReceiver() throws SQLException {
     return !sessions.work().text(RECEIVERS).equals("0");
+  }
+
+  @Override
+  public boolean sleepsWithoutUpstream() throws SQLException {
+    return sessions.work().text(SLEEPS_WITHOUT_UPSTREAM).equals("1");
+  }
+
+  @Override
+  public List<SenderActivity> senderActivity() throws SQLException {
+    return sessions
+        .rest()
+        .rows(
+            SENDER_ACTIVITY,
+            row -> new SenderActivity(String.valueOf(row.getString(1)), row.getString(2)));
   }
 
   @Override

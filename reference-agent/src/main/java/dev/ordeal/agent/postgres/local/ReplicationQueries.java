@@ -1,7 +1,9 @@
 package dev.ordeal.agent.postgres.local;
 
+import dev.ordeal.agent.cycle.ServerProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.LeaderConnection;
+import dev.ordeal.agent.postgres.connection.ReplicationProbe;
 import dev.ordeal.agent.postgres.control.UpstreamQueries;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
@@ -18,5 +20,10 @@ record ReplicationQueries(ServerSettings settings) implements UpstreamQueries {
   @Override
   public boolean hasWal(Upstream source, int timeline, Lsn next) throws SQLException {
     return LeaderConnection.hasWal(settings, source, timeline, next);
+  }
+
+  @Override
+  public ServerProbe probe(Upstream source) {
+    return new ReplicationProbe(settings, source);
   }
 }

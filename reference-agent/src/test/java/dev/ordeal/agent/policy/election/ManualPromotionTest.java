@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -77,5 +79,16 @@ class ManualPromotionTest {
             .answers("node3", false, 1000);
     assertThat(replica.timeline(1).decision().actions()).startsWith(new Action.TakeLeaderKey());
     assertThat(replica.timeline(2).decision().isNothing()).isTrue();
+  }
+
+  @Test
+  void a_manually_promoted_leader_writes_the_key_sync_before_it_hands_over() {
+    Seen seen =
+        Seen.leader()
+            .mode(SynchronousMode.QUORUM, false, 1)
+            .sync("node2", Set.of("node1", "node3"), 1)
+            .failoverRequest(Optional.empty(), Optional.of("node3"));
+    assertThat(seen.decision().actions())
+        .contains(new Action.WriteSync(SyncState.of("node1", Set.of(), 0, 3)));
   }
 }

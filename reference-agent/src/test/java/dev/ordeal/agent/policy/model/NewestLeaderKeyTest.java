@@ -28,7 +28,8 @@ class NewestLeaderKeyTest {
             Optional.of(new LastStoreRead(now, LeaseId.of(8), false, 0, 0, 0, Optional.of(newer))),
             old.vacancy(),
             old.takeUnanswered(),
-            old.synchronous()));
+            old.synchronous(),
+            BallotMemory.NONE));
   }
 
   private static Observation with(Observation seen, AgentMemory memory) {

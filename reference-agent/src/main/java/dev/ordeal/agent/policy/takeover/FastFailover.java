@@ -1,0 +1,146 @@
+package dev.ordeal.agent.policy.takeover;
+
+import dev.ordeal.agent.policy.model.BallotMemory;
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.MemberRole;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StoreCapability;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Whether fast failover applies to the cluster. */
+public final class FastFailover {
+  private static final Set<String> WITHOUT_STANDBYS = Set.of("off", "local", "false", "no", "0");
+
+  private FastFailover() {}
+
+  /** {@code fast_failover_timeout}; empty unless the setting is on and the store supports it. */
+  public static Optional<Duration> timeout(Observation seen) {
+    return seen.settings().failover().fastTimeout().filter(_ -> isSupported(seen));
+  }
+
+  /** The ballot is bound to the leader's lease, and one request both takes the key and claims. */
+  private static boolean isSupported(Observation seen) {
+    return seen.storeHas(StoreCapability.HANDOVER)
+        && seen.storeHas(StoreCapability.SHARED_REVISIONS);
+  }
+
+  /** Whether a node announces the feature: its own file may keep commits from waiting. */
+  public static boolean takesPart(DynamicSettings settings) {
+    return settings.failover().fastTimeout().isPresent()
+        && !WITHOUT_STANDBYS.contains(synchronousCommit(settings));
+  }
+
+  private static String synchronousCommit(DynamicSettings settings) {
+    return settings
+        .postgresql()
+        .parameters()
+        .getOrDefault("synchronous_commit", "on")
+        .toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether the standbys could replace the present leader. */
+  public static boolean isAvailable(Observation seen) {
+    return timeout(seen).isPresent() && obstacle(seen).isEmpty();
+  }
+
+  /** Why the lease decides although the setting is on. */
+  public static Optional<String> obstacle(Observation seen) {
+    DynamicSettings settings = seen.settings();
+    if (settings.failover().fastTimeout().isEmpty()) {
+      return Optional.empty();
+    }
+    if (!isSupported(seen)) {
+      return Optional.of("this DCS does not support it");
+    }
+    if (settings.paused()) {
+      return Optional.of("the cluster is in maintenance mode");
+    }
+    if (!settings.isSynchronous()) {
+      return Optional.of(
+          seen.isStandbyCluster() ? "this is a standby cluster" : "synchronous_mode is off");
+    }
+    if (!takesPart(settings)) {
+      return Optional.of("synchronous_commit is " + synchronousCommit(settings));
+    }
+    return ofMembers(seen.store());
+  }
+
+  private static Optional<String> ofMembers(StoreView store) {
+    Optional<Member> leader =
+        store.leaderMember().filter(member -> member.role() == MemberRole.PRIMARY);
+    if (leader.isEmpty()) {
+      return Optional.of("the cluster has no primary");
+    }
+    Optional<Member> other =
+        store.members().values().stream().filter(member -> !member.hasFastFailover()).findFirst();
+    if (other.isPresent()) {
+      return Optional.of(
+          other.get().name()
+              + (other.get().isReferenceAgent() ? " does not take part" : " runs Patroni"));
+    }
+    SyncState sync = store.sync();
+    long voters =
+        sync.leader().equals(leader.map(Member::name))
+            ? store.members().keySet().stream().filter(sync::isStandby).count()
+            : 0;
+    return voters > sync.quorum()
+        ? Optional.empty()
+        : Optional.of("too few synchronous standbys: " + voters + " of " + (sync.quorum() + 1));
+  }
+
+  /**
+   * Whether a leader leaves the synchronous state alone, since missing standbys have only voted.
+   */
+  public static boolean awaitsVoters(Observation seen) {
+    return BallotMemory.after(seen)
+        .votersMissingSince()
+        .filter(first -> seen.now().isBefore(first.plus(BallotMemory.RECONNECT)))
+        .isPresent();
+  }
+
+  /**
+   * Whether the server must not get new settings. A primary that is not known to hold the key may
+   * have been replaced, and a reload could release its waiting commits. Without the store a new
+   * agent still applies the settings that its predecessor has saved, since it may have to start the
+   * server.
+   *
+   * @param applied the settings that this agent has given it; the defaults before the first
+   */
+  public static boolean keepsConfiguration(Observation seen, DynamicSettings applied) {
+    Server server = seen.server();
+    boolean isOn =
+        applied.failover().fastTimeout().isPresent()
+            || seen.settings().failover().fastTimeout().isPresent();
+    return isOn
+        && (seen.storeReachable()
+            ? !seen.isNamedLeader()
+            : !applied.equals(DynamicSettings.DEFAULTS))
+        && !server.isDown()
+        && !server.data().standbySignal()
+        && !seen.wanted().restart();
+  }
+
+  /**
+   * Whether the member {@code me} must refuse {@code leader} in failsafe mode, having voted against
+   * it or left it for a successor. That leader's commits would wait for it forever.
+   */
+  public static boolean hasDeposed(StoreView store, Server server, String me, String leader) {
+    boolean hasLeft =
+        !store.isLeader(leader)
+            && store.timelines().claim().timeline() > store.timeline()
+            && store.sync().names(me)
+            && server
+                .replication()
+                .upstream()
+                .filter(source -> source.name().equals(leader))
+                .isEmpty();
+    return hasLeft || store.ballot().filter(ballot -> ballot.votes().containsKey(me)).isPresent();
+  }
+}

@@ -1,0 +1,65 @@
+package dev.ordeal.agent.policy.takeover;
+
+import static dev.ordeal.agent.policy.model.Comparables.max;
+
+import dev.ordeal.agent.policy.model.BallotMemory;
+import dev.ordeal.agent.policy.model.Comparables;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A voter's suspicion that the leader has failed. It opens a ballot after half of the timeout, so
+ * that a leader which is alive has the other half to close it.
+ *
+ * @param since when the leader's server fell silent
+ */
+public record Suspicion(Moment since, Duration timeout) {
+  /** Between two ballots, while the leader reaches the store but not this standby. */
+  private static final Duration LEAST_PAUSE = Duration.ofSeconds(1);
+
+  private static final int CYCLES_IN_TIMEOUT = 4;
+
+  /** Empty unless this node may act on it. A leader that it has accepted in failsafe mode stays. */
+  static Optional<Suspicion> of(Observation seen) {
+    boolean mayVote =
+        seen.fromPeers().leaderContact().silentSince().isPresent()
+            && FastFailover.isAvailable(seen)
+            && seen.store().sync().isStandby(seen.me())
+            && seen.server().isReplica()
+            && seen.fromPeers().failsafeLeader().isEmpty();
+    return seen.fromPeers()
+        .leaderContact()
+        .silentSince()
+        .filter(_ -> mayVote)
+        .flatMap(since -> FastFailover.timeout(seen).map(timeout -> new Suspicion(since, timeout)));
+  }
+
+  Moment opensAt(Observation seen) {
+    Moment half = since.plus(timeout.dividedBy(2));
+    return BallotMemory.after(seen)
+        .lastSeen()
+        .map(last -> max(half, last.plus(max(timeout, LEAST_PAUSE))))
+        .orElse(half);
+  }
+
+  Moment votesAt(Observation seen) {
+    Moment opened = BallotMemory.after(seen).openSince().orElse(seen.now());
+    return max(since.plus(timeout), opened.plus(timeout.dividedBy(2)));
+  }
+
+  /** When the next cycle is due because of a suspicion or a ballot. */
+  public static Optional<Moment> nextCycle(Observation seen) {
+    boolean isOpen = seen.store().ballot().isPresent();
+    Optional<Moment> step =
+        of(seen)
+            .map(it -> isOpen ? it.votesAt(seen) : it.opensAt(seen))
+            .filter(seen.now()::isBefore);
+    Optional<Moment> poll =
+        FastFailover.timeout(seen)
+            .filter(_ -> isOpen || FastFailover.awaitsVoters(seen))
+            .map(timeout -> seen.now().plus(timeout.dividedBy(CYCLES_IN_TIMEOUT)));
+    return step.map(at -> poll.map(other -> Comparables.min(at, other)).orElse(at)).or(() -> poll);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.ordeal.agent.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.agent.policy.model.Ballot;
+import dev.ordeal.agent.policy.model.LeaseId;
+import dev.ordeal.agent.store.KeyValueStore.Entry;
+import dev.ordeal.names.Lsn;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class BallotKeysTest {
+  private static final Ballot.Vote VOTE = new Ballot.Vote(3, new Lsn(1L << 40), 2);
+
+  private static Entry entry(String value, long revision) {
+    return new Entry(value, revision, LeaseId.NONE);
+  }
+
+  @Test
+  void only_valid_votes_written_after_the_ballot_count() {
+    Map<String, Entry> entries = new TreeMap<>();
+    entries.put("votes/earlier", entry(BallotKeys.encode(VOTE), 4));
+    entries.put("votes/later", entry(BallotKeys.encode(VOTE), 6));
+    entries.put("votes/invalid", entry("{\"timeline\": 3, \"lsn\": \"far\"}", 7));
+    assertThat(BallotKeys.decode(entries)).isEmpty();
+
+    entries.put("ballot", entry("node1", 5));
+
+    assertThat(BallotKeys.decode(entries).orElseThrow().votes()).isEqualTo(Map.of("later", VOTE));
+  }
+}
