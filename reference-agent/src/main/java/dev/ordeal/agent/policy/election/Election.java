@@ -136,12 +136,16 @@ public final class Election {
       return Optional.of(
           "manual failover: waiting for " + candidate.orElse("") + " to acquire the leader key");
     }
-    boolean wasLeader = request.get().leader().filter(seen.me()::equals).isPresent();
-    return wasLeader && anotherCanWin(seen)
+    return isHandingOver(seen, seen.me()) && anotherCanWin(seen)
         ? Optional.of(
             "manual failover: not joining the leader race, because this node was the leader and"
                 + " another node is eligible")
         : Optional.empty();
+  }
+
+  /** The request outlasts a successor that fails before it has cleared it. */
+  private static boolean isHandingOver(Observation seen, String name) {
+    return seen.store().failover().flatMap(ManualFailover::leader).filter(name::equals).isPresent();
   }
 
   /**
@@ -231,7 +235,8 @@ public final class Election {
     }
     long priority = answer.tags().failoverPriority();
     long mine = seen.tags().failoverPriority();
-    return ahead == 0 && !formerLeader && priority > mine && Votes.suffice(seen, peer)
+    boolean goesLast = formerLeader || isHandingOver(seen, answer.name());
+    return ahead == 0 && !goesLast && priority > mine && Votes.suffice(seen, peer)
         ? Optional.of(
             answer.name()
                 + " has equally tolerable WAL position and priority "

@@ -103,6 +103,16 @@ class LeaderRaceTest {
   }
 
   @Test
+  void the_priority_of_a_node_that_has_handed_over_does_not_count() {
+    Seen seen =
+        Seen.replica()
+            .noLeader()
+            .failoverRequest(Optional.of("node3"), Optional.empty())
+            .answers("node3", false, 1000, new Tags(Map.of("failover_priority", 2)));
+    assertThat(seen.decision().actions()).startsWith(new Action.TakeLeaderKey());
+  }
+
+  @Test
   void a_node_that_may_not_be_promoted_never_stands() {
     decides(
         Seen.replica().noLeader().tagged(Map.of("nofailover", true)).silent("node3"),
