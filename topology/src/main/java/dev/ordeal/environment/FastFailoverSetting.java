@@ -13,6 +13,10 @@ public final class FastFailoverSetting {
   public static final String TIMEOUT = "fast_failover_timeout";
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(400);
+
+  /** The agent raises a shorter timeout to this one. */
+  private static final Duration LEAST_TIMEOUT = Duration.ofMillis(100);
+
   private static final Set<String> ON = Set.of("true", "on", "yes", "1");
 
   private FastFailoverSetting() {}
@@ -28,7 +32,8 @@ public final class FastFailoverSetting {
         .map(_ ->
             text(configuration, TIMEOUT)
                 .flatMap(text -> Quantity.duration(text.matches("[0-9.]+") ? text + "s" : text))
-                .orElse(DEFAULT_TIMEOUT));
+                .orElse(DEFAULT_TIMEOUT))
+        .map(timeout -> timeout.compareTo(LEAST_TIMEOUT) < 0 ? LEAST_TIMEOUT : timeout);
   }
 
   private static Optional<String> text(Map<String, String> configuration, String key) {
