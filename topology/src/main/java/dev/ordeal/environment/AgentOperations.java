@@ -2,10 +2,12 @@ package dev.ordeal.environment;
 
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,8 +27,11 @@ public abstract class AgentOperations implements Operations {
   /** Replaces an agent, which the REST API does not offer. */
   protected abstract Answer replace(Operation.ReplaceAgent replacement, Duration limit);
 
-  /** The node for requests that any agent can handle: the leader, or else the first node. */
-  protected abstract NodeName anyAgent(Duration limit);
+  /** The node that holds the leader key, if one is known to. */
+  protected abstract Optional<NodeName> leader(Duration limit);
+
+  /** The nodes that run an agent. */
+  protected abstract List<NodeName> nodes();
 
   /** The member name that the agent of {@code node} uses. */
   protected abstract String agentName(NodeName node);
@@ -59,11 +64,24 @@ public abstract class AgentOperations implements Operations {
 
   private Answer reconfigure(Map<String, String> configuration, Duration limit) {
     try {
-      return send(new Request("PATCH", anyAgent(limit), "/config", nested(configuration)), limit);
+      return patchConfiguration(nested(configuration), limit);
     } catch (JacksonException e) {
       return new Answer(
           0, "a value of the configuration is not valid JSON: " + e.getOriginalMessage());
     }
+  }
+
+  /** Any agent can do it, so one that does not respond is passed over. The leader's goes first. */
+  private Answer patchConfiguration(String body, Duration limit) {
+    Iterator<NodeName> agents =
+        Stream.concat(leader(limit).filter(nodes()::contains).stream(), nodes().stream())
+            .distinct()
+            .iterator();
+    Answer answer;
+    do {
+      answer = send(new Request("PATCH", agents.next(), "/config", body), limit);
+    } while (answer.status() == 0 && agents.hasNext());
+    return answer;
   }
 
   /** Dotted names become nested objects: {@code postgresql.parameters.work_mem}. */

@@ -11,6 +11,7 @@ import dev.ordeal.simulation.agent.RestCall;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.world.Mailbox;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,8 +43,13 @@ final class SimulatedOperations extends AgentOperations {
   }
 
   @Override
-  protected NodeName anyAgent(Duration limit) {
-    return leader.apply(limit).orElse(running.get().plan().nodes().getFirst());
+  protected Optional<NodeName> leader(Duration limit) {
+    return leader.apply(limit);
+  }
+
+  @Override
+  protected List<NodeName> nodes() {
+    return running.get().plan().nodes();
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -108,8 +109,13 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
   }
 
   @Override
-  protected NodeName anyAgent(Duration limit) {
-    return leader.get().filter(plan.nodes()::contains).orElse(plan.nodes().getFirst());
+  protected Optional<NodeName> leader(Duration limit) {
+    return leader.get();
+  }
+
+  @Override
+  protected List<NodeName> nodes() {
+    return plan.nodes();
   }
 
   @Override
