@@ -6,7 +6,9 @@ import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
+import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import java.util.Optional;
 
 final class DataDirectoryEmpty extends Rule {
@@ -52,7 +54,11 @@ final class DataDirectoryEmpty extends Rule {
   }
 
   private Optional<Decision> copy(Observation seen, Member leader) {
-    Member source = ReplicationSources.cloneFrom(seen).orElse(leader);
+    if (SynchronousStandbyExit.delaysCopy(seen)) {
+      return decide("waiting to bootstrap until this node is no longer a synchronous standby");
+    }
+    Action.Clone copy = Reinitialization.copyOfAnyMember(seen, leader);
+    Member source = copy.source();
     if (!source.hasAddress()) {
       return decide("waiting to bootstrap from leader: it has not published its address yet");
     }
@@ -60,7 +66,7 @@ final class DataDirectoryEmpty extends Rule {
         source.name().equals(leader.name())
             ? "trying to bootstrap from leader '" + leader.name() + "'"
             : "trying to bootstrap from replica '" + source.name() + "'",
-        new Action.Clone(source, ReplicationSources.upstream(seen)));
+        copy);
   }
 
   private Optional<Decision> waiting(Observation seen) {
@@ -71,11 +77,18 @@ final class DataDirectoryEmpty extends Rule {
 
   /** Uses a replica creation method that needs no leader, if configured. */
   private Optional<Decision> restore(Observation seen) {
-    return seen.wanted().restore() && !seen.isStandbyCluster()
+    if (!seen.wanted().restore() || seen.isStandbyCluster()) {
+      return Optional.empty();
+    }
+    SyncState sync = seen.store().sync();
+    // A leader without standbys was the only node with its commits, so there is none to wait for.
+    return seen.settings().isSynchronous() && sync.names(seen.me()) && !sync.standbys().isEmpty()
         ? decide(
+            "waiting for a leader: a backup may lack commits that /sync in the DCS takes this node"
+                + " to have; delete that key to restore it anyway")
+        : decide(
             "trying to bootstrap (without leader)",
-            new Action.Clone(Member.unknown("a backup"), ReplicationSources.upstream(seen)))
-        : Optional.empty();
+            new Action.Clone(Member.unknown("a backup"), ReplicationSources.upstream(seen)));
   }
 
   private Optional<Decision> make(Observation seen) {

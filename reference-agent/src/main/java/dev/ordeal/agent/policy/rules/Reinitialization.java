@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
+import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import java.util.Optional;
 
 /** Carries out {@code POST /reinitialize}. */
@@ -14,7 +15,9 @@ final class Reinitialization extends Rule {
   Reinitialization() {
     super(
         "reinitialization",
-        "On request, reinitialize the data directory of a node that is not the leader.");
+        "On request, reinitialize the data directory of a node that is not the leader. A"
+            + " synchronous standby first waits until it is none; if it stays one, it takes a base"
+            + " backup of the leader.");
   }
 
   @Override
@@ -22,15 +25,32 @@ final class Reinitialization extends Rule {
     if (!isRequested(seen) || LeaderToBePromoted.waitsUntil(seen).isPresent()) {
       return Optional.empty();
     }
-    boolean fromLeader = seen.wanted().reinitialize().filter(CopyOf.LEADER::equals).isPresent();
-    Optional<Member> offered = fromLeader ? Optional.empty() : ReplicationSources.cloneFrom(seen);
+    boolean baseBackup = seen.wanted().reinitialize().filter(CopyOf.LEADER::equals).isPresent();
+    if (!baseBackup && SynchronousStandbyExit.delaysCopy(seen)) {
+      return decide("reinitialize: waiting until this node is no longer a synchronous standby");
+    }
     return seen.otherLeader()
         .filter(Member::hasAddress)
         .flatMap(leader ->
             decide(
                 "reinitialize in progress",
-                new Action.Clone(
-                    offered.orElse(leader), ReplicationSources.upstream(seen), fromLeader)));
+                baseBackup
+                    ? new Action.Clone(leader, ReplicationSources.upstream(seen), true)
+                    : copyOfAnyMember(seen, leader)));
+  }
+
+  /** A copy of a member with the tag {@code clonefrom}, or else of the leader. */
+  static Action.Clone copyOfAnyMember(Observation seen, Member leader) {
+    return ReplicationSources.cloneFrom(seen)
+        .filter(_ -> !SynchronousStandbyExit.isListed(seen))
+        .map(source -> new Action.Clone(source, ReplicationSources.upstream(seen)))
+        .orElseGet(() -> copyOfLeader(seen, leader));
+  }
+
+  /** By the configured methods, unless they might restore a backup that lacks confirmed commits. */
+  static Action.Clone copyOfLeader(Observation seen, Member leader) {
+    return new Action.Clone(
+        leader, ReplicationSources.upstream(seen), SynchronousStandbyExit.isListed(seen));
   }
 
   static boolean isRequested(Observation seen) {

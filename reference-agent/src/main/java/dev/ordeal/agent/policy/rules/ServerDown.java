@@ -120,7 +120,7 @@ final class ServerDown extends Rule {
     if (diverged && seen.settings().rewind().mayRemoveData()) {
       return decide(
           why + "; reinitializing from " + leader.name(),
-          new Action.Clone(leader, ReplicationSources.upstream(seen)));
+          Reinitialization.copyOfLeader(seen, leader));
     }
     return decide(why + "; trying again", new Action.Rejoin(ReplicationSources.upstream(seen)));
   }

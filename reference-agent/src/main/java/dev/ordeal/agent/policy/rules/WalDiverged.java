@@ -40,7 +40,8 @@ final class WalDiverged extends Rule {
     }
     Optional<Member> leader = seen.otherLeader().filter(Member::hasAddress);
     if (rewind.removeDataOnDivergedTimelines() && leader.isPresent()) {
-      return decide(problem + "; reinitializing", new Action.Clone(leader.get(), upstream));
+      return decide(
+          problem + "; reinitializing", Reinitialization.copyOfLeader(seen, leader.get()));
     }
     // The rules below still apply: another leader may be one that this WAL has not diverged from.
     return upstream.equals(seen.server().replication().upstream()) && !seen.isNamedLeader()

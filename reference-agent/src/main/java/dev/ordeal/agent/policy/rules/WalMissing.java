@@ -1,12 +1,10 @@
 package dev.ordeal.agent.policy.rules;
 
-import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.WalComparison;
-import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.util.Optional;
 
 /**
@@ -41,6 +39,6 @@ final class WalMissing extends Rule {
                 + name
                 + ": its timeline and mine have the same number but different WAL"
             : "reinitializing from " + name + ": it does not have the WAL that this replica needs",
-        new Action.Clone(leader.get(), ReplicationSources.upstream(seen)));
+        Reinitialization.copyOfLeader(seen, leader.get()));
   }
 }

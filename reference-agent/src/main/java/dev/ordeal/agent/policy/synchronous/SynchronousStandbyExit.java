@@ -4,24 +4,53 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.StoreView;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How a synchronous standby gives up its role before its server restarts or stops: it publishes the
- * tag {@code nosync}, waits until the leader has removed it from the key {@code sync}, and only
- * then stops, so that no commit waits for it. Pure.
+ * How a synchronous standby gives up its role before its server restarts, stops or is copied anew:
+ * it publishes the tag {@code nosync}, waits until the leader has removed it from the key {@code
+ * sync}, and only then stops, so that no commit waits for it. Pure.
  */
 public final class SynchronousStandbyExit {
   private SynchronousStandbyExit() {}
 
-  /** Whether this node, not the leader, restarts or stops now or soon. */
+  /** Whether this node, not the leader, restarts, stops or is copied anew, now or soon. */
   public static boolean isLeaving(Observation seen) {
     boolean requested = seen.wanted().restart() || seen.wanted().stop();
     boolean restarts = seen.job().filter(job -> job.kind() == Job.Kind.RESTART).isPresent();
-    return (requested || restarts) && seen.settings().isSynchronous() && !seen.isNamedLeader();
+    return (requested || restarts || needsCopy(seen))
+        && seen.settings().isSynchronous()
+        && !seen.isNamedLeader();
+  }
+
+  /** The tag stays until the copy has stopped the server, or the leader would choose it again. */
+  private static boolean needsCopy(Observation seen) {
+    return seen.wanted().reinitialize().filter(CopyOf.ANY_MEMBER::equals).isPresent()
+        || (seen.server().isWithoutData()
+            && isListed(seen)
+            && seen.otherLeader().isPresent()
+            && !seen.settings().paused())
+        || (seen.job().filter(job -> job.kind() == Job.Kind.CLONE).isPresent()
+            && seen.memory().synchronous().leavingSince().isPresent());
+  }
+
+  /**
+   * Whether an election takes this node to have the commits that it has confirmed. Of all copies,
+   * only a base backup of the leader is certain to contain them.
+   */
+  public static boolean isListed(Observation seen) {
+    return seen.settings().isSynchronous()
+        && !seen.isStandbyCluster()
+        && seen.store().sync().isStandby(seen.me());
+  }
+
+  /** Whether a copy that may lack such commits has to wait for this node's removal. */
+  public static boolean delaysCopy(Observation seen) {
+    return isListed(seen) && waits(seen);
   }
 
   /**

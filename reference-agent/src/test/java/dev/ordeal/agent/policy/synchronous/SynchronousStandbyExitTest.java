@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.MemoryUpdate;
 import dev.ordeal.agent.policy.Seen;
+import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SynchronousStandbyExitTest {
   private static final Duration PATIENCE =
@@ -97,5 +103,46 @@ class SynchronousStandbyExitTest {
 
   private static Map<String, Object> tags(Seen seen) {
     return SynchronousStandbyExit.tags(seen.now());
+  }
+
+  private static List<Function<Seen, Seen>> reasonsForCopy() {
+    return List.of(seen -> seen.wantsCopy(CopyOf.ANY_MEMBER), Seen::emptyData);
+  }
+
+  @ParameterizedTest
+  @MethodSource("reasonsForCopy")
+  void another_replica_is_copied_only_after_the_release(Function<Seen, Seen> needsCopy) {
+    Seen seen = needsCopy.apply(synchronousStandby().offersItself("node3"));
+    assertThat(seen.decision().actions()).isEmpty();
+    assertThat(MemoryUpdate.after(seen.now()).synchronous().leavingSince()).contains(Seen.NOW);
+    assertThat(copy(seen.sync("node2", Set.of("node3"), 0))).isEqualTo("node3 by any method");
+  }
+
+  @ParameterizedTest
+  @MethodSource("reasonsForCopy")
+  void a_standby_that_is_not_released_takes_a_base_backup_of_the_leader(
+      Function<Seen, Seen> needsCopy) {
+    Seen seen = needsCopy.apply(synchronousStandby().offersItself("node3"));
+    assertThat(copy(seen.leavingFor(PATIENCE))).isEqualTo("node2 by pg_basebackup");
+  }
+
+  @Test
+  void a_requested_base_backup_of_the_leader_does_not_wait() {
+    assertThat(copy(synchronousStandby().wantsCopy(CopyOf.LEADER)))
+        .isEqualTo("node2 by pg_basebackup");
+  }
+
+  @Test
+  void no_backup_is_restored_while_the_key_counts_on_this_node() {
+    Seen seen = synchronousStandby().emptyData().noLeader().restores();
+    assertThat(seen.decision().reason()).contains("delete that key");
+    assertThat(seen.sync("node1", Set.of("node2"), 0).decision().actions()).isEmpty();
+    assertThat(copy(seen.sync("node1", Set.of(), 0))).startsWith("a backup");
+    assertThat(copy(seen.sync("node2", Set.of("node3"), 0))).startsWith("a backup");
+  }
+
+  private static String copy(Seen seen) {
+    Action.Clone clone = (Action.Clone) seen.decision().actions().getFirst();
+    return clone.source().name() + (clone.baseBackup() ? " by pg_basebackup" : " by any method");
   }
 }
