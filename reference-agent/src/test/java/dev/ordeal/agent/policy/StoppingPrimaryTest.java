@@ -124,6 +124,18 @@ class StoppingPrimaryTest {
         new Action.Promote());
   }
 
+  /** Its server may be stopping, with sessions that still commit. */
+  @Test
+  void a_leader_that_only_reports_no_primary_is_waited_for() {
+    decides(
+        Seen.replica()
+            .noLeader()
+            .silent("node3")
+            .toldByFailsafe("node2")
+            .answersWithoutPosition("node2"),
+        "leader-race");
+  }
+
   @Test
   void in_maintenance_mode_nothing_stops() {
     DynamicSettings paused = Settings.paused();

@@ -60,8 +60,9 @@ public record PeerAnswer(
     return reachable && !tags.noFailover() && !watchdogFailed && !diskFull;
   }
 
+  /** Whether its server has answered as a replica, with a position. */
   public boolean isReplica() {
-    return reachable && !primary;
+    return reachable && !primary && position.isPresent();
   }
 
   public static PeerAnswer unreachable(String name) {

@@ -101,11 +101,15 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
             .isEmpty();
   }
 
-  /** By its answer or its member key. Its server may still be about to be promoted or restarted. */
+  /**
+   * By its answer or its member key. Its server may still be about to be promoted or restarted. One
+   * that is stopping still commits until its sessions have ended.
+   */
   private static boolean noLongerLeads(Observation seen, String leader) {
     return seen.answer(leader).filter(PeerAnswer::isReplica).isPresent()
         || seen.store()
             .member(leader)
+            .filter(member -> !member.state().equals(ServerState.STOPPING.text()))
             .filter(member -> !member.isRunning() || member.role() != MemberRole.PRIMARY)
             .isPresent();
   }
@@ -227,7 +231,8 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
         && !server.isReplica()
         && !server.data().standbySignal()
         && server.wal().timeline().filter(timeline -> timeline == 1).isPresent()
-        && TimelineClaim.next(seen).timeline() == 2;
+        && !seen.store().isUnreadable(UnreadableKey.TIMELINE)
+        && TimelineClaim.newestKnown(seen, seen.store()) == 1;
   }
 
   /**

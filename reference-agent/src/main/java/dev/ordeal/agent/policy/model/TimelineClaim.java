@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.model;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The key {@code timeline}, which only reference agents use: the newest timeline claimed for a
@@ -28,14 +29,23 @@ public record TimelineClaim(int timeline, long revision) {
    * @param store a newer read of the store
    */
   public static TimelineClaim next(Observation seen, StoreView store) {
-    int newest =
-        store.members().values().stream()
-            .mapToInt(member -> member.replication().timeline().orElse(0))
-            .reduce(seen.server().wal().timeline().orElse(0), Math::max);
-    newest = Math.max(newest, Math.max(store.timeline(), store.timelines().claim().timeline()));
-    // The unreadable claim may be that of a promotion which nothing else shows yet.
-    int skipped = store.isUnreadable(UnreadableKey.TIMELINE) ? 1 : 0;
-    return new TimelineClaim(newest + skipped + 1, store.timelines().claim().revision());
+    // A claim that is unreadable, or was deleted with all other keys, may be that of a promotion
+    // which nothing else shows yet.
+    boolean mayBeLost =
+        store.isUnreadable(UnreadableKey.TIMELINE)
+            || (store.timelines().claim().equals(NONE) && store.configuration().value().isEmpty());
+    return new TimelineClaim(
+        newestKnown(seen, store) + (mayBeLost ? 2 : 1), store.timelines().claim().revision());
+  }
+
+  /** The newest timeline that the store, a member or the server shows; 0 if none does. */
+  static int newestKnown(Observation seen, StoreView store) {
+    return Stream.of(
+            store.members().values().stream().map(member -> member.replication().timeline()),
+            seen.answers().stream().map(PeerAnswer::timeline),
+            Stream.of(seen.server().wal().timeline()))
+        .flatMap(timelines -> timelines.flatMap(Optional::stream))
+        .reduce(Math.max(store.timeline(), store.timelines().claim().timeline()), Math::max);
   }
 
   /**

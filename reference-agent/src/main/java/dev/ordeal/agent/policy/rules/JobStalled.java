@@ -34,12 +34,25 @@ public final class JobStalled extends Rule {
     super(
         "job-stalled",
         "Abort a leader's job that makes no progress for ttl (at least 5 s): a switchover's"
-            + " checkpoint or a shutdown always, a promotion only if another node is eligible.");
+            + " checkpoint or a shutdown always, a promotion only if another node is eligible. If"
+            + " the leader key is gone, end the shutdown of a restarting primary at once.");
   }
 
   @Override
   public Optional<Decision> evaluate(Observation seen) {
+    if (restartsWithoutKey(seen)) {
+      return decide("the leader key is gone; interrupting the shutdown", new Action.InterruptJob());
+    }
     return overdue(seen).flatMap(stall -> endJob(seen, stall));
+  }
+
+  /** The others wait for that server to end, and it cannot start as a primary again. */
+  private static boolean restartsWithoutKey(Observation seen) {
+    return seen.job().filter(job -> job.kind() == Job.Kind.RESTART).isPresent()
+        && seen.server().state() == ServerState.STOPPING
+        && !seen.server().data().standbySignal()
+        && seen.store().leader().isEmpty()
+        && !seen.settings().paused();
   }
 
   /** Whether this rule needs the answers of other members. */

@@ -50,7 +50,7 @@ final class LeaderRace extends Rule {
 
   /**
    * As after a switchover soon after the store came back: its earlier failsafe request no longer
-   * counts.
+   * counts. Its role alone does not show that: a server that is being stopped may still commit.
    */
   private static boolean hasStopped(Observation seen, String failsafeLeader) {
     return seen.answer(failsafeLeader).filter(PeerAnswer::isReplica).isPresent();

@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.NewestLeaderKey;
 import dev.ordeal.agent.policy.model.NewestLeaderKey.Restored;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
@@ -46,8 +47,7 @@ public final class RestoredLeaderKey extends Rule {
   private Optional<Decision> holding(Observation seen, Restored restored) {
     boolean allReport =
         seen.answer(restored.lastLeader()).isPresent()
-            && seen.answers().stream()
-                .allMatch(answer -> answer.isReplica() && answer.position().isPresent());
+            && seen.answers().stream().allMatch(PeerAnswer::isReplica);
     if (!allReport
         && seen.now().isBefore(restored.noticed().plus(seen.settings().timing().timeToLive()))) {
       return decide(

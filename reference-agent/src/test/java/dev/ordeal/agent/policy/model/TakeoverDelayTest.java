@@ -152,6 +152,11 @@ final class TakeoverDelayTest {
     assertThat(TakeoverDelay.after(renewed.later(late).now()).orElseThrow().until())
         .as("in a cycle that was so long that the wait has passed")
         .isEqualTo(NOW.plus(late).plus(TIME_TO_LIVE));
+    Seen stopping =
+        leaseEnded(gone).leaseLeft(Duration.ofSeconds(25)).answersWithoutPosition("node2");
+    assertThat(TakeoverDelay.after(stopping.now()).orElseThrow().until())
+        .as("while its server is not known to be a replica")
+        .isEqualTo(NOW.plus(TIME_TO_LIVE));
     Seen replica = leaseEnded(gone).leaseLeft(Duration.ofSeconds(25)).answers("node2", false, 1000);
     assertThat(TakeoverDelay.after(replica.now()).orElseThrow().until())
         .isEqualTo(NOW.plus(SECOND.multipliedBy(2)));

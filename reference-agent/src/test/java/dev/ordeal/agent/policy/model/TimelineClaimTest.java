@@ -28,6 +28,17 @@ class TimelineClaimTest {
   }
 
   @Test
+  void the_timeline_in_an_answer_counts() {
+    Seen seen = Seen.replica().answersOn(4, "node3", 1000, Tags.NONE);
+    assertThat(TimelineClaim.next(seen.now()).timeline()).isEqualTo(5);
+  }
+
+  @Test
+  void a_number_is_skipped_if_all_keys_were_deleted() {
+    assertThat(TimelineClaim.next(Seen.replica().now(), StoreView.EMPTY).timeline()).isEqualTo(3);
+  }
+
+  @Test
   void a_claim_made_with_the_key_is_valid_for_one_promotion() {
     TimelineClaim claim = new TimelineClaim(6, Seen.LEADER_KEY);
     Seen handed = Seen.leader().replicaServer().claimed(claim.timeline(), claim.revision());

@@ -142,6 +142,14 @@ class JobStalledTest {
   }
 
   @Test
+  void the_stop_of_a_restarting_primary_is_interrupted_when_the_key_is_gone() {
+    Seen stopping = Seen.leader().job(Job.Kind.RESTART).server(ServerState.STOPPING);
+    decides(stopping, "job-under-way");
+    decides(stopping.noLeader(), "job-stalled", INTERRUPT);
+    decides(stopping.standbySignal(), "job-under-way");
+  }
+
+  @Test
   void a_start_is_left_to_primary_start_timeout() {
     decides(
         besideReplica(stalled(Job.Kind.RESTART, 30).server(ServerState.STARTING)), "job-under-way");
