@@ -264,6 +264,10 @@ final class AgentRequests implements Requests {
     if (!now.settings().failsafeMode()) {
       return new Outcome(false, "failsafe_mode is not enabled");
     }
+    var me = new Addressee(parts.identity().scope(), parts.identity().name());
+    if (!me.mayBe(leader.get(Addressee.FIELD))) {
+      return new Outcome(false, "Meant for another member");
+    }
     if (now.server().isPrimary()) {
       return new Outcome(false, "Running as a leader");
     }

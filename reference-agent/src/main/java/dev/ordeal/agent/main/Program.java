@@ -131,7 +131,7 @@ public final class Program {
             settings,
             log);
     var calls = peerCalls(configuration.ctl());
-    var peers = new RestPeers(world, group, calls);
+    var peers = new RestPeers(world, group, calls, identity.scope());
     // Java's first connections to the server and the DCS are slow, so open them in parallel.
     group.spawn("first status query", postgres::status);
     group.spawn("read the server's parameters", installed::parameters);

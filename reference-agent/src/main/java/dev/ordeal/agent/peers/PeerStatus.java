@@ -1,5 +1,6 @@
 package dev.ordeal.agent.peers;
 
+import dev.ordeal.agent.cycle.Addressee;
 import dev.ordeal.agent.cycle.Timestamps;
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
@@ -16,10 +17,12 @@ import java.util.stream.Stream;
 final class PeerStatus {
   private PeerStatus() {}
 
-  /** Returns a silent answer if {@code body} is invalid. */
-  static PeerAnswer parse(String name, String body) {
+  /** Returns a silent answer if {@code body} is invalid, or is that of another member. */
+  static PeerAnswer parse(Addressee member, String body) {
+    String name = member.name();
     try {
       return Json.object(body)
+          .filter(status -> member.mayBe(status.get("patroni")))
           .map(status -> answer(name, status))
           .orElseGet(() -> PeerAnswer.unreachable(name));
     } catch (ArithmeticException e) {

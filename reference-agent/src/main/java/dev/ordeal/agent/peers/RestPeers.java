@@ -3,6 +3,7 @@ package dev.ordeal.agent.peers;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 import static dev.ordeal.agent.policy.model.Comparables.min;
 
+import dev.ordeal.agent.cycle.Addressee;
 import dev.ordeal.agent.cycle.Peers;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.peers.PeerCalls.Reply;
@@ -13,6 +14,7 @@ import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,8 +29,10 @@ public final class RestPeers implements Peers {
   private final World world;
   private final TaskGroup group;
   private final PeerCalls calls;
+  private final String scope;
 
-  public RestPeers(World world, TaskGroup group, PeerCalls calls) {
+  public RestPeers(World world, TaskGroup group, PeerCalls calls, String scope) {
+    this.scope = scope;
     this.world = world;
     this.group = group;
     this.calls = calls;
@@ -63,7 +67,7 @@ public final class RestPeers implements Peers {
   private PeerAnswer status(String name, String address, Duration limit) {
     return calls
         .get(address, limit)
-        .map(reply -> PeerStatus.parse(name, reply.body()))
+        .map(reply -> PeerStatus.parse(new Addressee(scope, name), reply.body()))
         .orElseGet(() -> PeerAnswer.unreachable(name));
   }
 
@@ -73,12 +77,15 @@ public final class RestPeers implements Peers {
       Map<String, Object> body,
       Duration limit,
       BiConsumer<String, Lsn> positions) {
-    String json = Json.text(body);
+
     Mailbox<Answer> mailbox = world.mailbox();
     addresses.forEach((name, address) ->
         group.spawn(
             "tell " + address,
-            () -> mailbox.put(new Answer(name, calls.post(address, "/failsafe", json, limit)))));
+            () ->
+                mailbox.put(
+                    new Answer(
+                        name, calls.post(address, "/failsafe", addressed(body, name), limit)))));
     Moment end = world.monotonic().plus(limit);
     for (int i = 0; i < addresses.size(); i++) {
       Optional<Answer> response = mailbox.take(max(end.since(world.monotonic()), Duration.ZERO));
@@ -89,6 +96,12 @@ public final class RestPeers implements Peers {
       response.get().reply().flatMap(Reply::position).ifPresent(at -> positions.accept(name, at));
     }
     return true;
+  }
+
+  private String addressed(Map<String, Object> body, String name) {
+    Map<String, Object> fields = new LinkedHashMap<>(body);
+    fields.put(Addressee.FIELD, new Addressee(scope, name).written());
+    return Json.text(fields);
   }
 
   /** The answer of one member, if any. */

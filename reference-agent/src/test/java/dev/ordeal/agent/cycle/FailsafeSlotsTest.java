@@ -58,6 +58,29 @@ class FailsafeSlotsTest {
   }
 
   @Test
+  void a_replica_does_not_accept_in_the_place_of_another_member() {
+    List<Boolean> accepted = new ArrayList<>();
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          var group = world.group("agent");
+          Postgres postgres =
+              server(StandbyLeaderTest.REPLICA, new ArrayList<>(), new AtomicLong());
+          Dcs dcs = storeUntil(world, ledBy("node2"));
+          var agent = new Agent(Ports.parts(world, Configured.READER, dcs, postgres), group);
+          agent.start();
+          world.sleep(WHILE);
+          for (String member : List.of("node3", "node1")) {
+            Map<String, Object> body = Map.of("name", "node2", "to", Map.of("name", member));
+            accepted.add(agent.requests().failsafe(body).done());
+          }
+          group.kill();
+        });
+    assertThat(accepted).containsExactly(false, true);
+  }
+
+  @Test
   void a_leader_sends_its_slot_positions_and_receives_those_of_the_members() {
     List<Kept> kept = new ArrayList<>();
     List<Map<String, Lsn>> sentSlots = new ArrayList<>();

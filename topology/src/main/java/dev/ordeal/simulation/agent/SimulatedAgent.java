@@ -105,14 +105,14 @@ public final class SimulatedAgent {
                 group,
                 context
                     .calls()
-                    .on(
-                        PeerCalls.class,
-                        new SimulatedPeerCalls(world, context.network(), process))),
+                    .on(PeerCalls.class, new SimulatedPeerCalls(world, context.network(), process)),
+                scope),
             context.guardian(),
             context.calls().watchdog(),
             context.log(),
             () -> {},
-            code -> kill());
+            // kill() ends the calling task's own group, so the world runs it.
+            code -> world.after(0, this::kill));
     this.agent =
         new Agent(context.mistakes().in(context.turningPoints().observed(node, parts)), group);
     this.port =

@@ -29,7 +29,8 @@ final class HttpPeersTest implements PeersContract {
         HttpPeer three = new HttpPeer("three");
         HttpPeer four = new HttpPeer("four")) {
       Peers peers =
-          new RestPeers(WORLD, tasks, new HttpPeerCalls(Optional.empty(), HttpPeersTest::noTls));
+          new RestPeers(
+              WORLD, tasks, new HttpPeerCalls(Optional.empty(), HttpPeersTest::noTls), "test");
       body.run(new HttpPlace(peers, List.of(two, three, four)));
     } catch (RuntimeException e) {
       throw e;

@@ -28,7 +28,10 @@ final class SimulatedPeersTest implements PeersContract {
           OsProcess process = new OsProcess(network.host("one"), "agent");
           Peers peers =
               new RestPeers(
-                  world, world.group("agent"), new SimulatedPeerCalls(world, network, process));
+                  world,
+                  world.group("agent"),
+                  new SimulatedPeerCalls(world, network, process),
+                  "test");
           List<Peer> others =
               List.of(
                   new SimulatedPeer(world, network, "two"),
