@@ -39,6 +39,24 @@ public interface DivergenceContract extends ServerFixture {
     });
   }
 
+  @Test
+  default void a_crashed_primary_whose_successor_has_all_its_wal_needs_no_rewind() {
+    at(place -> {
+      Node one = Cluster.primary(place);
+      Node two = place.two();
+      Cluster.replica(place, two, one);
+      Cluster.writes(one, 1);
+      Cluster.catchesUp(place, two, one);
+      one.kill();
+      two.postgres().promote(2);
+      Cluster.writes(two, 2);
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.CONTINUES);
+      one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
+      Cluster.catchesUp(place, one, two);
+      assertThat(one.rows()).containsExactly(1L, 2L);
+    });
+  }
+
   /** A rewind must remove the segments of the undone timeline, or PostgreSQL would read them. */
   @Test
   default void an_undone_timeline_does_not_block_a_later_one_with_its_number() {

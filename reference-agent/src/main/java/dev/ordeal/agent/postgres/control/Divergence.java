@@ -1,5 +1,8 @@
 package dev.ordeal.agent.postgres.control;
 
+import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.postgres.storage.WalEnd;
+
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
@@ -17,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class Divergence {
   private static final Logger LOG = LoggerFactory.getLogger(Divergence.class);
 
-  /** The end of a crashed primary's WAL is unknown: treat it as beyond any fork. */
+  /** The control file does not show the end of a crashed primary's WAL. */
   private static final Lsn BEYOND_ANY_FORK = new Lsn(-1);
 
   private Divergence() {}
@@ -27,9 +30,11 @@ public final class Divergence {
     try {
       Optional<TimelineFork.Here> here =
           parts.postmaster().isAlive() ? ofRunning(parts) : ofStopped(parts);
-      return here.isEmpty()
-          ? Optional.empty()
-          : Optional.of(TimelineFork.compare(here.get(), parts.upstream().timelines(leader)));
+      if (here.isEmpty()) {
+        return Optional.empty();
+      }
+      TimelineFork.There there = parts.upstream().timelines(leader);
+      return Optional.of(TimelineFork.compare(endingAtFork(parts, here.get(), there).orElse(here.get()), there));
     } catch (SQLException | IOException e) {
       LOG.debug("could not compare timelines with {}: {}", leader.name(), e.toString());
       return Optional.empty();
@@ -48,6 +53,35 @@ public final class Divergence {
           ? Optional.empty()
           : Optional.of(!parts.upstream().hasWal(source, here.timeline().get(), next.get()));
     } catch (SQLException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * A crashed primary whose successor has received all its WAL needs no rewind. That is known only
+   * if the records since its last checkpoint end exactly at the fork: an earlier end may be a gap.
+   */
+  private static Optional<TimelineFork.Here> endingAtFork(
+      ServerComponents parts, TimelineFork.Here here, TimelineFork.There there) {
+    Optional<Lsn> fork =
+        there.history().stream().filter(line -> line.timeline() == here.timeline()).map(HistoryLine::at).findFirst();
+    if (fork.isEmpty() || !here.end().equals(BEYOND_ANY_FORK)) {
+      return Optional.empty();
+    }
+    return parts
+        .directory()
+        .control()
+        .filter(control -> control.timeline() == here.timeline())
+        .flatMap(control -> endOfWal(parts, control))
+        .filter(end -> end.timeline() == here.timeline() && end.position().equals(fork.get()))
+        .map(end -> new TimelineFork.Here(here.timeline(), here.begin(), end.position(), false, here.written()));
+  }
+
+  private static Optional<WalEnd.Point> endOfWal(ServerComponents parts, ControlData control) {
+    try {
+      return parts.directory().timelineFiles().folder().newSearch().find(control.timeline(), control.checkpoint(), control.walSizes());
+    } catch (IOException e) {
+      LOG.debug("could not find the end of the WAL: {}", e.toString());
       return Optional.empty();
     }
   }

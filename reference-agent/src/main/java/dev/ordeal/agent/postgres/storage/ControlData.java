@@ -72,8 +72,13 @@ public record ControlData(
 
   /** Name of the WAL segment in which the last checkpoint record begins. */
   public String checkpointSegment() {
-    long size = Long.parseLong(lines.getOrDefault("Bytes per WAL segment", "16777216"));
-    return WalSegmentName.of(timeline, checkpoint, size);
+    return WalSegmentName.of(timeline, checkpoint, walSizes().segment());
+  }
+
+  public WalRecords.Sizes walSizes() {
+    return new WalRecords.Sizes(
+        Long.parseLong(lines.getOrDefault("Bytes per WAL segment", "16777216")),
+        Integer.parseInt(lines.getOrDefault("WAL block size", "8192")));
   }
 
   /** The minimum known WAL position: replayed on a replica, else the last checkpoint. */
