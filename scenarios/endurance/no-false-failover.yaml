@@ -69,6 +69,7 @@ steps:
     restart: { member: etcd3, down-for: 2s }
   - wait: 20s
 promises:
+  writes-out: { at-most: 2s }
   leaders-at-once: { at-most: 1 }
   writes-misrouted: { at-most: 0 }
   acknowledged-writes-lost: { exactly: 0 }

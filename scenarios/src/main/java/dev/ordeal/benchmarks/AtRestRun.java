@@ -7,6 +7,7 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Measures an idle environment with the sensors off and on, and then restarts its agents. */
 final class AtRestRun {
@@ -40,6 +41,15 @@ final class AtRestRun {
       open = span(environment, world, origin, SENSOR_WARM_UP);
     }
     return AtRest.of(closed, open, starts(environment));
+  }
+
+  /** Only the largest use of any agent with the sensors off, as a share of one core. */
+  static double agentCores(ContainerEnvironment environment, World world) {
+    AtRest.Span closed = span(environment, world, world.monotonic(), AGENT_WARM_UP);
+    return IntStream.range(0, closed.to().agents().size())
+        .mapToDouble(agent -> closed.cores(AtRest.Reading::agents, agent))
+        .max()
+        .orElseThrow();
   }
 
   private static List<Duration> starts(ContainerEnvironment environment) {

@@ -148,6 +148,26 @@ final class BenchmarkPrinter {
         ratio(found.median().ratio()));
   }
 
+  static void print(FastFailoverCost found, PrintWriter out) {
+    out.println(
+        TextTable.bordered(
+            found.rounds(),
+            List.of(
+                number("on", row -> perSecond(row.on())),
+                number("off", row -> perSecond(row.off())),
+                number("ratio", row -> ratio(row.ratio())))));
+    limit(
+        "median ratio of the throughputs " + percent(found.median().ratio()),
+        found.median().ratio() >= FastFailoverCost.LEAST_RATIO,
+        "at least " + percent(FastFailoverCost.LEAST_RATIO),
+        out);
+    limit(
+        "highest CPU use of an idle agent " + percent(found.agentCores()),
+        found.agentCores() <= FastFailoverCost.AGENT_LIMIT,
+        percent(FastFailoverCost.AGENT_LIMIT),
+        out);
+  }
+
   static void print(ScheduleSlip found, PrintWriter out) {
     out.println(
         TextTable.bordered(

@@ -48,9 +48,13 @@ public final class Benchmarks implements AutoCloseable {
    * @param plan {@link #plan}, possibly with another store
    */
   public static Benchmarks open(PrintWriter out, EnvironmentPlan plan) {
+    return open(out, ENVIRONMENT, plan);
+  }
+
+  private static Benchmarks open(PrintWriter out, String name, EnvironmentPlan plan) {
     var benchmarks = new Benchmarks(out, plan);
     benchmarks.printMachine();
-    benchmarks.print("starting the environment " + ENVIRONMENT + " …");
+    benchmarks.print("starting the environment " + name + " …");
     try {
       benchmarks.environment.start();
       return benchmarks;
@@ -62,9 +66,13 @@ public final class Benchmarks implements AutoCloseable {
 
   /** The plan of the measured environment. */
   public static EnvironmentPlan plan() {
+    return plan(ENVIRONMENT);
+  }
+
+  private static EnvironmentPlan plan(String name) {
     var problems = new Problems();
     return EnvironmentLibrary.shipped()
-        .find(ENVIRONMENT, new Position(ENVIRONMENT, 1, 1), problems)
+        .find(name, new Position(name, 1, 1), problems)
         .orElseThrow(() -> new IllegalStateException(String.valueOf(problems.inOrder())));
   }
 
@@ -84,6 +92,19 @@ public final class Benchmarks implements AutoCloseable {
     var run = new TurnoverRun(plan(), JavaErrors.ofThisProcess().world(SEED));
     try (var _ = SignalHandler.removing(run::close)) {
       Turnover found = run.measure();
+      BenchmarkPrinter.print(found, out);
+      return found.isGood();
+    }
+  }
+
+  /** Whether the cost of the reference agent's fast failover is within its limits. */
+  public static boolean fastFailover(PrintWriter out) {
+    String name = FastFailoverCost.ENVIRONMENT;
+    try (Benchmarks benchmarks = open(out, name, plan(name))) {
+      benchmarks.print(
+          "idle agents, then %d clients for %d rounds of %d s with fast_failover on and off …"
+              .formatted(Throughput.CLIENTS, FastFailoverCost.ROUNDS, Throughput.TIME.toSeconds()));
+      FastFailoverCost found = FastFailoverCost.of(benchmarks.environment, benchmarks.world);
       BenchmarkPrinter.print(found, out);
       return found.isGood();
     }

@@ -68,6 +68,12 @@ public final class DoctorCommand extends Subcommand {
       description = {"Measures the speed and memory use of the simulation."})
   private boolean simulation;
 
+  @Option(
+      names = "--fast-failover",
+      description =
+          "Measures what the reference agent's fast_failover costs in throughput and CPU use.")
+  private boolean fastFailover;
+
   @Mixin private RunsOption runs = new RunsOption();
 
   @Mixin private StoreOption store = new StoreOption();
@@ -76,24 +82,35 @@ public final class DoctorCommand extends Subcommand {
   ExitCode run() {
     PrintWriter out = out();
     boolean needsEnvironment = calibrate || atRest || throughput;
-    if (Stream.of(needsEnvironment, turnover, simulation).filter(each -> each).count() > 1) {
+    long benchmarks =
+        Stream.of(needsEnvironment, turnover, simulation, fastFailover)
+            .filter(each -> each)
+            .count();
+    if (benchmarks > 1) {
       throw new CommandLine.ParameterException(
           spec.commandLine(),
-          "--simulation and --turnover cannot be combined with other benchmarks; run them"
-              + " separately");
+          "--fast-failover, --simulation and --turnover cannot be combined with other benchmarks;"
+              + " run them separately");
     }
     if (store.text().isPresent() && !needsEnvironment) {
       throw new CommandLine.ParameterException(
           spec.commandLine(), "--store needs one of --at-rest, --throughput and --calibrate");
     }
-    if (!needsEnvironment && !turnover && !simulation) {
+    if (benchmarks == 0) {
       return check(out);
     }
-    boolean withinLimits =
-        turnover
-            ? Benchmarks.turnover(out)
-            : simulation ? Benchmarks.simulation(out) : measure(out);
-    return withinLimits ? ExitCode.HELD : ExitCode.BROKEN;
+    return benchmark(out) ? ExitCode.HELD : ExitCode.BROKEN;
+  }
+
+  /** Whether the results are within their limits. */
+  private boolean benchmark(PrintWriter out) {
+    if (turnover) {
+      return Benchmarks.turnover(out);
+    }
+    if (simulation) {
+      return Benchmarks.simulation(out);
+    }
+    return fastFailover ? Benchmarks.fastFailover(out) : measure(out);
   }
 
   private boolean measure(PrintWriter out) {
