@@ -67,7 +67,7 @@ public final class Exploration {
   /**
    * The settings of an exploration.
    *
-   * @param environments names of environments that Ordeal ships
+   * @param environments names of environments that Ordeal ships; ignored like {@code first}
    * @param store the store of the environments; ignored like {@code first}
    * @param first the first seed; ignored if the folder already has an exploration, which is then
    *     continued
@@ -128,7 +128,7 @@ public final class Exploration {
                 settings.shard() + "/" + settings.shards());
     this.generator =
         new ScheduleGenerator(
-            settings.environments(), previous.storeKind(), previous.generatorVersion());
+            previous.environments(), previous.storeKind(), previous.generatorVersion());
     this.states = new TreeSet<>(previous.states());
     this.rules = new TreeMap<>(previous.rules());
     this.found = new ArrayList<>(previous.found());
@@ -142,7 +142,8 @@ public final class Exploration {
    */
   public static Path writeScenario(
       List<String> environments, StoreKind store, int generator, long seed, Path folder) {
-    Path file = folder.resolve(onStore("drawn-" + seed, store) + ".yaml");
+    String name = "drawn-" + seed + (generator == FIRST_GENERATOR ? "" : "-v" + generator);
+    Path file = folder.resolve(onStore(name, store) + ".yaml");
     write(
         file,
         SeedRun.of(
@@ -152,6 +153,11 @@ public final class Exploration {
             .draft()
             .text());
     return file;
+  }
+
+  /** The state from which this call starts. */
+  public ExplorationState before() {
+    return previous;
   }
 
   /** The environments that a version of the generator uses unless it is given others. */

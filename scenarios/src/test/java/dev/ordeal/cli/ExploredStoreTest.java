@@ -74,4 +74,15 @@ class ExploredStoreTest {
     assertThat(called.exitCode()).as(called.output()).isZero();
     assertThat(folder.resolve("drawn-1-consul.yaml")).content().contains("store: {kind: consul}");
   }
+
+  @Test
+  void an_exploration_continues_in_its_environments() {
+    explore("quorum", "--environment", "three-nodes-quorum");
+
+    assertThat(explore("quorum").output())
+        .contains("continuing with seed 2", "--generator 2 --environment three-nodes-quorum");
+    assertRefused(
+        explore("quorum", "--environment", "three-nodes"),
+        "uses three-nodes-quorum; omit --environment");
+  }
 }

@@ -16,6 +16,7 @@ import dev.ordeal.yaml.Quantity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,8 @@ public final class ExploreCommand extends Subcommand {
       names = "--runs",
       paramLabel = "N",
       description =
-          "Maximum number of schedules (default: ${DEFAULT-VALUE}, or unlimited with --time).")
+          "Maximum number of schedules in this call (default: ${DEFAULT-VALUE}, or unlimited with"
+              + " --time).")
   private long runs = 1000;
 
   @Option(names = "--time", paramLabel = "TIME", description = "Time limit, such as 10m.")
@@ -83,25 +85,25 @@ public final class ExploreCommand extends Subcommand {
     PrintWriter out = out();
     var printer = new ExplorationPrinter(out);
     var exploration = new Exploration(settings, Set.of());
-    out.println("first seed: " + seed + ", folder: " + settings.folder());
-    out.println("To run one schedule again: " + replayCommand(settings));
+    ExplorationState before = exploration.before();
+    out.println(
+        (before.runs() == 0 ? "first seed: " : "continuing with seed ")
+            + before.next()
+            + ", folder: "
+            + settings.folder());
+    out.println("To run one schedule again: " + replayCommand(before));
     try (var _ = SignalHandler.install(exploration::interrupt, () -> {})) {
       return printer.print(exploration.explore(printer::line));
     }
   }
 
-  /** A continued exploration keeps its store. */
-  private static String replayCommand(Exploration.Settings settings) {
-    StoreKind kind =
-        ExplorationState.isIn(settings.folder())
-            ? ExplorationState.read(settings.folder()).storeKind()
-            : settings.store();
-    boolean usesAll =
-        settings.environments().equals(Exploration.defaultEnvironments(settings.generator()));
+  private static String replayCommand(ExplorationState state) {
+    int version = state.generatorVersion();
+    boolean usesAll = state.environments().equals(Exploration.defaultEnvironments(version));
     return "ordeal replay SEED --generator "
-        + settings.generator()
-        + (kind == StoreKind.DEFAULT ? "" : " --store " + kind.product())
-        + (usesAll ? "" : " --environment " + String.join(",", settings.environments()));
+        + version
+        + state.store().map(kind -> " --store " + kind.product()).orElse("")
+        + (usesAll ? "" : " --environment " + String.join(",", state.environments()));
   }
 
   private Exploration.Settings settings() {
@@ -113,6 +115,7 @@ public final class ExploreCommand extends Subcommand {
             ? Path.of("runs", Exploration.onStore("exploration", kind))
             : chosenFolder;
     chosen.ifPresent(_ -> checkSameStore(folder, kind));
+    environments.chosen().ifPresent(names -> checkSameEnvironments(folder, names));
     int version = generatorFor(folder);
     Optional<Duration> limit = Optional.ofNullable(time).flatMap(Quantity::duration);
     if (time != null && limit.isEmpty()) {
@@ -157,6 +160,16 @@ public final class ExploreCommand extends Subcommand {
               .formatted(folder, stored));
     }
     return stored;
+  }
+
+  private void checkSameEnvironments(Path folder, List<String> chosen) {
+    List<String> stored =
+        ExplorationState.isIn(folder) ? ExplorationState.read(folder).environments() : chosen;
+    if (!stored.equals(chosen)) {
+      errors.add(
+          "--environment: the exploration in %s uses %s; omit --environment to continue it, or use another --folder"
+              .formatted(folder, String.join(",", stored)));
+    }
   }
 
   private void checkSameStore(Path folder, StoreKind chosen) {

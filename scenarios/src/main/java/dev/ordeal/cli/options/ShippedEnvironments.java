@@ -3,6 +3,7 @@ package dev.ordeal.cli.options;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.explore.Exploration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The option {@code --environment} of the commands that generate schedules. */
@@ -21,13 +22,18 @@ public final class ShippedEnvironments {
     return names.isEmpty() ? Exploration.defaultEnvironments(generator) : names;
   }
 
+  /** Empty without the option. */
+  public Optional<List<String>> chosen() {
+    return Optional.of(names).filter(list -> !list.isEmpty());
+  }
+
   /** Adds an error for each name that is not a built-in environment. */
   public void check(List<String> errors) {
     List<String> known = EnvironmentLibrary.shippedNames();
     for (String name : names) {
       if (!known.contains(name)) {
         errors.add(
-            "--environment: there is no built-in environment `%s`; use one of %s"
+            "--environment: schedules cannot be generated for `%s`; use one of the built-in environments %s"
                 .formatted(name, String.join(", ", known)));
       }
     }
