@@ -50,6 +50,7 @@ public final class Agent {
   private boolean settingsPending;
   private Optional<Map<String, Object>> keptConfiguration = Optional.empty();
   private String lastReason = "";
+  private Optional<String> lastObstacle = Optional.empty();
   private volatile boolean stopped;
 
   public Agent(AgentParts parts, TaskGroup group) {
@@ -193,6 +194,7 @@ public final class Agent {
     publish(seen, decision, seen.isNamedLeader(), seen.job().isPresent());
     leaderProbe.keep(seen);
     isolation.keep(seen);
+    logObstacle(seen);
     long jobsBefore = jobs.begun();
     boolean tookKey = actor.act(seen, decision);
     Decision outcome = contested && !tookKey ? lost(decision) : decision;
@@ -284,6 +286,21 @@ public final class Agent {
       parts.log().info(reason + " [" + decision.rule() + "]");
     }
     lastReason = reason;
+  }
+
+  private void logObstacle(Observation seen) {
+    Optional<String> obstacle = FastFailover.obstacle(seen);
+    if (seen.isNamedLeader() && seen.server().isPrimary() && !obstacle.equals(lastObstacle)) {
+      lastObstacle = obstacle;
+      obstacle.ifPresentOrElse(
+          reason -> parts.log().info("fast failover is not available: " + reason),
+          () ->
+              parts
+                  .log()
+                  .info(
+                      "fast failover is "
+                          + (FastFailover.timeout(seen).isPresent() ? "available" : "off")));
+    }
   }
 
   /** The end of every cycle: maintains the slots, then writes the member key. */

@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.Observation.CopyOf;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
+import dev.ordeal.agent.policy.takeover.Suspicion;
 import java.util.Optional;
 
 /** Carries out {@code POST /reinitialize}. */
@@ -27,7 +28,9 @@ final class Reinitialization extends Rule {
     }
     boolean baseBackup = seen.wanted().reinitialize().filter(CopyOf.LEADER::equals).isPresent();
     if (!baseBackup && SynchronousStandbyExit.delaysCopy(seen)) {
-      return decide("reinitialize: waiting until this node is no longer a synchronous standby");
+      return Suspicion.exists(seen)
+          ? Optional.empty()
+          : decide("reinitialize: waiting until this node is no longer a synchronous standby");
     }
     return seen.otherLeader()
         .filter(Member::hasAddress)

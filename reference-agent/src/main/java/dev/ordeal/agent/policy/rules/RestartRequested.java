@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
+import dev.ordeal.agent.policy.takeover.Suspicion;
 import java.util.Optional;
 
 /**
@@ -26,9 +27,12 @@ final class RestartRequested extends Rule {
     if (!seen.wanted().restart() || !canBeStarted(seen)) {
       return Optional.empty();
     }
-    return SynchronousStandbyExit.waits(seen)
-        ? decide("restart: waiting until this node is no longer a synchronous standby")
-        : decide("restart in progress", restart(seen));
+    if (!SynchronousStandbyExit.waits(seen)) {
+      return decide("restart in progress", restart(seen));
+    }
+    return Suspicion.exists(seen)
+        ? Optional.empty()
+        : decide("restart: waiting until this node is no longer a synchronous standby");
   }
 
   /**

@@ -25,9 +25,13 @@ public final class FastFailover {
     return seen.settings().failover().fastTimeout().filter(_ -> isSupported(seen));
   }
 
-  /** The ballot is bound to the leader's lease, and one request both takes the key and claims. */
+  /**
+   * Only etcd has all of these. The ballot is bound to the leader's lease, which the standbys must
+   * be able to follow, and one request both takes the key and claims.
+   */
   private static boolean isSupported(Observation seen) {
-    return seen.storeHas(StoreCapability.HANDOVER)
+    return seen.storeHas(StoreCapability.LEASE_LEFT)
+        && seen.storeHas(StoreCapability.HANDOVER)
         && seen.storeHas(StoreCapability.SHARED_REVISIONS);
   }
 

@@ -36,6 +36,11 @@ public record Suspicion(Moment since, Duration timeout) {
         .flatMap(since -> FastFailover.timeout(seen).map(timeout -> new Suspicion(since, timeout)));
   }
 
+  /** Whether this node may have to vote, which must not wait behind anything else. */
+  public static boolean exists(Observation seen) {
+    return of(seen).isPresent();
+  }
+
   Moment opensAt(Observation seen) {
     Moment half = since.plus(timeout.dividedBy(2));
     return BallotMemory.after(seen)

@@ -77,6 +77,14 @@ class BallotRulesTest {
   }
 
   @Test
+  void a_standby_that_waits_for_its_restart_or_reinitialization_still_votes() {
+    assertThat(votable(voter().wants(true, false, false)).actions())
+        .containsExactly(new Action.Vote(1));
+    assertThat(votable(voter().wants(false, true, false)).actions())
+        .containsExactly(new Action.Vote(1));
+  }
+
+  @Test
   void a_standby_that_cannot_lead_votes_without_a_priority() {
     assertThat(votable(voter().tagged(Map.of("nofailover", true))).actions())
         .containsExactly(new Action.Vote(0));
@@ -246,6 +254,8 @@ class BallotRulesTest {
     Function<SeenBallot, String> obstacle =
         seen -> FastFailover.obstacle(seen.now()).orElse("none");
     assertThat(obstacle.apply(of(voter()))).isEqualTo("none");
+    assertThat(obstacle.apply(of(voter().storeWithout(StoreCapability.LEASE_LEFT))))
+        .isEqualTo("this DCS does not support it");
     assertThat(obstacle.apply(of(voter().storeWithout(StoreCapability.HANDOVER))))
         .isEqualTo("this DCS does not support it");
     assertThat(obstacle.apply(of(voter().settings(Settings.fastFailover(Settings.paused())))))
