@@ -34,4 +34,9 @@ final class FastFailoverSchedules {
       default -> new SuspectedLeader(false);
     };
   }
+
+  /** Only kinds that run in containers and leave the environment as it is, as a soak needs. */
+  static ScheduleKind aimedAtBallot(RandomGenerator random) {
+    return random.nextInt(5) == 0 ? new LateTakeover() : new SuspectedLeader(random.nextBoolean());
+  }
 }

@@ -113,6 +113,9 @@ final class ScheduleGenerator {
   }
 
   private ScheduleKind chooseKind(RandomGenerator random, EnvironmentPlan plan) {
+    if (hasFastFailover(plan) && random.nextBoolean()) {
+      return FastFailoverSchedules.aimedAtBallot(random);
+    }
     Duration elections = plan.store().electionTimeout().multipliedBy(ELECTIONS);
     boolean leasesOutlastElections = plan.agent().timeToLive().compareTo(elections) > 0;
     return switch (random.nextInt(KIND_CASES)) {

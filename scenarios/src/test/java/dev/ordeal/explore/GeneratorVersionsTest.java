@@ -3,6 +3,7 @@ package dev.ordeal.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.language.Scenario;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -55,5 +56,19 @@ class GeneratorVersionsTest {
         .isNotEmpty()
         .flatExtracting(DraftScenario::steps)
         .noneMatch(step -> step.targetsPart("guardian"));
+  }
+
+  @Test
+  void a_soak_with_fast_failover_aims_at_the_ballot_in_one_environment() {
+    List<String> environment = List.of("three-nodes-fast-failover");
+    List<Scenario> rounds =
+        LongStream.rangeClosed(1, 100)
+            .mapToObj(seed -> Exploration.randomScenario(environment, seed))
+            .toList();
+
+    assertThat(rounds).filteredOn(round -> round.text().contains("$old")).hasSizeBetween(25, 60);
+    assertThat(rounds.stream().map(round -> round.plan().withSkewableClocks()).distinct())
+        .hasSize(1);
+    assertThat(rounds).noneMatch(round -> round.text().contains("disturb-calls"));
   }
 }
