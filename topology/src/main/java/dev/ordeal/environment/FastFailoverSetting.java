@@ -1,5 +1,9 @@
 package dev.ordeal.environment;
 
+import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Replication;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
 import java.util.Locale;
@@ -7,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The reference agent's {@code fast_failover} in a dynamic configuration. */
+/** The reference agent's {@code fast_failover}, read independently of the agent that it judges. */
 public final class FastFailoverSetting {
   public static final String NAME = "fast_failover";
   public static final String TIMEOUT = "fast_failover_timeout";
@@ -34,6 +38,23 @@ public final class FastFailoverSetting {
                 .flatMap(text -> Quantity.duration(text.matches("[0-9.]+") ? text + "s" : text))
                 .orElse(DEFAULT_TIMEOUT))
         .map(timeout -> timeout.compareTo(LEAST_TIMEOUT) < 0 ? LEAST_TIMEOUT : timeout);
+  }
+
+  /** Why the lease would decide although {@code plan} starts with the setting on. */
+  public static Optional<String> obstacle(EnvironmentPlan plan) {
+    if (timeout(plan.agent().configuration()).isEmpty()) {
+      return Optional.empty();
+    }
+    if (plan.nodes().stream()
+        .anyMatch(node -> plan.agent().kindOf(node) != AgentPlan.Kind.REFERENCE)) {
+      return Optional.of("it needs the reference agent on every node");
+    }
+    if (plan.store().kind() != StoreKind.ETCD) {
+      return Optional.of("it needs etcd");
+    }
+    return plan.replication().mode() == Replication.Mode.ASYNCHRONOUS
+        ? Optional.of("it needs synchronous or quorum replication")
+        : Optional.empty();
   }
 
   private static Optional<String> text(Map<String, String> configuration, String key) {

@@ -5,6 +5,7 @@ import static dev.ordeal.environment.plan.EnvironmentForm.*;
 import static dev.ordeal.environment.plan.EnvironmentReader.place;
 import static dev.ordeal.environment.plan.StoreForm.MEMBERS;
 
+import dev.ordeal.environment.FastFailoverSetting;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
@@ -88,6 +89,8 @@ final class EnvironmentRules {
     }
     checkExceptions(plan, file, problems);
     plan.images().versions().noteUnused(plan, problems);
+    FastFailoverSetting.obstacle(plan)
+        .ifPresent(reason -> problems.note("`fast_failover` has no effect: " + reason));
     ownKeys(plan, file, problems);
   }
 

@@ -11,6 +11,8 @@ import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The keys for routes, security and versions, in a file and in changes to it. */
 class ProductionKeysTest {
@@ -85,5 +87,23 @@ class ProductionKeysTest {
     assertThat(proxy.checkIntervalWhileUp(plan.security())).hasMillis(500);
     assertThat(proxy.checkIntervalWhileUp(ConnectionSecurity.NONE)).hasMillis(200);
     assertThat(proxy.checkIntervalWhileDown()).hasMillis(100);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          agent: { kind: patroni }            | the reference agent on every node
+          store: { kind: consul }             | etcd
+          replication: { mode: asynchronous } | synchronous or quorum replication
+          """)
+  void fast_failover_that_cannot_apply_is_noted(String change, String need) {
+    plan(
+        "replication: { mode: quorum }\nagent: { configuration: { fast_failover: true } }", change);
+
+    assertThat(problems.notes())
+        .filteredOn(note -> note.contains("fast_failover"))
+        .containsExactly("`fast_failover` has no effect: it needs " + need);
   }
 }
