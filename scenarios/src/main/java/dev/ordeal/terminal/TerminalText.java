@@ -26,6 +26,11 @@ public final class TerminalText {
     return lines(text.strip().replaceAll("[ \\t\\r\\n]+", " "));
   }
 
+  /** Such as {@code 1 trial} or {@code 2 trials}. */
+  public static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
   /** A line for each note on how files were understood. */
   public static List<String> notes(Problems problems) {
     return problems.notes().stream().map(text -> "note: " + note(text)).toList();

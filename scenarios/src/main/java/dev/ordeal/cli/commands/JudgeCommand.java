@@ -12,6 +12,7 @@ import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.cli.results.VerdictJson;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.Terminal;
+import dev.ordeal.terminal.TerminalText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -118,7 +119,9 @@ public final class JudgeCommand extends Subcommand {
         new TrialsPrinter(out).print(trials.all());
       }
       if (trials.failed() > 0) {
-        out.println(trials.failed() + " trials failed to run and left no evidence to judge.");
+        out.println(
+            TerminalText.count(trials.failed(), "trial")
+                + " failed to run and left no evidence to judge.");
       }
       if (replacement != null) {
         out.println("Judged by the promises in " + replacement + ".");

@@ -8,6 +8,7 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
+import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.PhaseTimes;
 import dev.ordeal.trials.TrialSeries;
@@ -56,7 +57,12 @@ record TrialOrder(List<NextTrial> trials) {
    * @param isSameCluster as in {@link TrialSeries}
    */
   List<FinishedTrial> run(long first, Path folder, boolean isSameCluster, PrintWriter out) {
-    out.println(trials.size() + " trials, first seed: " + first + ", folder: " + folder);
+    out.println(
+        TerminalText.count(trials.size(), "trial")
+            + ", first seed: "
+            + first
+            + ", folder: "
+            + folder);
     List<FinishedTrial> all = new ArrayList<>();
     var lines = new TrialLines(out, trials.size());
     var times = new PhaseTimes();

@@ -3,6 +3,7 @@ package dev.ordeal.cli.output;
 import dev.ordeal.explore.Exploration;
 import dev.ordeal.explore.ExplorationState;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.Simulation;
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -38,16 +39,16 @@ public final class ExplorationPrinter {
     out.println();
     out.printf(
         Locale.ROOT,
-        "%d schedules (%s) in %d runs and %.0f s: %d broken, %d inconclusive.%n%d distinct cluster"
-            + " states; %d schedules were repeated to check determinism.%n",
-        state.runs(),
+        "%s (%s) in %s and %.0f s: %d broken, %d inconclusive.%n%d distinct cluster"
+            + " states; %s repeated to check determinism.%n",
+        TerminalText.count(state.runs(), "schedule"),
         seeds(state) + state.store().map(store -> ", on " + store.title()).orElse(""),
-        state.plays(),
+        TerminalText.count(state.plays(), "run"),
         state.seconds(),
         state.found().size(),
         state.unsaid(),
         state.states().size(),
-        state.repeated());
+        TerminalText.count(state.repeated(), "schedule"));
     rules(state);
     for (ExplorationState.Found found : state.found()) {
       out.println();

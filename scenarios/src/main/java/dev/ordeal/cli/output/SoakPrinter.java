@@ -3,6 +3,7 @@ package dev.ordeal.cli.output;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentGrowth;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.SoakRound;
@@ -52,8 +53,8 @@ public final class SoakPrinter {
     out.println();
     out.printf(
         Locale.ROOT,
-        "%d rounds in %.0f min, %d broken.%n",
-        rounds.size(),
+        "%s in %.0f min, %d broken.%n",
+        TerminalText.count(rounds.size(), "round"),
         rounds.stream().mapToLong(round -> round.lasted().toMillis()).sum() / 60e3,
         broken.size());
     for (SoakRound round : broken) {
