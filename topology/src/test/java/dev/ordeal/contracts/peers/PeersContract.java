@@ -195,7 +195,9 @@ public interface PeersContract {
       List<Peer> others = place.others();
       others.forEach(each -> each.respondWith(200, "Accepted"));
       assertThat(place.announceLeadership(Duration.ZERO, LIMIT)).isTrue();
-      assertThat(others.get(0).lastRequest()).isEqualTo("POST /failsafe {\"name\":\"one\"}");
+      assertThat(others.get(0).lastRequest())
+          .isEqualTo(
+              "POST /failsafe {\"name\":\"one\",\"to\":{\"name\":\"two\",\"scope\":\"test\"}}");
       others.get(2).respondWith(500, "Accepted");
       assertThat(place.announceLeadership(Duration.ZERO, LIMIT)).isFalse();
       others.get(2).respondWith(200, "I lead myself");
