@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
@@ -20,7 +21,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Answers the REST API from the last published snapshot and passes its requests to the cycle. */
 final class AgentRequests implements Requests {
@@ -288,15 +288,9 @@ final class AgentRequests implements Requests {
   }
 
   @Override
-  public Map<String, PeerAnswer> askPeers(Collection<String> names, Duration limit) {
-    StoreView store = cycle.store();
+  public Map<String, PeerAnswer> askPeers(Collection<Member> members, Duration limit) {
     Map<String, String> addresses = new LinkedHashMap<>();
-    for (String name : names) {
-      store.member(name).ifPresent(member -> addresses.put(name, member.apiUrl()));
-    }
-    Map<String, PeerAnswer> answers = new TreeMap<>();
-    names.forEach(name -> answers.put(name, PeerAnswer.unreachable(name)));
-    answers.putAll(parts.peers().ask(addresses, limit, Optional.empty()));
-    return answers;
+    members.forEach(member -> addresses.put(member.name(), member.apiUrl()));
+    return parts.peers().ask(addresses, limit, Optional.empty());
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,7 @@ public interface Requests {
   Outcome failsafe(Map<String, Object> leader);
 
   /** Asks agents for their state in parallel; the agent itself may be among them. */
-  Map<String, PeerAnswer> askPeers(Collection<String> names, Duration limit);
+  Map<String, PeerAnswer> askPeers(Collection<Member> members, Duration limit);
 
   /**
    * The result of a request.

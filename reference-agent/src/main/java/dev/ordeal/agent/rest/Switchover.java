@@ -6,6 +6,7 @@ import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Requests;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.rest.SwitchoverRules.Action;
 import dev.ordeal.agent.rest.SwitchoverRules.Request;
@@ -45,9 +46,13 @@ final class Switchover {
         SwitchoverRules.read(action, body, snapshot.settings().paused(), world.wallClock());
     StoreView view = dcs.read();
     if (request.scheduledAt().isEmpty()) {
-      List<String> names = SwitchoverRules.candidates(request, view, snapshot.settings());
+      // The cycle's last read may lack a member that has just joined.
+      List<Member> candidates =
+          SwitchoverRules.candidates(request, view, snapshot.settings()).stream()
+              .flatMap(name -> view.member(name).stream())
+              .toList();
       Optional<String> refusal =
-          SwitchoverRules.refusal(request, requests.askPeers(names, PEER_TIMEOUT).values());
+          SwitchoverRules.refusal(request, requests.askPeers(candidates, PEER_TIMEOUT).values());
       if (refusal.isPresent()) {
         return RestResponse.text(412, refusal.get());
       }

@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.Requests;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Tags;
 import java.time.Duration;
@@ -117,7 +118,8 @@ final class FakeRequests implements Requests {
   }
 
   @Override
-  public Map<String, PeerAnswer> askPeers(Collection<String> names, Duration limit) {
+  public Map<String, PeerAnswer> askPeers(Collection<Member> members, Duration limit) {
+    List<String> names = members.stream().map(Member::name).toList();
     calls.add("peers " + names + " for " + limit);
     Map<String, PeerAnswer> answers = new LinkedHashMap<>();
     names.forEach(
