@@ -52,6 +52,8 @@ class CompositionTest {
           "Versions",
           // Planted mistakes name the store that they need.
           "Misbehaviour",
+          // Fast failover needs it.
+          "FastFailoverSetting",
           // The help of the option --store.
           "StoreOption",
           "ExploredStore",

@@ -1,6 +1,5 @@
 package dev.ordeal.agent.cycle;
 
-import dev.ordeal.agent.json.Coercion;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +11,19 @@ public record Addressee(String scope, String name) {
 
   /** In the form of the field {@code patroni} of {@code GET /patroni}. */
   public Map<String, Object> written() {
-    return new TreeMap<>(Map.of("scope", scope, "name", name));
+    Map<String, Object> fields = new TreeMap<>();
+    fields.put("scope", scope);
+    fields.put("name", name);
+    return fields;
   }
 
   /** Whether {@code other}, in that form, names no other member. Old releases omit these fields. */
   public boolean mayBe(@Nullable Object other) {
-    Map<String, Object> fields = Coercion.map(other);
-    return written().entrySet().stream()
-        .filter(own -> fields.get(own.getKey()) != null)
-        .allMatch(own -> Coercion.text(fields.get(own.getKey())).equals(own.getValue()));
+    return !(other instanceof Map<?, ?> fields)
+        || (mayBe(fields.get("scope"), scope) && mayBe(fields.get("name"), name));
+  }
+
+  private static boolean mayBe(@Nullable Object written, String own) {
+    return written == null || written.toString().equals(own);
   }
 }

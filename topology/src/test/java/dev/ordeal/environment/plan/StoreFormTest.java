@@ -46,7 +46,7 @@ class StoreFormTest {
       assertThat(changed(base, "{ kind: " + kind.product() + " }").store())
           .isEqualTo(StorePlan.usual(kind, base.store().members().size()));
     }
-    assertThat(problems.notes()).isEmpty();
+    assertThat(problems.notes()).isSubsetOf("`fast_failover` has no effect: it needs etcd");
   }
 
   @Test

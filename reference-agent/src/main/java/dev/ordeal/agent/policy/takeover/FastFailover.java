@@ -26,8 +26,8 @@ public final class FastFailover {
   }
 
   /**
-   * Only etcd has all of these. The ballot is bound to the leader's lease, which the standbys must
-   * be able to follow, and one request both takes the key and claims.
+   * The ballot is bound to the leader's lease, which the standbys must be able to follow, and one
+   * request both takes the key and claims.
    */
   private static boolean isSupported(Observation seen) {
     return seen.storeHas(StoreCapability.LEASE_LEFT)

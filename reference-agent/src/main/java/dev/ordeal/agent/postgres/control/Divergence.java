@@ -1,13 +1,12 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.policy.model.HistoryLine;
-import dev.ordeal.agent.postgres.storage.WalEnd;
-
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
+import dev.ordeal.agent.postgres.storage.WalEnd;
 import dev.ordeal.agent.postgres.storage.WrittenTimeline;
 import dev.ordeal.names.Lsn;
 import java.io.IOException;
@@ -34,7 +33,8 @@ public final class Divergence {
         return Optional.empty();
       }
       TimelineFork.There there = parts.upstream().timelines(leader);
-      return Optional.of(TimelineFork.compare(endingAtFork(parts, here.get(), there).orElse(here.get()), there));
+      return Optional.of(
+          TimelineFork.compare(endingAtFork(parts, here.get(), there).orElse(here.get()), there));
     } catch (SQLException | IOException e) {
       LOG.debug("could not compare timelines with {}: {}", leader.name(), e.toString());
       return Optional.empty();
@@ -64,7 +64,10 @@ public final class Divergence {
   private static Optional<TimelineFork.Here> endingAtFork(
       ServerComponents parts, TimelineFork.Here here, TimelineFork.There there) {
     Optional<Lsn> fork =
-        there.history().stream().filter(line -> line.timeline() == here.timeline()).map(HistoryLine::at).findFirst();
+        there.history().stream()
+            .filter(line -> line.timeline() == here.timeline())
+            .map(HistoryLine::at)
+            .findFirst();
     if (fork.isEmpty() || !here.end().equals(BEYOND_ANY_FORK)) {
       return Optional.empty();
     }
@@ -74,12 +77,19 @@ public final class Divergence {
         .filter(control -> control.timeline() == here.timeline())
         .flatMap(control -> endOfWal(parts, control))
         .filter(end -> end.timeline() == here.timeline() && end.position().equals(fork.get()))
-        .map(end -> new TimelineFork.Here(here.timeline(), here.begin(), end.position(), false, here.written()));
+        .map(end ->
+            new TimelineFork.Here(
+                here.timeline(), here.begin(), end.position(), false, here.written()));
   }
 
   private static Optional<WalEnd.Point> endOfWal(ServerComponents parts, ControlData control) {
     try {
-      return parts.directory().timelineFiles().folder().newSearch().find(control.timeline(), control.checkpoint(), control.walSizes());
+      return parts
+          .directory()
+          .timelineFiles()
+          .folder()
+          .newSearch()
+          .find(control.timeline(), control.checkpoint(), control.walSizes());
     } catch (IOException e) {
       LOG.debug("could not find the end of the WAL: {}", e.toString());
       return Optional.empty();
