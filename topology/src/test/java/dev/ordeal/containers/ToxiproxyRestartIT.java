@@ -2,20 +2,24 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
+import dev.ordeal.environment.Link;
 import dev.ordeal.environment.Session;
 import dev.ordeal.environment.Sessions.Entry;
+import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.Slow;
 import dev.ordeal.names.NodeName;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Toxiproxy hangs while the only node is dead, and is restarted to free a link from its fault. */
+/** When Toxiproxy has to be restarted to free a link from its fault, and what survives that. */
 @Tag("container")
 @Tag("full")
 class ToxiproxyRestartIT {
@@ -36,6 +40,25 @@ class ToxiproxyRestartIT {
       assertThat(slow.heal()).contains("Toxiproxy was restarted");
       kill.heal();
       Started.eventually(() -> latest(started) == 1);
+    }
+  }
+
+  @Test
+  void a_stall_that_holds_data_of_closed_connections_needs_no_restart() throws Exception {
+    try (Started started =
+        new Started(
+            Plans.read("stall", "nodes: 1\nstore: { members: 1 }\nagent: { kind: patroni }\n"))) {
+      Link link = started.besideLink(started.leader());
+      List<Cut.Flow> flows = List.of(new Cut.Flow(link, true, true));
+      AppliedFault stall = started.applyAndCheck(new Cut(flows, Cut.Manner.STALL));
+      Endpoint listen = started.environment.containers().addresses().listen(link);
+      try (var socket = new Socket(listen.address(), listen.port())) {
+        socket.getOutputStream().write(new byte[1 << 20]);
+        AppliedFault refusal = started.applyAndCheck(new Cut(flows, Cut.Manner.REFUSAL));
+
+        assertThat(stall.heal()).isEqualTo("toxics removed");
+        assertThat(refusal.heal()).isEqualTo("proxies enabled");
+      }
     }
   }
 

@@ -97,9 +97,6 @@ final class Cutting {
         "disabled proxies",
         Response.REFUSES,
         "connection refused",
-        () -> {
-          context.links().refusals().release(holder);
-          return "proxies enabled";
-        });
+        () -> context.links().refusals().release(holder));
   }
 }

@@ -39,16 +39,25 @@ public final class Refusals {
     }
   }
 
-  /** Idempotent; to be repeated when it fails. */
-  public synchronized void release(Object holder) throws IOException {
+  /**
+   * Idempotent. If Toxiproxy hangs it is restarted, since the links would otherwise stay closed.
+   *
+   * @return a description of how they were opened
+   */
+  public String release(Object holder) throws IOException {
+    try {
+      enableLinksOf(holder);
+      return "proxies enabled";
+    } catch (IOException stuck) {
+      links.restart();
+      return "proxies enabled; Toxiproxy was restarted, which broke all connections";
+    }
+  }
+
+  private synchronized void enableLinksOf(Object holder) throws IOException {
     List<Link> released = holders.remove(holder);
     if (released != null) {
-      try {
-        enable(released);
-      } catch (IOException e) {
-        holders.put(holder, released);
-        throw e;
-      }
+      enable(released);
     }
   }
 

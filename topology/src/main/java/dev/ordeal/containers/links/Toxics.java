@@ -32,6 +32,10 @@ public final class Toxics {
     }
   }
 
+  private interface Step {
+    void take(String proxy, String toxic, Duration limit) throws IOException;
+  }
+
   /** Creates one kind of toxic by Toxiproxy's client. */
   @FunctionalInterface
   public interface Kind {
@@ -93,16 +97,20 @@ public final class Toxics {
     links.forget(toxics);
     List<String> forced = new ArrayList<>();
     boolean restarted = false;
-    for (Toxic toxic : toxics) {
-      String proxy = links.proxy(toxic.link());
-      try {
-        links.api().remove(proxy, toxic.name(), REMOVE_LIMIT);
-      } catch (IOException slow) {
-        if (removedByForce(toxic)) {
-          forced.add(proxy);
-        } else {
-          links.restart();
-          restarted = true;
+    // A removal waits five seconds for each chunk of a connection that was closed meanwhile. Once
+    // the toxic is disarmed, Toxiproxy notices that and drops the connection.
+    for (Step step : List.<Step>of(links.api()::disarm, links.api()::remove)) {
+      for (Toxic toxic : toxics) {
+        String proxy = links.proxy(toxic.link());
+        try {
+          step.take(proxy, toxic.name(), REMOVE_LIMIT);
+        } catch (IOException slow) {
+          if (removedByForce(toxic)) {
+            forced.add(proxy);
+          } else {
+            links.restart();
+            restarted = true;
+          }
         }
       }
     }

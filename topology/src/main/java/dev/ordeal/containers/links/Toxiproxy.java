@@ -31,6 +31,10 @@ public final class Toxiproxy implements AutoCloseable {
     void addTo(ToxicList toxics) throws IOException;
   }
 
+  private interface ToxicChange {
+    void applyTo(Toxic toxic) throws IOException;
+  }
+
   /** One call, or several that belong together. */
   private interface Call<T> {
     T make() throws IOException;
@@ -75,15 +79,25 @@ public final class Toxiproxy implements AutoCloseable {
     run(limit, () -> toxic.addTo(toxics));
   }
 
+  /** Makes a toxic pass everything on; one that is not there is no error. */
+  void disarm(String proxy, String toxic, Duration limit) throws IOException {
+    change(proxy, toxic, found -> found.setToxicity(0), limit);
+  }
+
   /** Removes a toxic; one that is not there is no error. */
   void remove(String proxy, String toxic, Duration limit) throws IOException {
+    change(proxy, toxic, Toxic::remove, limit);
+  }
+
+  private void change(String proxy, String toxic, ToxicChange change, Duration limit)
+      throws IOException {
     ToxicList toxics = proxy(proxy).toxics();
     run(
         limit,
         () -> {
           for (Toxic each : toxics.getAll()) {
             if (each.getName().equals(toxic)) {
-              each.remove();
+              change.applyTo(each);
             }
           }
         });

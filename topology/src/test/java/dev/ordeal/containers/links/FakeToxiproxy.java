@@ -22,6 +22,7 @@ final class FakeToxiproxy implements AutoCloseable {
   private final SortedMap<String, ObjectNode> proxies = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, ObjectNode>> toxics = new TreeMap<>();
   private int stuckRemovals;
+  private boolean hangs;
 
   FakeToxiproxy() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -38,8 +39,14 @@ final class FakeToxiproxy implements AutoCloseable {
     stuckRemovals = count;
   }
 
+  /** Lets every request fail until the restart, as when one removal blocks all others. */
+  synchronized void hang() {
+    hangs = true;
+  }
+
   /** Forgets everything, as when its process has ended. */
   synchronized void restart() {
+    hangs = false;
     proxies.clear();
     toxics.clear();
   }
@@ -67,7 +74,9 @@ final class FakeToxiproxy implements AutoCloseable {
           body.length == 0
               ? JsonMapper.shared().createObjectNode()
               : (ObjectNode) JsonMapper.shared().readTree(body);
-      if (path[0].equals("version")) {
+      if (hangs) {
+        answer(exchange, 503, "timeout");
+      } else if (path[0].equals("version")) {
         answer(exchange, 200, "2.12.0");
       } else if (path.length == 1) {
         String name = request.get("name").asString();
@@ -90,6 +99,8 @@ final class FakeToxiproxy implements AutoCloseable {
       answer(exchange, 200, proxy.setAll(request));
     } else if (method.equals("GET")) {
       answer(exchange, 200, JsonMapper.shared().createArrayNode().addAll(ofProxy.values()));
+    } else if (method.equals("POST") && path.length == 4) {
+      answer(exchange, 200, ofProxy.get(path[3]).setAll(request));
     } else if (method.equals("POST")) {
       ofProxy.put(request.get("name").asString(), request);
       answer(exchange, 200, request);

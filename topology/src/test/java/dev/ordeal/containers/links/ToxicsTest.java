@@ -102,6 +102,16 @@ class ToxicsTest {
     assertThat(toxiproxy.disabled()).isEmpty();
   }
 
+  @Test
+  void a_refusal_ends_even_if_toxiproxy_hangs() throws IOException {
+    links.refusals().hold("cut", List.of(REPLICATION));
+    links.refusals().hold("other", List.of(REST));
+    toxiproxy.hang();
+    assertThat(links.refusals().release("cut")).contains("Toxiproxy was restarted");
+    assertThat(toxiproxy.disabled()).containsExactly("node1-node2-8008");
+    assertThat(slow.listed()).isPresent();
+  }
+
   /** A restart of the container would lose the data of nodes that are down. */
   @Test
   void a_restart_of_toxiproxy_leaves_its_container_running() throws IOException {
