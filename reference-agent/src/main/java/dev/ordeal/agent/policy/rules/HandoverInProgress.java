@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
+import dev.ordeal.agent.policy.model.SyncState;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +38,12 @@ public final class HandoverInProgress extends Rule {
         && seen.store().sync().leader().filter(name -> !name.equals(seen.me())).isPresent();
   }
 
+  /** Then only a candidate that receives the rest of its WAL can be elected. */
+  private static boolean isOnlyVoter(Observation seen) {
+    SyncState sync = seen.store().sync();
+    return seen.settings().isQuorum() && sync.exists() && sync.standbys().isEmpty();
+  }
+
   private Optional<Decision> answer(Observation seen, ManualFailover request) {
     Optional<String> stale = Switchovers.objection(seen, request);
     if (stale.isPresent()) {
@@ -51,7 +58,7 @@ public final class HandoverInProgress extends Rule {
           "manual failover: no healthy members found, failover is not possible",
           new Action.ClearFailover(request.revision()));
     }
-    if (request.isSwitchover()
+    if ((request.isSwitchover() || isOnlyVoter(seen))
         && seen.server().isPrimary()
         && !Switchovers.anyStreams(seen, eligible)) {
       return Optional.empty();

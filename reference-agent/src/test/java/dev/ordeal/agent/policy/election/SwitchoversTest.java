@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** How requests for another leader are handled. */
@@ -34,6 +36,22 @@ class SwitchoversTest {
   void it_waits_until_the_candidate_streams() {
     assertThat(switchover().decision().rule()).isEqualTo("leading");
     assertThat(switchover().standby("node2", "async", 1000).decision().rule()).isEqualTo("leading");
+  }
+
+  @Test
+  void a_failover_waits_for_that_only_if_the_leader_is_the_only_voter() {
+    Seen seen =
+        Seen.leader()
+            .mode(SynchronousMode.QUORUM, false, 1)
+            .failoverRequest(Optional.empty(), Optional.of("node3"))
+            .answers("node3", false, 1000, Tags.NONE);
+    var handOver = new Action.HandOver(List.of("node3"));
+
+    assertThat(seen.sync("node1", Set.of("node2", "node3"), 1).decision().actions())
+        .contains(handOver);
+    assertThat(seen.sync("node1", Set.of(), 0).decision().actions()).doesNotContain(handOver);
+    assertThat(seen.sync("node1", Set.of(), 0).standby("node3", "async", 1000).decision().actions())
+        .contains(handOver);
   }
 
   @Test
