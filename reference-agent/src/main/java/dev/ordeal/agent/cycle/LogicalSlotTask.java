@@ -40,6 +40,8 @@ final class LogicalSlotTask {
             && !seen.settings().paused()
             && seen.knowsSlots()
             && seen.job().isEmpty()
+            // Slots that wait for that restart would be copied again, and cause a second one.
+            && !seen.wanted().restart()
             && (leads || follows);
     if (mayKeep && (task == null || task.isDone())) {
       task = group.spawn("keep logical slots", () -> keep(seen.store(), leader));
