@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -100,7 +101,8 @@ final class FakeToxiproxy implements AutoCloseable {
     } else if (method.equals("GET")) {
       answer(exchange, 200, JsonMapper.shared().createArrayNode().addAll(ofProxy.values()));
     } else if (method.equals("POST") && path.length == 4) {
-      answer(exchange, 200, ofProxy.get(path[3]).setAll(request));
+      ObjectNode toxic = Objects.requireNonNull(ofProxy.get(path[3]));
+      answer(exchange, 200, toxic.setAll(request));
     } else if (method.equals("POST")) {
       ofProxy.put(request.get("name").asString(), request);
       answer(exchange, 200, request);
