@@ -2,7 +2,6 @@ package dev.ordeal.engine;
 
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Operation;
-import dev.ordeal.environment.Operations;
 import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.Replication;
@@ -29,14 +28,19 @@ final class FirstLeader {
       if (leader.equals(wanted)) {
         return;
       }
-      var answer = request(run, resolver, leader, wanted);
-      if (!answer.accepted() && new Settling(run, resolver, false).settle(LIMIT).isMet()) {
-        // A new replica restarts once, for example, to load logical slots.
-        run.note(
-            "the first request to make %s the leader failed: %s"
-                .formatted(wanted, answer.text().strip()));
-        answer = request(run, resolver, leader, wanted);
-      }
+      // In synchronous mode, only a failover may go to another standby. Nothing is being written.
+      ClusterView view = resolver.cluster();
+      boolean isEligible =
+          run.environment().plan().replication().mode() == Replication.Mode.ASYNCHRONOUS
+              || view.synchronousStandbys().contains(wanted);
+      var answer =
+          run.environment()
+              .operations()
+              .perform(
+                  isEligible
+                      ? new Operation.Switchover(leader, Optional.of(wanted))
+                      : new Operation.Failover(wanted),
+                  LIMIT);
       if (!answer.accepted()) {
         throw new EnvironmentFailed(
             "could not make %s the first leader: %s".formatted(wanted, answer.text().strip()));
@@ -51,21 +55,5 @@ final class FirstLeader {
         throw new EnvironmentFailed("the cluster did not settle under its first leader " + wanted);
       }
     }
-  }
-
-  /** In synchronous mode, only a failover may go to another standby. Nothing is being written. */
-  private static Operations.Answer request(
-      RunContext run, TargetResolver resolver, NodeName leader, NodeName wanted) {
-    ClusterView view = resolver.cluster();
-    boolean isEligible =
-        run.environment().plan().replication().mode() == Replication.Mode.ASYNCHRONOUS
-            || view.synchronousStandbys().contains(wanted);
-    return run.environment()
-        .operations()
-        .perform(
-            isEligible
-                ? new Operation.Switchover(leader, Optional.of(wanted))
-                : new Operation.Failover(wanted),
-            LIMIT);
   }
 }
