@@ -46,7 +46,9 @@ class StoreFormTest {
       assertThat(changed(base, "{ kind: " + kind.product() + " }").store())
           .isEqualTo(StorePlan.usual(kind, base.store().members().size()));
     }
-    assertThat(problems.notes()).isSubsetOf("`fast_failover` has no effect: it needs etcd");
+    String note = "`fast_failover` has no effect: it needs etcd";
+    assertThat(problems.notes())
+        .containsExactlyElementsOf(kind == StoreKind.ETCD ? List.of() : List.of(note));
   }
 
   @Test
