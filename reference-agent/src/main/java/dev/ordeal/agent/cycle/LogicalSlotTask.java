@@ -16,6 +16,7 @@ final class LogicalSlotTask {
   private final TaskGroup group;
   private final Runnable restart;
   private volatile String lastProblem = "";
+  private volatile boolean restartRequested;
   private @Nullable Task task;
 
   /**
@@ -28,6 +29,14 @@ final class LogicalSlotTask {
   }
 
   void keep(Observation seen) {
+    if (task != null && !task.isDone()) {
+      return;
+    }
+    if (restartRequested) {
+      // This observation may be older than the request; the next one is not.
+      restartRequested = false;
+      return;
+    }
     boolean leads =
         (seen.leads() || seen.fromPeers().failsafeAgreed()) && seen.server().isPrimary();
     Optional<Upstream> leader = ReplicationSources.leader(seen);
@@ -43,7 +52,7 @@ final class LogicalSlotTask {
             // Slots that wait for that restart would be copied again, and cause a second one.
             && !seen.wanted().restart()
             && (leads || follows);
-    if (mayKeep && (task == null || task.isDone())) {
+    if (mayKeep) {
       task = group.spawn("keep logical slots", () -> keep(seen.store(), leader));
     }
   }
@@ -53,6 +62,7 @@ final class LogicalSlotTask {
     try {
       if (parts.postgres().keepLogicalSlots(store, leader)) {
         parts.log().info("restarting the replica to load the logical slots copied from the leader");
+        restartRequested = true;
         restart.run();
       }
     } catch (PortFailure e) {
