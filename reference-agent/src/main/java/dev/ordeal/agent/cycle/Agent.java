@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.rules.HaPolicy;
+import dev.ordeal.agent.policy.rules.HandoverInProgress;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.agent.policy.takeover.FastFailover;
 import dev.ordeal.world.Mailbox;
@@ -51,6 +52,7 @@ public final class Agent {
   private Optional<Map<String, Object>> keptConfiguration = Optional.empty();
   private String lastReason = "";
   private Optional<String> lastObstacle = Optional.empty();
+  private Optional<String> lastAwaited = Optional.empty();
   private volatile boolean stopped;
 
   public Agent(AgentParts parts, TaskGroup group) {
@@ -195,6 +197,7 @@ public final class Agent {
     leaderProbe.keep(seen);
     isolation.keep(seen);
     logObstacle(seen);
+    logAwaited(seen);
     long jobsBefore = jobs.begun();
     boolean tookKey = actor.act(seen, decision);
     Decision outcome = contested && !tookKey ? lost(decision) : decision;
@@ -300,6 +303,14 @@ public final class Agent {
                   .info(
                       "fast failover is "
                           + (FastFailover.timeout(seen).isPresent() ? "available" : "off")));
+    }
+  }
+
+  private void logAwaited(Observation seen) {
+    Optional<String> awaited = HandoverInProgress.awaited(seen);
+    if (!awaited.equals(lastAwaited)) {
+      lastAwaited = awaited;
+      awaited.ifPresent(what -> parts.log().info("manual failover: waiting for " + what));
     }
   }
 

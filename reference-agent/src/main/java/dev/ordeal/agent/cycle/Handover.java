@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.election.Switchovers;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -9,7 +10,6 @@ import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.StopMode;
-import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.Lsn;
@@ -104,7 +104,7 @@ final class Handover {
     Optional<Member> caughtUp =
         end.flatMap(at -> awaitCandidate(seen, store, candidates, at, timeout));
     if (caughtUp.isEmpty() && needsAllWal.isPresent()) {
-      cancel(needsAllWal.get(), stopping, work, mayLead);
+      cancel(needsAllWal.get(), "no candidate is known to have all WAL", stopping, work, mayLead);
       return;
     }
     if (caughtUp.isEmpty()) {
@@ -115,6 +115,10 @@ final class Handover {
     }
     boolean handed =
         last.flatMap(status -> caughtUp.filter(to -> handed(seen, store, to, status))).isPresent();
+    if (!handed && needsAllWal.isPresent() && Switchovers.isOnlyVoter(seen)) {
+      cancel(needsAllWal.get(), "the leader key was not transferred", stopping, work, mayLead);
+      return;
+    }
     if (!handed) {
       last.ifPresent(status -> parts.dcs().writeStatus(status, seen.me()));
       steps.releaseKey(seen.me());
@@ -139,24 +143,31 @@ final class Handover {
   /**
    * The request, if it is to be canceled unless a candidate has the shutdown checkpoint. A manual
    * failover may lose writes, a synchronous standby has all acknowledged ones, and a server that
-   * could not write the checkpoint to its full disk cannot go on as the primary.
+   * could not write the checkpoint to its full disk cannot go on as the primary. The only voter has
+   * no successor unless it transfers the key.
    */
   private static Optional<ManualFailover> needsAllWal(Observation seen, Optional<Lsn> end) {
     return seen.store()
         .failover()
-        .filter(ManualFailover::isSwitchover)
-        .filter(_ -> !seen.settings().isSynchronous())
+        .filter(request ->
+            Switchovers.isOnlyVoter(seen)
+                || (request.isSwitchover() && !seen.settings().isSynchronous()))
         .filter(_ -> end.isPresent() || !seen.server().data().diskFull());
   }
 
   /** Keeps the key and starts the server again, since only it is known to have every write. */
   private void cancel(
-      ManualFailover request, Task stopping, JobRunner.RunningJob work, BooleanSupplier mayLead) {
+      ManualFailover request,
+      String reason,
+      Task stopping,
+      JobRunner.RunningJob work,
+      BooleanSupplier mayLead) {
     parts
         .log()
         .warning(
-            "switchover canceled: no candidate is known to have all WAL; restarting as the primary."
-                + " Check replication, then try again");
+            "switchover canceled: "
+                + reason
+                + "; restarting as the primary. Check replication, then try again");
     if (!stopping.isDone()) {
       parts.postgres().interrupt();
     }
@@ -166,18 +177,10 @@ final class Handover {
     steps.startAsPrimary(mayLead);
   }
 
-  /**
-   * Assigns the key to a node that has just reported all WAL, which saves an election. Only for a
-   * reference agent and in a store that can do it; not in maintenance mode, where a replica
-   * releases the key.
-   */
+  /** Assigns the key to a node that has just reported all WAL, which saves an election. */
   private boolean handed(Observation seen, StoreView store, Member to, ClusterStatus last) {
     Optional<LeaderKey> held = store.leader();
-    if (held.isEmpty()
-        || !seen.storeHas(StoreCapability.HANDOVER)
-        || !to.isReferenceAgent()
-        || to.lease().isNone()
-        || seen.settings().paused()) {
+    if (held.isEmpty() || !Switchovers.canTransferKey(seen, to)) {
       return false;
     }
     try {

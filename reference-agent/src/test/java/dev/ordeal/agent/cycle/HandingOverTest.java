@@ -2,11 +2,14 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;
@@ -14,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +44,42 @@ class HandingOverTest {
             handingOver(
                 Views.ledBy("node1"), jobs -> jobs.begin(Job.Kind.REJOIN, "start", _ -> {})))
         .containsExactly("checkpoint while HAND_OVER");
+  }
+
+  /** No other node could be elected, and this one may have the tag {@code nofailover}. */
+  @Test
+  void the_only_voter_keeps_the_key_if_no_candidate_has_all_wal() {
+    assertThat(writesOfFailover(Set.of())).containsExactly("clearFailover");
+    assertThat(writesOfFailover(Set.of("node2"))).containsExactly("releaseLeaderKey");
+  }
+
+  /** How a failover in quorum mode ends if the server crashes while it stops. */
+  private static List<String> writesOfFailover(Set<String> voters) {
+    Observation seen =
+        Seen.leader()
+            .mode(SynchronousMode.QUORUM, false, 1)
+            .sync("node1", voters, 0)
+            .failoverRequest(Optional.empty(), Optional.of("node2"))
+            .now();
+    List<String> writes = new ArrayList<>();
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          Postgres postgres = Ports.port(Postgres.class, _ -> Optional.empty());
+          Dcs dcs =
+              Ports.dcs(
+                  seen.store(),
+                  method ->
+                      !method.matches("clearFailover|releaseLeaderKey") || writes.add(method));
+          TaskGroup group = world.group("agent");
+          CycleParts.of(world, Ports.parts(world, dcs, postgres), group)
+              .actor()
+              .act(seen, HAND_OVER);
+          world.sleep(Duration.ofSeconds(10));
+          group.kill();
+        });
+    return writes;
   }
 
   /** The server has to be restarted at once, since clients wait for it. */

@@ -61,6 +61,13 @@ public final class Settings {
     return settings.made();
   }
 
+  public static DynamicSettings paused(SynchronousMode mode) {
+    var settings = new Settings();
+    settings.paused = true;
+    settings.synchronous = synchronous(mode, false, 1).synchronous();
+    return settings.made();
+  }
+
   public static DynamicSettings failsafe() {
     var settings = new Settings();
     settings.failsafe = true;

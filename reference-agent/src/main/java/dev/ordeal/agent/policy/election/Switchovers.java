@@ -2,9 +2,12 @@ package dev.ordeal.agent.policy.election;
 
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StoreCapability;
+import dev.ordeal.agent.policy.model.SyncState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -70,11 +73,52 @@ public final class Switchovers {
   }
 
   /**
+   * Whether quorum mode counts on the leader alone. No other node can then get the votes of an
+   * election; it can only be given the key.
+   */
+  public static boolean isOnlyVoter(Observation seen) {
+    SyncState sync = seen.store().sync();
+    return seen.settings().isQuorum() && sync.exists() && sync.standbys().isEmpty();
+  }
+
+  /**
+   * Whether the key can be assigned to {@code to} without an election. Only to a reference agent
+   * and in a store that can do it; not in maintenance mode, where a replica releases the key.
+   */
+  public static boolean canTransferKey(Observation seen, Member to) {
+    return seen.storeHas(StoreCapability.HANDOVER)
+        && to.isReferenceAgent()
+        && !to.lease().isNone()
+        && !seen.settings().paused();
+  }
+
+  /** Those of {@code eligible} that can get the key once this primary has stopped. */
+  public static List<String> successors(Observation seen, List<String> eligible) {
+    return eligible.stream()
+        .filter(name ->
+            !isOnlyVoter(seen)
+                || seen.store().member(name).filter(to -> canTransferKey(seen, to)).isPresent())
+        .toList();
+  }
+
+  /** What a primary waits for before it hands over to one of {@code eligible}, if anything. */
+  public static Optional<String> awaited(
+      Observation seen, ManualFailover request, List<String> eligible) {
+    List<String> successors = successors(seen, eligible);
+    if (successors.isEmpty()) {
+      return Optional.of("a standby to join the quorum");
+    }
+    return (request.isSwitchover() || isOnlyVoter(seen)) && !anyStreams(seen, successors)
+        ? Optional.of(String.join(" or ", successors) + " to stream from this node")
+        : Optional.empty();
+  }
+
+  /**
    * Whether one of {@code candidates} receives the leader's WAL until it stops. Shortly after a
    * restart no replica streams, and handing over then would lose acknowledged writes. A cascading
    * replica counts as streaming, since the leader cannot see it.
    */
-  public static boolean anyStreams(Observation seen, List<String> candidates) {
+  private static boolean anyStreams(Observation seen, List<String> candidates) {
     return seen.answers().stream()
         .filter(answer -> candidates.contains(answer.name()))
         .anyMatch(answer ->

@@ -6,7 +6,6 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
-import dev.ordeal.agent.policy.model.SyncState;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,10 +19,27 @@ public final class HandoverInProgress extends Rule {
 
   @Override
   public Optional<Decision> evaluate(Observation seen) {
-    if (!seen.leads() || !leadsByServer(seen) || isMissingFromSync(seen)) {
-      return Optional.empty();
-    }
-    return seen.store().failover().flatMap(request -> answer(seen, request));
+    return request(seen).flatMap(request -> answer(seen, request));
+  }
+
+  /** What a valid request that is due waits for; the leader does its usual work meanwhile. */
+  public static Optional<String> awaited(Observation seen) {
+    return request(seen)
+        .filter(_ -> seen.server().isPrimary())
+        .filter(request -> Switchovers.objection(seen, request).isEmpty())
+        .filter(request -> Switchovers.isDue(seen, request))
+        .flatMap(request -> {
+          List<String> eligible = Switchovers.eligible(seen, request);
+          return eligible.isEmpty()
+              ? Optional.empty()
+              : Switchovers.awaited(seen, request, eligible);
+        });
+  }
+
+  private static Optional<ManualFailover> request(Observation seen) {
+    return seen.store()
+        .failover()
+        .filter(_ -> seen.leads() && leadsByServer(seen) && !isMissingFromSync(seen));
   }
 
   /** Whether the server runs in a leader's role: as primary, or as replica in a standby cluster. */
@@ -36,12 +52,6 @@ public final class HandoverInProgress extends Rule {
     return seen.settings().isSynchronous()
         && seen.server().isPrimary()
         && seen.store().sync().leader().filter(name -> !name.equals(seen.me())).isPresent();
-  }
-
-  /** Then only a candidate that receives the rest of its WAL can be elected. */
-  private static boolean isOnlyVoter(Observation seen) {
-    SyncState sync = seen.store().sync();
-    return seen.settings().isQuorum() && sync.exists() && sync.standbys().isEmpty();
   }
 
   private Optional<Decision> answer(Observation seen, ManualFailover request) {
@@ -58,13 +68,13 @@ public final class HandoverInProgress extends Rule {
           "manual failover: no healthy members found, failover is not possible",
           new Action.ClearFailover(request.revision()));
     }
-    if ((request.isSwitchover() || isOnlyVoter(seen))
-        && seen.server().isPrimary()
-        && !Switchovers.anyStreams(seen, eligible)) {
+    if (awaited(seen).isPresent()) {
       return Optional.empty();
     }
     return decide(
         "manual failover: demoting myself",
-        seen.server().isPrimary() ? new Action.HandOver(eligible) : new Action.ReleaseLeaderKey());
+        seen.server().isPrimary()
+            ? new Action.HandOver(Switchovers.successors(seen, eligible))
+            : new Action.ReleaseLeaderKey());
   }
 }

@@ -4,9 +4,12 @@ import static dev.ordeal.agent.policy.Decisions.decides;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.Seen;
+import dev.ordeal.agent.policy.Settings;
 import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.agent.policy.rules.HandoverInProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** How requests for another leader are handled. */
 class SwitchoversTest {
+  private static final Action TO_NODE3 = new Action.HandOver(List.of("node3"));
+
   @Test
   void a_switchover_hands_over_to_a_fit_member() {
     decides(
@@ -40,18 +45,38 @@ class SwitchoversTest {
 
   @Test
   void a_failover_waits_for_that_only_if_the_leader_is_the_only_voter() {
-    Seen seen =
-        Seen.leader()
-            .mode(SynchronousMode.QUORUM, false, 1)
-            .failoverRequest(Optional.empty(), Optional.of("node3"))
-            .answers("node3", false, 1000, Tags.NONE);
-    var handOver = new Action.HandOver(List.of("node3"));
+    Seen withVoters = onlyVoter().sync("node1", Set.of("node2", "node3"), 1);
+    assertThat(withVoters.decision().actions()).contains(TO_NODE3);
 
-    assertThat(seen.sync("node1", Set.of("node2", "node3"), 1).decision().actions())
-        .contains(handOver);
-    assertThat(seen.sync("node1", Set.of(), 0).decision().actions()).doesNotContain(handOver);
-    assertThat(seen.sync("node1", Set.of(), 0).standby("node3", "async", 1000).decision().actions())
-        .contains(handOver);
+    assertWaitsFor(onlyVoter(), "node3 to stream from this node");
+    assertThat(onlyVoter().standby("node3", "async", 1000).decision().actions()).contains(TO_NODE3);
+  }
+
+  @Test
+  void the_only_voter_keeps_leading_while_it_cannot_transfer_the_key() {
+    for (Seen seen :
+        List.of(
+            onlyVoter().storeWithout(StoreCapability.HANDOVER),
+            onlyVoter().published("node3", Map.of()),
+            onlyVoter().settings(Settings.paused(SynchronousMode.QUORUM)))) {
+      assertWaitsFor(seen.standby("node3", "async", 1000), "a standby to join the quorum");
+      assertThat(seen.sync("node1", Set.of("node3"), 0).decision().actions()).contains(TO_NODE3);
+    }
+  }
+
+  private static Seen onlyVoter() {
+    return Seen.leader()
+        .mode(SynchronousMode.QUORUM, false, 1)
+        .sync("node1", Set.of(), 0)
+        .failoverRequest(Optional.empty(), Optional.of("node3"))
+        .answers("node3", false, 1000, Tags.NONE)
+        .referenceAgent("node3")
+        .anotherLease("node3");
+  }
+
+  private static void assertWaitsFor(Seen seen, String what) {
+    assertThat(seen.decision().actions()).doesNotContain(TO_NODE3);
+    assertThat(HandoverInProgress.awaited(seen.now())).contains(what);
   }
 
   @Test
