@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -43,26 +44,34 @@ public final class Refusals {
    * Idempotent. If Toxiproxy hangs it is restarted, since the links would otherwise stay closed.
    *
    * @return a description of how they were opened
+   * @throws IOException if the links may still be closed; the call can then be repeated
    */
   public String release(Object holder) throws IOException {
+    List<Link> released = remove(holder);
     try {
-      enableLinksOf(holder);
+      enable(released);
       return "proxies enabled";
     } catch (IOException stuck) {
-      links.restart();
+      try {
+        links.restart();
+      } catch (IOException failed) {
+        keep(holder, released);
+        throw failed;
+      }
       return "proxies enabled; Toxiproxy was restarted, which broke all connections";
     }
   }
 
-  private synchronized void enableLinksOf(Object holder) throws IOException {
-    List<Link> released = holders.remove(holder);
-    if (released != null) {
-      enable(released);
-    }
+  private synchronized List<Link> remove(Object holder) {
+    return Objects.requireNonNullElse(holders.remove(holder), List.of());
+  }
+
+  private synchronized void keep(Object holder, List<Link> refused) {
+    holders.put(holder, refused);
   }
 
   /** Enables those of {@code released} that no holder refuses any more. */
-  private void enable(List<Link> released) throws IOException {
+  private synchronized void enable(List<Link> released) throws IOException {
     Set<Link> stillRefused = refused();
     for (Link link : new LinkedHashSet<>(released)) {
       if (!stillRefused.contains(link)) {

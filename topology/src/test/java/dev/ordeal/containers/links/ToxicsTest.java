@@ -112,6 +112,19 @@ class ToxicsTest {
     assertThat(slow.listed()).isPresent();
   }
 
+  @Test
+  void a_refusal_that_could_not_be_ended_is_not_reported_as_healed_later() throws IOException {
+    links.refusals().hold("cut", List.of(REPLICATION));
+    toxiproxy.hang();
+    whileItRestarts =
+        () -> {
+          toxiproxy.hang();
+          throw new ConflictException("the container is not running");
+        };
+    assertThatThrownBy(() -> links.refusals().release("cut")).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> links.refusals().release("cut")).isInstanceOf(IOException.class);
+  }
+
   /** A restart of the container would lose the data of nodes that are down. */
   @Test
   void a_restart_of_toxiproxy_leaves_its_container_running() throws IOException {
