@@ -2,16 +2,19 @@ package dev.ordeal.engine;
 
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Operation;
+import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Makes the node that a scenario asks for the leader, before anything is observed. */
 final class FirstLeader {
   private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private FirstLeader() {}
@@ -27,6 +30,9 @@ final class FirstLeader {
               .orElseThrow(() -> new EnvironmentFailed("no node holds the leader key"));
       if (leader.equals(wanted)) {
         return;
+      }
+      if (run.environment().plan().agent().configuration().containsKey("slots")) {
+        awaitLogicalSlots(run, resolver, leader, wanted);
       }
       // In synchronous mode, only a failover may go to another standby. Nothing is being written.
       ClusterView view = resolver.cluster();
@@ -54,6 +60,28 @@ final class FirstLeader {
       if (!leads || !new Settling(run, resolver, false).settle(LIMIT).isMet()) {
         throw new EnvironmentFailed("the cluster did not settle under its first leader " + wanted);
       }
+    }
+  }
+
+  /** A new replica restarts to load the leader's logical slots, and cannot take over meanwhile. */
+  private static void awaitLogicalSlots(
+      RunContext run, TargetResolver resolver, NodeName leader, NodeName wanted) {
+    Probes probes = run.environment().probes();
+    BooleanSupplier loaded =
+        () ->
+            probes
+                .logicalSlots(leader, PROBE_LIMIT)
+                .flatMap(all ->
+                    probes.logicalSlots(wanted, PROBE_LIMIT).filter(own -> own.containsAll(all)))
+                .isPresent();
+    if (!run.interruption().await(loaded, POLL_INTERVAL, LIMIT)) {
+      throw new EnvironmentFailed(
+          "could not make %s the first leader: it has not loaded the logical slots of %s; see its log"
+              .formatted(wanted, leader));
+    }
+    if (!new Settling(run, resolver, false).settle(LIMIT).isMet()) {
+      throw new EnvironmentFailed(
+          "the cluster did not settle after " + wanted + " loaded its slots");
     }
   }
 }

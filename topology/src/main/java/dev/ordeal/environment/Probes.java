@@ -58,6 +58,14 @@ public interface Probes {
   }
 
   /**
+   * The names of the logical replication slots that the server has loaded; empty if it does not
+   * answer. A simulated server has none.
+   */
+  default Optional<List<String>> logicalSlots(NodeName node, Duration limit) {
+    return Optional.of(List.of());
+  }
+
+  /**
    * Gives up the connections to a member that has lost power. The kernel retransmits a query on
    * them at growing intervals, so a probe would notice the member's return only much later.
    */

@@ -282,6 +282,11 @@ public final class ContainerProbes implements Probes, AutoCloseable {
     return of(servers, primary).switchWal(limit);
   }
 
+  @Override
+  public Optional<List<String>> logicalSlots(NodeName node, Duration limit) {
+    return of(servers, node).logicalSlots(limit);
+  }
+
   private static <T> T of(Map<NodeName, T> byMember, NodeName name) {
     T found = byMember.get(name);
     if (found == null) {

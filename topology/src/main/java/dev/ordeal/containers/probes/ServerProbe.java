@@ -189,6 +189,13 @@ final class ServerProbe implements AutoCloseable {
     return column(String.class, limit, "select pg_switch_wal()::text").isPresent();
   }
 
+  Optional<List<String>> logicalSlots(Duration limit) {
+    return column(
+        String.class,
+        limit,
+        "select slot_name::text from pg_replication_slots where slot_type = 'logical'");
+  }
+
   Optional<Rows> rows(String writer, Duration limit) {
     return column(
             Long.class, limit, "select number from append where writer = ? order by id", writer)
