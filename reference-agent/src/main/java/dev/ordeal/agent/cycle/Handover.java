@@ -104,7 +104,7 @@ final class Handover {
     Optional<Member> caughtUp =
         end.flatMap(at -> awaitCandidate(seen, store, candidates, at, timeout));
     if (caughtUp.isEmpty() && needsAllWal.isPresent()) {
-      cancel(needsAllWal.get(), "no candidate is known to have all WAL", stopping, work, mayLead);
+      cancel(needsAllWal.get(), stopping, work, mayLead);
       return;
     }
     if (caughtUp.isEmpty()) {
@@ -115,10 +115,6 @@ final class Handover {
     }
     boolean handed =
         last.flatMap(status -> caughtUp.filter(to -> handed(seen, store, to, status))).isPresent();
-    if (!handed && needsAllWal.isPresent() && Switchovers.isOnlyVoter(seen)) {
-      cancel(needsAllWal.get(), "the leader key was not transferred", stopping, work, mayLead);
-      return;
-    }
     if (!handed) {
       last.ifPresent(status -> parts.dcs().writeStatus(status, seen.me()));
       steps.releaseKey(seen.me());
@@ -143,8 +139,8 @@ final class Handover {
   /**
    * The request, if it is to be canceled unless a candidate has the shutdown checkpoint. A manual
    * failover may lose writes, a synchronous standby has all acknowledged ones, and a server that
-   * could not write the checkpoint to its full disk cannot go on as the primary. The only voter has
-   * no successor unless it transfers the key.
+   * could not write the checkpoint to its full disk cannot go on as the primary. If the only voter
+   * released the key, no node but itself could be elected.
    */
   private static Optional<ManualFailover> needsAllWal(Observation seen, Optional<Lsn> end) {
     return seen.store()
@@ -157,17 +153,12 @@ final class Handover {
 
   /** Keeps the key and starts the server again, since only it is known to have every write. */
   private void cancel(
-      ManualFailover request,
-      String reason,
-      Task stopping,
-      JobRunner.RunningJob work,
-      BooleanSupplier mayLead) {
+      ManualFailover request, Task stopping, JobRunner.RunningJob work, BooleanSupplier mayLead) {
     parts
         .log()
         .warning(
-            "switchover canceled: "
-                + reason
-                + "; restarting as the primary. Check replication, then try again");
+            "switchover canceled: no candidate is known to have all WAL; restarting as the primary."
+                + " Check replication, then try again");
     if (!stopping.isDone()) {
       parts.postgres().interrupt();
     }

@@ -72,10 +72,7 @@ public final class Switchovers {
         .toList();
   }
 
-  /**
-   * Whether quorum mode counts on the leader alone. No other node can then get the votes of an
-   * election; it can only be given the key.
-   */
+  /** Whether quorum mode counts on the leader alone. No other node can then get the votes. */
   public static boolean isOnlyVoter(Observation seen) {
     SyncState sync = seen.store().sync();
     return seen.settings().isQuorum() && sync.exists() && sync.standbys().isEmpty();
@@ -92,12 +89,18 @@ public final class Switchovers {
         && !seen.settings().paused();
   }
 
-  /** Those of {@code eligible} that can get the key once this primary has stopped. */
+  /**
+   * Those of {@code eligible} that can get the key once this primary has stopped. Patroni takes it
+   * without votes if it is the candidate of a failover.
+   */
   public static List<String> successors(Observation seen, List<String> eligible) {
+    if (!isOnlyVoter(seen)) {
+      return eligible;
+    }
     return eligible.stream()
-        .filter(name ->
-            !isOnlyVoter(seen)
-                || seen.store().member(name).filter(to -> canTransferKey(seen, to)).isPresent())
+        .flatMap(name -> seen.store().member(name).stream())
+        .filter(to -> !to.isReferenceAgent() || canTransferKey(seen, to))
+        .map(Member::name)
         .toList();
   }
 
@@ -118,7 +121,7 @@ public final class Switchovers {
    * restart no replica streams, and handing over then would lose acknowledged writes. A cascading
    * replica counts as streaming, since the leader cannot see it.
    */
-  private static boolean anyStreams(Observation seen, List<String> candidates) {
+  public static boolean anyStreams(Observation seen, List<String> candidates) {
     return seen.answers().stream()
         .filter(answer -> candidates.contains(answer.name()))
         .anyMatch(answer ->

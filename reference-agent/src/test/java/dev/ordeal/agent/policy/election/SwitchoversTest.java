@@ -57,11 +57,16 @@ class SwitchoversTest {
     for (Seen seen :
         List.of(
             onlyVoter().storeWithout(StoreCapability.HANDOVER),
-            onlyVoter().published("node3", Map.of()),
             onlyVoter().settings(Settings.paused(SynchronousMode.QUORUM)))) {
       assertWaitsFor(seen.standby("node3", "async", 1000), "a standby to join the quorum");
       assertThat(seen.sync("node1", Set.of("node3"), 0).decision().actions()).contains(TO_NODE3);
     }
+  }
+
+  @Test
+  void a_candidate_under_patroni_needs_no_transfer() {
+    Seen seen = onlyVoter().published("node3", Map.of()).standby("node3", "async", 1000);
+    assertThat(seen.decision().actions()).contains(TO_NODE3);
   }
 
   private static Seen onlyVoter() {
