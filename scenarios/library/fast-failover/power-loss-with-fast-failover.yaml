@@ -2,9 +2,12 @@ scenario: the primary loses power, and the standbys do not wait for its lease
 about: >-
   With a ttl of 30 s, the standbys vote and promote one of them in about a second.
 environment: three-nodes-fast-failover
+# The lease plays no part, so the fault need not be spread over its 30 s.
+offset: none
 workload: { writes: 200/s }
 steps:
-  - power-off: leader
+  - after: 2s..4s
+    power-off: leader
   - expect: { leader: another-node }
     within: 45s
   - expect: { writes: flowing }
@@ -16,3 +19,7 @@ promises:
   leaders-at-once: { at-most: 1 }
   acknowledged-writes-lost: { exactly: 0 }
   every-node-streams-again: { within: 60s }
+expected:
+  patroni:
+    breaks: writes-out
+    because: Patroni ignores fast_failover and waits for the lease.
