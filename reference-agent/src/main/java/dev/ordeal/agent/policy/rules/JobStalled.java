@@ -34,8 +34,9 @@ public final class JobStalled extends Rule {
     super(
         "job-stalled",
         "Abort a leader's job that makes no progress for ttl (at least 5 s): a switchover's"
-            + " checkpoint or a shutdown always, a promotion only if another node is eligible. If"
-            + " the leader key is gone, end the shutdown of a restarting primary at once.");
+            + " checkpoint or a shutdown always, a promotion only if another node is eligible or"
+            + " replay needs a restart. If the leader key is gone, end the shutdown of a restarting"
+            + " primary at once.");
   }
 
   @Override
@@ -87,6 +88,11 @@ public final class JobStalled extends Rule {
   private Optional<Decision> promotion(Observation seen, String reason) {
     if (seen.server().isPrimary()) {
       return Optional.empty();
+    }
+    if (seen.fromServer().replayNeedsRestart()) {
+      return decide(
+          reason + "; aborting it, because WAL replay is paused until the server restarts",
+          new Action.AbortPromotion());
     }
     if (seen.answers().stream().anyMatch(answer -> couldLeadInstead(seen, answer))) {
       return decide(reason + "; aborting the promotion", new Action.AbortPromotion());
