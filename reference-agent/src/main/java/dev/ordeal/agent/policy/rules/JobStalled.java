@@ -89,13 +89,13 @@ public final class JobStalled extends Rule {
     if (seen.server().isPrimary()) {
       return Optional.empty();
     }
-    if (seen.fromServer().replayNeedsRestart()) {
-      return decide(
-          reason + "; aborting it, because WAL replay is paused until the server restarts",
-          new Action.AbortPromotion());
-    }
     if (seen.answers().stream().anyMatch(answer -> couldLeadInstead(seen, answer))) {
       return decide(reason + "; aborting the promotion", new Action.AbortPromotion());
+    }
+    if (seen.fromServer().replayNeedsRestart()) {
+      return decide(
+          reason + "; restarting the server, because a parameter is lower than on the last primary",
+          new Action.RestartPromotion());
     }
     // Without a job, a later rule tries again.
     return seen.job()

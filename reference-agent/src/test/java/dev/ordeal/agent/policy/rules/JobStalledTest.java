@@ -57,9 +57,10 @@ class JobStalledTest {
   }
 
   @Test
-  void it_is_aborted_even_then_if_only_a_restart_lets_replay_go_on() {
+  void it_begins_again_if_only_a_restart_lets_replay_go_on() {
     Seen alone = promoting(30).silent("node2").silent("node3");
-    decides(alone.replayNeedsRestart(), "job-stalled", ABORT);
+    decides(alone.replayNeedsRestart(), "job-stalled", new Action.RestartPromotion());
+    decides(besideReplica(promoting(30)).replayNeedsRestart(), "job-stalled", ABORT);
   }
 
   @Test
