@@ -2,12 +2,9 @@ scenario: the primary loses power, and the standbys do not wait for its lease
 about: >-
   With a ttl of 30 s, the standbys vote and promote one of them in about a second.
 environment: three-nodes-fast-failover
-# The lease plays no part, so the fault need not be spread over its 30 s.
-offset: none
 workload: { writes: 200/s }
 steps:
-  - after: 2s..4s
-    power-off: leader
+  - power-off: leader
   - expect: { leader: another-node }
     within: 45s
   - expect: { writes: flowing }
