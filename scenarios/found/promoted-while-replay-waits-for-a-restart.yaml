@@ -1,7 +1,7 @@
 scenario: a replica is promoted while its replay waits for a restart
 about: >-
   The primary restarts with more connections and fails before the agent of the only replica has
-  noticed. PostgreSQL does not finish a promotion while replay is paused for a parameter.
+  noticed. PostgreSQL ends if it is promoted while replay is paused for a parameter.
 environment:
   based-on: three-nodes
   nodes: 2

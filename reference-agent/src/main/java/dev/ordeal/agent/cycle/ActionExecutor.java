@@ -212,7 +212,6 @@ final class ActionExecutor {
                     me, claim.timeline(), guarded, () -> promoting.isCurrent() && holdsLease()));
       }
       case Action.AbortPromotion() -> begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
-      case Action.RestartPromotion() -> begin(Job.Kind.PROMOTE, "promotion", work::endPromotion);
       case Action.InterruptJob() -> done(postgres::interrupt);
       case Action.HandOver(List<String> candidates) -> {
         agentState.remember(AgentMemory::withSteppedDown);

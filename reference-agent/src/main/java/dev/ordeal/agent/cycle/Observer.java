@@ -187,15 +187,16 @@ final class Observer {
             max(settings.timing().timeToLive(), keeper.grantedTimeToLive()),
             peerLimit(keeper.timing())));
     Optional<Job> busy = before.or(() -> endedSince(inspection));
-    // The query may block, and must not delay an election or the beginning of a promotion.
+    // The query may block, and must not delay an election or a promotion.
     boolean follows =
         store.leader().isPresent()
             && (!store.isLeader(parts.identity().name()) || settings.standbyCluster().isPresent());
     boolean responds = hasNewAnswer && silentSince.queries().isEmpty();
     replayNeedsRestart =
-        busy.map(job -> job.kind() == Job.Kind.PROMOTE).orElse(follows)
+        follows
             && responds
             && server.isReplica()
+            && busy.isEmpty()
             && !settings.paused()
             && parts.postgres().replayWaitsForRestart();
     boolean mayWork = busy.isPresent() || agentState.storeReachable();

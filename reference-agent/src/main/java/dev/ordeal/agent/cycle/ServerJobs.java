@@ -159,19 +159,14 @@ final class ServerJobs {
    * @param work this job, which has replaced that of the promotion
    */
   void abortPromotion(JobRunner.RunningJob work) {
-    if (endPromotion(work) && parts.postgres().endedInRecovery()) {
+    parts.postgres().stop(StopMode.IMMEDIATE, Duration.ZERO);
+    boolean alone = work.awaitReplaced(REPLACED_JOBS);
+    listener.demoted().run();
+    if (alone && parts.postgres().endedInRecovery()) {
       work.skipPause();
       throw new PortFailure.Unavailable("the server was stopped before its promotion finished");
     }
     parts.log().warning("keeping the leader key: the aborted promotion may have finished");
-  }
-
-  /** Stops the server; returns whether the jobs that {@code work} has replaced have ended. */
-  boolean endPromotion(JobRunner.RunningJob work) {
-    parts.postgres().stop(StopMode.IMMEDIATE, Duration.ZERO);
-    boolean alone = work.awaitReplaced(REPLACED_JOBS);
-    listener.demoted().run();
-    return alone;
   }
 
   Handover handover() {

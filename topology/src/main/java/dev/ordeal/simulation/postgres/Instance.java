@@ -148,7 +148,12 @@ final class Instance implements Host.Listener {
   }
 
   private void endRecovery() {
-    if (phase != ServerPhase.REPLICA || promoting || !hasPromoteSignal || replay.isPaused()) {
+    if (phase != ServerPhase.REPLICA || promoting || !hasPromoteSignal) {
+      return;
+    }
+    if (replay.isPaused()) {
+      // FATAL: recovery aborted because of insufficient parameter settings.
+      onEnd.accept(this);
       return;
     }
     promoting = true;

@@ -150,7 +150,7 @@ final class Replay {
     }
   }
 
-  /** Whether the primary has more connections: only a restart ends that pause, not a promotion. */
+  /** Whether the primary has more connections: the server must restart, and a promotion ends it. */
   boolean isPaused() {
     return data.files().hasStandbySignal() && data.tables.requiresMoreThan(maxConnections);
   }

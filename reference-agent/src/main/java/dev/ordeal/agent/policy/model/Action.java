@@ -129,9 +129,6 @@ public sealed interface Action {
   /** Stops a server whose promotion does not finish, and leaves it down for the next cycle. */
   record AbortPromotion() implements Action {}
 
-  /** The same, but the node keeps the leader key, restarts the server and promotes it again. */
-  record RestartPromotion() implements Action {}
-
   /**
    * Gives up leadership: checkpoint, fast stop, key released once {@code candidates} have all WAL,
    * start as a replica.

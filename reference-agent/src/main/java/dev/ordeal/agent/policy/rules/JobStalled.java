@@ -34,9 +34,8 @@ public final class JobStalled extends Rule {
     super(
         "job-stalled",
         "Abort a leader's job that makes no progress for ttl (at least 5 s): a switchover's"
-            + " checkpoint or a shutdown always, a promotion only if another node is eligible or"
-            + " replay needs a restart. If the leader key is gone, end the shutdown of a restarting"
-            + " primary at once.");
+            + " checkpoint or a shutdown always, a promotion only if another node is eligible. If"
+            + " the leader key is gone, end the shutdown of a restarting primary at once.");
   }
 
   @Override
@@ -91,11 +90,6 @@ public final class JobStalled extends Rule {
     }
     if (seen.answers().stream().anyMatch(answer -> couldLeadInstead(seen, answer))) {
       return decide(reason + "; aborting the promotion", new Action.AbortPromotion());
-    }
-    if (seen.fromServer().replayNeedsRestart()) {
-      return decide(
-          reason + "; restarting the server, because a parameter is lower than on the last primary",
-          new Action.RestartPromotion());
     }
     // Without a job, a later rule tries again.
     return seen.job()

@@ -57,13 +57,6 @@ class JobStalledTest {
   }
 
   @Test
-  void it_begins_again_if_only_a_restart_lets_replay_go_on() {
-    Seen alone = promoting(30).silent("node2").silent("node3");
-    decides(alone.replayNeedsRestart(), "job-stalled", new Action.RestartPromotion());
-    decides(besideReplica(promoting(30)).replayNeedsRestart(), "job-stalled", ABORT);
-  }
-
-  @Test
   void in_quorum_mode_it_goes_on_if_the_other_voter_lacks_commits() {
     AgentMemory before =
         MemoryUpdate.after(
