@@ -76,7 +76,7 @@ final class FirstLeader {
                 .isPresent();
     if (!run.interruption().await(loaded, POLL_INTERVAL, LIMIT)) {
       throw new EnvironmentFailed(
-          "could not make %s the first leader: it has not loaded the logical slots of %s; see its log"
+          "could not confirm that %s has loaded the logical slots of %s; see the logs of both"
               .formatted(wanted, leader));
     }
     if (!new Settling(run, resolver, false).settle(LIMIT).isMet()) {

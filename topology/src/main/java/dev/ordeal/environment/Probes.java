@@ -59,11 +59,9 @@ public interface Probes {
 
   /**
    * The names of the logical replication slots that the server has loaded; empty if it does not
-   * answer. A simulated server has none.
+   * answer.
    */
-  default Optional<List<String>> logicalSlots(NodeName node, Duration limit) {
-    return Optional.of(List.of());
-  }
+  Optional<List<String>> logicalSlots(NodeName node, Duration limit);
 
   /**
    * Gives up the connections to a member that has lost power. The kernel retransmits a query on

@@ -301,6 +301,12 @@ final class SimulatedProbes implements Probes {
         .map(numbers -> RowSummary.of(numbers.numbers()));
   }
 
+  /** The simulation has no logical slots. */
+  @Override
+  public Optional<List<String>> logicalSlots(NodeName node, Duration limit) {
+    return Optional.of(List.of());
+  }
+
   @Override
   public boolean switchWal(NodeName primary, Duration limit) {
     return running.get().node(primary).server().switchWal();
