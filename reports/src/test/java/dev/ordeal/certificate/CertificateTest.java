@@ -366,11 +366,12 @@ class CertificateTest {
   /** The image of the reference agent contains Patroni too. */
   @Test
   void the_version_of_patroni_is_named_only_where_it_ran() {
-    Path shipped = Path.of(System.getProperty("ordeal.home"), "reports/certificates");
+    Path samples = Path.of("src/test/resources/formats/certified-in-containers");
     Certification reference =
-        StoredCertificate.read(shipped.resolve("switchover.json")).certification();
+        StoredCertificate.read(samples.resolve("switchover.json")).certification();
     Certification patroni =
-        StoredCertificate.read(shipped.resolve("patroni-power-loss.json")).certification();
+        StoredCertificate.read(samples.resolve("patroni-power-loss-within-5s.json"))
+            .certification();
     assertThat(reference.tested().versions()).containsKey("patroni");
     assertThat(FirstPage.of(reference, key.publicKey()))
         .doesNotContain("patroni 4.1.5")

@@ -110,19 +110,16 @@ class CertifiedClaimsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "power-loss, 2026-12-22-power-loss, 0, lost writes  not recorded",
-    "power-loss, 2026-12-22-power-loss, 0, 'in 99 % of trials (one-sided, confidence 95 %)'",
-    "server-crash, 2026-12-23, 0, lost writes  none in 59 trials",
-    "switchover, 2026-12-23, 0, independence rejected for writes-out in switchover-under-load:"
+    "power-loss, 0, lost writes  not recorded",
+    "power-loss, 0, 'in 99 % of trials (one-sided, confidence 95 %)'",
+    "power-loss, 0, independence not rejected",
+    "switchover, 0, lost writes  none in 59 trials",
+    "switchover, 0, independence rejected for writes-out in switchover-under-load:"
         + " successive trials have a rank correlation of 0.63",
-    "patroni-power-loss, 2026-12-22-patroni, 0, independence not rejected",
-    "patroni-power-loss-within-5s, 2026-12-22-patroni, 1, split brain  not recorded"
+    "patroni-power-loss-within-5s, 1, split brain  not recorded"
   })
-  void the_shipped_certificates_keep_their_results(
-      String name, String key, int exitCode, String line) {
-    Path shipped = Path.of(System.getProperty("ordeal.home"), "reports/certificates");
-    Called called =
-        CertifiedSample.verify(shipped.resolve(name + ".html"), shipped.resolve(key + ".pub"));
+  void released_certificates_keep_their_results(String name, int exitCode, String line) {
+    Called called = CertifiedSample.verifyReleased(name);
     assertThat(called.exitCode()).as(called.error() + called.output()).isEqualTo(exitCode);
     assertThat(called.output()).contains(line);
   }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import picocli.CommandLine;
@@ -66,17 +67,37 @@ public record CertifiedSample(Path folder) {
   }
 
   /** Verifies on a day on which the released certificates were in date. */
-  static Called verify(Path certificate, Path key) {
+  static Called verify(Path certificate, Path key, String... options) {
+    return verifyAt(Instant.parse("2026-12-26T00:00:00Z"), certificate, key, options);
+  }
+
+  static Called verifyAt(Instant now, Path certificate, Path key, String... options) {
     var output = new StringWriter();
     var error = new StringWriter();
     int exitCode =
-        new CommandLine(
-                new VerifyCommand(InstantSource.fixed(Instant.parse("2026-12-26T00:00:00Z"))))
+        new CommandLine(new VerifyCommand(InstantSource.fixed(now)))
             .setOut(new PrintWriter(output, true))
             .setErr(new PrintWriter(error, true))
             .setExecutionExceptionHandler(Ordeal.commandLine().getExecutionExceptionHandler())
-            .execute(certificate.toString(), "--key", key.toString());
+            .execute(
+                Stream.concat(
+                        Stream.of(certificate.toString(), "--key", key.toString()),
+                        Stream.of(options))
+                    .toArray(String[]::new));
     return new Called(exitCode, output.toString(), error.toString());
+  }
+
+  /**
+   * Verifies a certificate of trials in containers, as release 4c10f369 shipped it.
+   *
+   * @param options further options of {@code verify}
+   */
+  static Called verifyReleased(String name, String... options) {
+    Path samples =
+        Path.of(
+            System.getProperty("ordeal.home"),
+            "reports/src/test/resources/formats/certified-in-containers");
+    return verify(samples.resolve(name + ".json"), samples.resolve(name + ".pub"), options);
   }
 
   public static void change(Path file, String from, String to) throws IOException {

@@ -68,12 +68,17 @@ class CurrentPageTest {
   }
 
   @Test
-  void the_shipped_pages_show_one_sided_limits_and_dependent_trials() {
-    Path shipped = Path.of(System.getProperty("ordeal.home"), "reports/certificates");
-    assertThat(shipped.resolve("power-loss.html"))
+  void the_new_page_shows_one_sided_limits() {
+    CertifiedSample.verifyReleased("power-loss", "--page", page.toString());
+    assertThat(page)
         .content()
         .containsPattern("<td>99 %</td><td>[^<]*</td><td>[^<]* to 3.642 s</td>")
         .doesNotContain("no upper limit");
-    assertThat(shipped.resolve("switchover.html")).content().contains("rank correlation of 0.63");
+  }
+
+  @Test
+  void the_new_page_shows_that_trials_depend_on_each_other() {
+    CertifiedSample.verifyReleased("switchover", "--page", page.toString());
+    assertThat(page).content().contains("rank correlation of 0.63");
   }
 }
