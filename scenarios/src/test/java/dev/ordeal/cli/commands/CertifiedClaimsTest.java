@@ -113,6 +113,8 @@ class CertifiedClaimsTest {
     "power-loss, 0, lost writes  not recorded",
     "power-loss, 0, 'in 99 % of trials (one-sided, confidence 95 %)'",
     "power-loss, 0, independence not rejected",
+    "server-crash, 0, lost writes  none in 59 trials",
+    "patroni-power-loss, 0, independence not rejected",
     "switchover, 0, lost writes  none in 59 trials",
     "switchover, 0, independence rejected for writes-out in switchover-under-load:"
         + " successive trials have a rank correlation of 0.63",

@@ -150,7 +150,7 @@ final class Replay {
     }
   }
 
-  /** Whether the primary has more connections: the server must restart, and a promotion ends it. */
+  /** Whether the primary has more connections: the server must restart, and exits if promoted. */
   boolean isPaused() {
     return data.files().hasStandbySignal() && data.tables.requiresMoreThan(maxConnections);
   }
