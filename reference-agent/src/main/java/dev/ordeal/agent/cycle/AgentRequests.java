@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /** Answers the REST API from the last published snapshot and passes its requests to the cycle. */
 final class AgentRequests implements Requests {
-  /** Short, because a handover polls the candidates' positions. */
+  /** Health checks that arrive within this time share one query. */
   private static final Duration FRESH = Duration.ofMillis(20);
 
   private static final Duration STATUS_LIMIT = Duration.ofMillis(500);
@@ -173,6 +173,11 @@ final class AgentRequests implements Requests {
       statusAt = now;
     }
     return status;
+  }
+
+  @Override
+  public Optional<ServerStatus> currentServerStatus() {
+    return statusQuery.current(STATUS_LIMIT).flatMap(each -> each);
   }
 
   @Override

@@ -33,7 +33,17 @@ final class BoundedQuery<T> {
     return fresh(limit).or(() -> last);
   }
 
-  /** A fresh result if it arrives in time. */
+  /**
+   * The result of a query that began after this call. One that is still running is waited for
+   * first; {@code limit} applies to each of the two.
+   */
+  Optional<T> current(Duration limit) {
+    return running().map(earlier -> earlier.join(limit)).orElse(true)
+        ? fresh(limit)
+        : Optional.empty();
+  }
+
+  /** A result that arrives in time; its query may have begun long before this call. */
   Optional<T> fresh(Duration limit) {
     Task task = begun();
     if (!task.join(limit)) {
@@ -41,6 +51,10 @@ final class BoundedQuery<T> {
     }
     ended(task);
     return last;
+  }
+
+  private synchronized Optional<Task> running() {
+    return Optional.ofNullable(pending).filter(task -> !task.isDone());
   }
 
   private synchronized Task begun() {

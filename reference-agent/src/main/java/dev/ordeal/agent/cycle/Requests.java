@@ -25,8 +25,14 @@ public interface Requests {
    */
   Map<String, Map<String, Object>> memberValues();
 
-  /** The server's status, at most 20 ms old; empty if it does not answer. */
+  /** The server's latest status, which requests share; empty if it does not answer. */
   Optional<ServerStatus> serverStatus();
+
+  /**
+   * The server's status as of this call or later; empty if it does not answer. An election needs
+   * this: an earlier WAL position may lack commits that the server has confirmed since.
+   */
+  Optional<ServerStatus> currentServerStatus();
 
   /** Starts the next cycle at once. */
   void wake();

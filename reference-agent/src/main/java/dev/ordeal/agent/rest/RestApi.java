@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,7 +85,8 @@ public final class RestApi {
   private RestResponse get(RestRequest request) {
     NodeSnapshot snapshot = requests.snapshot();
     return switch (request.resource()) {
-      case "patroni" -> RestResponse.json(200, StatusBody.of(identity, queriedNode()));
+      case "patroni" ->
+          RestResponse.json(200, StatusBody.of(identity, node(requests::currentServerStatus)));
       case "cluster" ->
           RestResponse.json(200, ClusterBody.of(identity, snapshot, requests.memberValues()));
       case "history" -> RestResponse.json(200, history(snapshot));
@@ -147,11 +149,13 @@ public final class RestApi {
   }
 
   private NodeStatus queriedNode() {
+    return node(requests::serverStatus);
+  }
+
+  private NodeStatus node(Supplier<Optional<ServerStatus>> query) {
     NodeSnapshot snapshot = requests.snapshot();
     Optional<ServerStatus> answer =
-        NodeStatus.mayAnswer(snapshot.server().state())
-            ? requests.serverStatus()
-            : Optional.empty();
+        NodeStatus.mayAnswer(snapshot.server().state()) ? query.get() : Optional.empty();
     return new NodeStatus(identity.name(), snapshot, true, answer, world.monotonic());
   }
 

@@ -41,4 +41,22 @@ class BoundedQueryTest {
       assertThat(query.fresh(LIMIT)).as("the look that went on meanwhile").contains(2);
     });
   }
+
+  @Test
+  void a_current_result_is_never_that_of_a_query_that_began_earlier() {
+    slower(query -> {
+      assertThat(query.fresh(Duration.ofMillis(10))).isEmpty();
+      assertThat(query.current(Duration.ofMillis(200))).contains(2);
+      assertThat(query.current(Duration.ofMillis(300))).as("none was running").contains(3);
+    });
+  }
+
+  @Test
+  void there_is_no_current_result_while_either_query_is_late() {
+    slower(query -> {
+      assertThat(query.fresh(Duration.ofMillis(10))).isEmpty();
+      assertThat(query.current(Duration.ofMillis(10))).as("the earlier one").isEmpty();
+      assertThat(query.current(LIMIT)).as("its own").isEmpty();
+    });
+  }
 }

@@ -34,6 +34,7 @@ final class FakeRequests implements Requests {
 
   volatile Map<String, PeerAnswer> peers = Map.of();
   final AtomicInteger queries = new AtomicInteger();
+  final AtomicInteger currentQueries = new AtomicInteger();
   final List<String> calls = Collections.synchronizedList(new ArrayList<>());
 
   /** A peer that could take over. */
@@ -74,6 +75,12 @@ final class FakeRequests implements Requests {
   public Optional<ServerStatus> serverStatus() {
     queries.incrementAndGet();
     return server;
+  }
+
+  @Override
+  public Optional<ServerStatus> currentServerStatus() {
+    currentQueries.incrementAndGet();
+    return serverStatus();
   }
 
   @Override

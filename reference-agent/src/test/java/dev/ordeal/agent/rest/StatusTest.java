@@ -78,6 +78,14 @@ class StatusTest {
   }
 
   @Test
+  void the_route_that_elections_use_asks_for_the_current_status() throws IOException {
+    rest.get("/primary");
+    assertThat(rest.requests.currentQueries).hasValue(0);
+    rest.get("/patroni");
+    assertThat(rest.requests.currentQueries).hasValue(1);
+  }
+
+  @Test
   void a_lag_limit_queries_the_server() throws IOException {
     rest.requests.snapshot = Nodes.replica().snapshot();
     rest.requests.server = Optional.of(Nodes.replicaStatus(1_048_577));
