@@ -58,6 +58,7 @@
             <dependency-plugin.version>${dependency-plugin.version}</dependency-plugin.version>
             <resources-plugin.version>${resources-plugin.version}</resources-plugin.version>
             <surefire-plugin.version>${surefire-plugin.version}</surefire-plugin.version>
+            <slf4j.version>${slf4j.version}</slf4j.version>
           </systemPropertyVariables>
         </configuration>
         <executions>

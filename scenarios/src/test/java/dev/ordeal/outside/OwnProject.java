@@ -101,7 +101,8 @@ final class OwnProject {
             "ordeal.version",
             "compiler-plugin.version",
             "resources-plugin.version",
-            "surefire-plugin.version")) {
+            "surefire-plugin.version",
+            "slf4j.version")) {
       command.add("-D" + version + "=" + System.getProperty(version));
     }
     command.addAll(Arrays.asList(arguments));
