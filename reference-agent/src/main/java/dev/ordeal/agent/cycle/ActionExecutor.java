@@ -292,7 +292,8 @@ final class ActionExecutor {
     }
     try {
       return toBePromoted
-          ? dcs.takeLeaderKeyToBePromoted(seen.me(), lease(seen), TimelineClaim.next(seen))
+          ? dcs.takeLeaderKeyToBePromoted(
+              seen.store(), seen.me(), lease(seen), TimelineClaim.next(seen))
           : dcs.takeLeaderKey(seen.me(), lease(seen), seen.store().timelines().claim());
     } catch (PortFailure.Unavailable e) {
       // The store may still apply the request later.

@@ -74,9 +74,11 @@ public interface Dcs {
 
   /**
    * As {@link #takeLeaderKey}, for a replica that is to be promoted: {@code claim} is written in
-   * the same request, unless another timeline has been claimed since.
+   * the same request. Also false if the key has been released or {@code sync} written since {@code
+   * seen}: the former primary may have led again, without a new timeline, and acknowledged writes.
    */
-  boolean takeLeaderKeyToBePromoted(String name, LeaseId lease, TimelineClaim claim);
+  boolean takeLeaderKeyToBePromoted(
+      StoreView seen, String name, LeaseId lease, TimelineClaim claim);
 
   /**
    * Overwrites a leader key that a restored store has brought back; false if it has been written,

@@ -108,11 +108,16 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
   }
 
   @Override
-  public boolean takeLeaderKeyToBePromoted(String name, LeaseId lease, TimelineClaim claim) {
+  public boolean takeLeaderKeyToBePromoted(
+      StoreView seen, String name, LeaseId lease, TimelineClaim claim) {
     return acquire(
         "acquire the leader key",
         lease,
-        List.of(absent("leader"), unchanged("timeline", claim.revision())),
+        List.of(
+            absent("leader"),
+            unchanged("timeline", claim.revision()),
+            unchanged("released", seen.released()),
+            unchanged("sync", seen.sync().revision())),
         List.of(put("leader", name, lease), claimed(claim)));
   }
 

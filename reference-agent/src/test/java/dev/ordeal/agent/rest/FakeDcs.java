@@ -112,7 +112,8 @@ final class FakeDcs implements Dcs {
   }
 
   @Override
-  public boolean takeLeaderKeyToBePromoted(String name, LeaseId lease, TimelineClaim claim) {
+  public boolean takeLeaderKeyToBePromoted(
+      StoreView seen, String name, LeaseId lease, TimelineClaim claim) {
     throw notOfRest();
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.contracts.dcs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.cycle.Lease;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -15,6 +16,7 @@ import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.TaskGroup;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +59,8 @@ public interface LeaderKeyContract extends StoreFixture {
       Dcs other = place.another();
       LeaseId otherLease = other.grantLease(TIME_TO_LIVE).id();
       TimelineClaim second = new TimelineClaim(2, 0);
-      assertThat(other.takeLeaderKeyToBePromoted("node2", otherLease, second)).isTrue();
+      assertThat(other.takeLeaderKeyToBePromoted(other.read(), "node2", otherLease, second))
+          .isTrue();
       StoreView led = dcs.read();
       assertThat(led.timelines().claim().timeline()).isEqualTo(2);
       assertThat(led.leader()).map(LeaderKey::lease).contains(otherLease);
@@ -69,9 +72,40 @@ public interface LeaderKeyContract extends StoreFixture {
       assertThat(other.releaseLeaderKey("node2")).isTrue();
       LeaseId ownLease = dcs.grantLease(TIME_TO_LIVE).id();
       assertThat(dcs.takeLeaderKey("node1", ownLease, TimelineClaim.NONE)).isFalse();
-      assertThat(dcs.takeLeaderKeyToBePromoted("node1", ownLease, second)).isFalse();
+      assertThat(dcs.takeLeaderKeyToBePromoted(dcs.read(), "node1", ownLease, second)).isFalse();
       assertThat(dcs.read().leader()).isEmpty();
       assertThat(dcs.takeLeaderKey("node1", ownLease, dcs.read().timelines().claim())).isTrue();
+    });
+  }
+
+  /** A former primary leads again without a new timeline; earlier votes then show nothing. */
+  @Test
+  default void a_free_key_is_not_taken_for_a_promotion_by_an_agent_that_has_missed_a_leader() {
+    at(place -> {
+      Dcs dcs = place.dcs();
+      Dcs former = place.another();
+      Duration longEnough = Duration.ofMinutes(2);
+      LeaseId own = dcs.grantLease(longEnough).id();
+      LeaseId its = former.grantLease(longEnough).id();
+      TimelineClaim claim = new TimelineClaim(2, 0);
+      for (int release = 1; release <= 2; release++) {
+        StoreView before = dcs.read();
+        assertThat(former.takeLeaderKey("node2", its, TimelineClaim.NONE)).isTrue();
+        assertThat(former.releaseLeaderKey("node2")).isTrue();
+        assertThat(dcs.takeLeaderKeyToBePromoted(before, "node1", own, claim))
+            .as("after release %d", release)
+            .isFalse();
+      }
+
+      StoreView before = dcs.read();
+      Lease expiring = former.grantLease(TIME_TO_LIVE);
+      assertThat(former.takeLeaderKey("node2", expiring.id(), TimelineClaim.NONE)).isTrue();
+      assertThat(former.writeSync(SyncState.of("node2", List.of(), 0, 0), "node2")).isPresent();
+      place.until(expiring.timeToLive().multipliedBy(3), () -> dcs.read().leader().isEmpty());
+      assertThat(dcs.takeLeaderKeyToBePromoted(before, "node1", own, claim))
+          .as("after a change of sync")
+          .isFalse();
+      assertThat(dcs.takeLeaderKeyToBePromoted(dcs.read(), "node1", own, claim)).isTrue();
     });
   }
 
