@@ -54,6 +54,9 @@ final class Observer {
 
   private static final Duration READ_AGAIN = Duration.ofMillis(15);
 
+  /** The end of the takeover delay, and that of failsafe mode. */
+  private static final int FORMER_LEADER_DEADLINES = 2;
+
   private final AgentParts parts;
   private final AgentState agentState;
   private final PublishedRole role;
@@ -68,6 +71,7 @@ final class Observer {
   private Optional<Stall> stall = Optional.empty();
   private final DuplicateMemberName duplicateName;
   private Moment serverAsked;
+  private Moment serverAsOf;
   private SilentSince silentSince = SilentSince.NOT;
   private Optional<Moment> lastAnswer = Optional.empty();
   private boolean hasNewAnswer;
@@ -92,6 +96,7 @@ final class Observer {
     this.jobs = jobs;
     this.pending = pending;
     this.serverAsked = parts.world().monotonic();
+    this.serverAsOf = serverAsked;
     this.serverQuery = new BoundedQuery<>(group, "inspect the server", this::inspect);
     this.walComparison = new WalComparisonQuery(parts.postgres(), group, parts.world().monotonic());
     this.progress = new ProgressWatch(parts.identity().name(), parts.postgres()::progress);
@@ -106,9 +111,10 @@ final class Observer {
   /**
    * @param jobsEnded how many jobs had ended when the inspection began
    * @param demotions how often the server had been demoted by then
+   * @param asOf when the query began that {@code server} is the result of
    */
   private record Inspection(
-      Server server, long jobsEnded, long demotions, Moment begun, Moment ended) {
+      Server server, long jobsEnded, long demotions, Moment asOf, Moment begun, Moment ended) {
     /**
      * Whether it has ended since then with an answer; a refused connection or a stopped server
      * count as answers.
@@ -123,7 +129,8 @@ final class Observer {
     long demotions = role.demotions();
     Moment begun = parts.world().monotonic();
     Server server = parts.postgres().inspect();
-    return new Inspection(server, jobsEnded, demotions, begun, parts.world().monotonic());
+    Moment asOf = parts.postgres().repeatedInspection().orElse(begun);
+    return new Inspection(server, jobsEnded, demotions, asOf, begun, parts.world().monotonic());
   }
 
   /** An answer that is late for one cycle counts in the next. */
@@ -141,6 +148,7 @@ final class Observer {
                 .filter(Duration::isPositive)
                 .map(parts.world().monotonic()::minus));
     demotionsBefore = inspection.demotions();
+    serverAsOf = inspection.asOf();
     hasNewAnswer =
         !inspection.ended().isBefore(serverAsked)
             || !lastAnswer.equals(Optional.of(inspection.ended()));
@@ -162,10 +170,33 @@ final class Observer {
   }
 
   /**
+   * Votes count only if they were requested after the former leader had to stop: until then a voter
+   * may confirm further commits. If that moment passes during an observation, it is repeated.
+   */
+  Observation observe(DynamicSettings known) {
+    for (int repetitions = 0; ; repetitions++) {
+      Moment begun = parts.world().monotonic();
+      Observation seen = observeOnce(known);
+      if (repetitions == FORMER_LEADER_DEADLINES || !hasEarlyVotes(seen, begun)) {
+        return seen;
+      }
+    }
+  }
+
+  private boolean hasEarlyVotes(Observation seen, Moment begun) {
+    boolean votesCount = seen.store().sync().quorum() > 0 && seen.store().leader().isEmpty();
+    boolean failsafeEnded =
+        agentState.acceptedLeader(begun).isPresent() && seen.fromPeers().failsafeLeader().isEmpty();
+    return votesCount
+        && !seen.answers().isEmpty()
+        && (failsafeEnded || TakeoverDelay.endedSince(seen, begun));
+  }
+
+  /**
    * A job that was running when an observation began counts as running: the observed state of the
    * store, or of a server that has not answered since, may be older than the job's result.
    */
-  Observation observe(DynamicSettings known) {
+  private Observation observeOnce(DynamicSettings known) {
     Optional<Job> before = jobs.current();
     readStore(known);
     awaitNewLeader(known);
@@ -339,7 +370,7 @@ final class Observer {
             agentState.storeReachable() ? keeper.view() : keeper.byStore(),
             leaderLease,
             parts.dcs().capabilities()),
-        new ServerReport(server, silentSince, comparison, stall, replayNeedsRestart),
+        new ServerReport(server, serverAsOf, silentSince, comparison, stall, replayNeedsRestart),
         new PeerReport(
             answers,
             agentState.acceptedLeader(parts.world().monotonic()).map(Report.FailsafeLeader::name),

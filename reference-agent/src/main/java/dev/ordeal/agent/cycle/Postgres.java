@@ -12,6 +12,7 @@ import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,14 @@ public interface Postgres {
    * Inspects the server. Takes less than a second if the server answers; see {@link BoundedQuery}.
    */
   Server inspect();
+
+  /**
+   * If the last {@link #inspect} got no answer and repeated an earlier result: when the query for
+   * that result began.
+   */
+  default Optional<Moment> repeatedInspection() {
+    return Optional.empty();
+  }
 
   /**
    * For how long the server has answered no new connection, though it may answer in open sessions;

@@ -175,7 +175,7 @@ public final class MemoryUpdate {
     boolean settled =
         before
             .namesSince()
-            .filter(since -> !seen.now().isBefore(since.plus(RELOAD_TAKES_EFFECT)))
+            .filter(since -> !seen.fromServer().asOf().isBefore(since.plus(RELOAD_TAKES_EFFECT)))
             .isPresent();
     return before.namesEffectiveAt().isPresent() || !settled
         ? before.namesEffectiveAt()

@@ -34,6 +34,7 @@ import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -91,6 +92,11 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   @Override
   public Server inspect() {
     return inspection.inspect();
+  }
+
+  @Override
+  public Optional<Moment> repeatedInspection() {
+    return inspection.repeated();
   }
 
   @Override

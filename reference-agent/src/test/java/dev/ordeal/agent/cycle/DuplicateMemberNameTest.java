@@ -299,6 +299,7 @@ class DuplicateMemberNameTest {
           "isLeftBehind" ->
           Optional.empty();
       case "unansweredConnections" -> Duration.ZERO;
+      case "repeatedInspection" -> Optional.empty();
       case "pendingRestart" -> Map.of();
       case "keepSlots" -> new TreeMap<String, Lsn>();
       case "timelineHistory", "removeFragments" -> List.of();

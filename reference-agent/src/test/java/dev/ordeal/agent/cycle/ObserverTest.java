@@ -11,6 +11,7 @@ import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SilentSince;
@@ -37,6 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -282,6 +284,77 @@ class ObserverTest {
           SyncState.ABSENT,
           Map.of());
 
+  /** Until then the former leader may commit with the confirmation of a voter. */
+  @Test
+  void votes_requested_before_the_end_of_the_takeover_delay_are_requested_again() {
+    assertThat(requestsWhenDelayEndsIn(Duration.ofMillis(500), 1)).isEqualTo(2);
+    assertThat(requestsWhenDelayEndsIn(Duration.ZERO, 1)).as("it was over").isEqualTo(1);
+    assertThat(requestsWhenDelayEndsIn(Duration.ofSeconds(5), 1)).as("it goes on").isEqualTo(1);
+    assertThat(requestsWhenDelayEndsIn(Duration.ofMillis(500), 0)).as("no quorum").isEqualTo(1);
+  }
+
+  @Test
+  void votes_requested_while_a_leader_was_accepted_in_failsafe_mode_are_requested_again() {
+    int requests =
+        requestsInOneObservation(
+            1,
+            (world, node) -> {
+              world.sleep(DynamicSettings.DEFAULTS.timing().timeToLive());
+              Moment until = world.monotonic().plus(Duration.ofMillis(500));
+              node.agentState
+                  .channel()
+                  .report(new Report.FailsafeLeader("node2", new TreeMap<>(), until));
+            });
+    assertThat(requests).isEqualTo(2);
+  }
+
+  private static int requestsWhenDelayEndsIn(Duration left, int quorum) {
+    return requestsInOneObservation(
+        quorum,
+        (world, node) -> {
+          Moment end = node.agentState.memory().vacancy().orElseThrow().until();
+          world.sleep(end.minus(left).since(world.monotonic()));
+        });
+  }
+
+  /** How often a replica that has found the key free asks its peers, which take a second. */
+  private static int requestsInOneObservation(int quorum, BiConsumer<SimulatedWorld, Node> before) {
+    StoreView led = LED_BY_ANOTHER;
+    var free =
+        new StoreView(
+            Optional.empty(),
+            led.members(),
+            led.configuration(),
+            led.initialize(),
+            led.failover(),
+            led.timelines(),
+            led.released(),
+            led.status(),
+            SyncState.of("node2", List.of("node1", "node3"), quorum, 3),
+            led.failsafe());
+    return SimulatedWorld.compute(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          AtomicInteger requests = new AtomicInteger();
+          Peers peers =
+              Ports.port(
+                  Peers.class,
+                  method -> {
+                    requests.incrementAndGet();
+                    world.sleep(Duration.ofSeconds(1));
+                    return new TreeMap<>(Map.of("node2", PeerAnswer.unreachable("node2")));
+                  });
+          Node node =
+              new Node(world, () -> free, Ports.port(Postgres.class, method -> STRANDED), peers);
+          node.agentState.remember(node.observes());
+          before.accept(world, node);
+          requests.set(0);
+          node.observes();
+          return requests.get();
+        });
+  }
+
   /** Otherwise it would start an election for a key that is already assigned. */
   @Test
   void a_key_released_for_a_handover_is_read_again() {
@@ -326,6 +399,7 @@ class ObserverTest {
                     switch (method.getName()) {
                       case "unansweredConnections" -> Duration.ofSeconds(12);
                       case "copiesWithoutLeader" -> false;
+                      case "repeatedInspection" -> Optional.empty();
                       default -> Blank.server(ServerState.RUNNING);
                     });
     SimulatedWorld.run(
@@ -363,6 +437,10 @@ class ObserverTest {
      * @param store its answers, each after {@link #READ}
      */
     Node(SimulatedWorld world, Supplier<StoreView> store, Postgres postgres) {
+      this(world, store, postgres, Ports.port(Peers.class, method -> new TreeMap<>()));
+    }
+
+    Node(SimulatedWorld world, Supplier<StoreView> store, Postgres postgres, Peers peers) {
       TaskGroup group = world.group("agent");
       Dcs dcs =
           Ports.port(
@@ -377,7 +455,7 @@ class ObserverTest {
       AgentMessages log =
           Ports.portOf(
               AgentMessages.class, (_, arguments) -> logged.add(String.valueOf(arguments[0])));
-      AgentParts parts = Ports.logging(Ports.parts(world, dcs, postgres), log);
+      AgentParts parts = Ports.beside(Ports.logging(Ports.parts(world, dcs, postgres), log), peers);
       agentState = new AgentState(new CycleChannel(), world.wallClock(), world.monotonic());
       jobs = new JobRunner(world, group, world.mailbox(), Ports.log());
       LeaseKeeper keeper =

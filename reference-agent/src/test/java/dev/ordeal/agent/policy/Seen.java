@@ -85,6 +85,7 @@ public final class Seen {
       new LeaseView(
           Optional.of(LEASE), NOW.plus(Duration.ofSeconds(1)), NOW.plus(Duration.ofSeconds(2)));
   private SilentSince silentSince = SilentSince.NOT;
+  private Duration serverAge = Duration.ZERO;
   private Optional<RemainingLease> leaseLeft = Optional.empty();
   private final SortedMap<String, PeerAnswer> peers = new TreeMap<>();
   private Optional<String> failsafeLeader = Optional.empty();
@@ -213,6 +214,12 @@ public final class Seen {
   /** The leader retains these slots of absent members. */
   public Seen retaining(String... slots) {
     retained = Set.of(slots);
+    return this;
+  }
+
+  /** The server's state is the result of a query that began so long ago. */
+  public Seen inspectedAgo(Duration age) {
+    serverAge = age;
     return this;
   }
 
@@ -652,7 +659,8 @@ public final class Seen {
         new Observation.ThisNode("node1", tags, watchdogFailed, NameHolder.THIS_NODE),
         settings,
         new Observation.StoreReport(reachable, store, lease, leaseLeft, capabilities),
-        new Observation.ServerReport(server, silentSince, fit, stall, replayNeedsRestart),
+        new Observation.ServerReport(
+            server, now.minus(serverAge), silentSince, fit, stall, replayNeedsRestart),
         new Observation.PeerReport(peers, failsafeLeader, failsafeAgreed, LeaderContact.NONE),
         job,
         wanted,

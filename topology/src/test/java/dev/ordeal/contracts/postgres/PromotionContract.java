@@ -44,6 +44,18 @@ public interface PromotionContract extends ServerFixture {
     });
   }
 
+  /** Its agent would otherwise neither guard nor demote it. */
+  @Test
+  default void a_replica_that_was_promoted_unseen_and_then_hangs_is_taken_for_a_primary() {
+    at(place -> {
+      Node two = Cluster.replicaLeftAlone(place);
+      assertThat(two.postgres().inspect().isReplica()).isTrue();
+      two.anotherAgent().promote(2);
+      two.freeze();
+      assertThat(two.postgres().inspect().isPrimary()).isTrue();
+    });
+  }
+
   @Test
   default void a_promotion_uses_the_requested_timeline() {
     at(place -> {

@@ -170,8 +170,11 @@ public interface ServerStateContract extends ServerFixture {
     at(place -> {
       Node one = Cluster.primary(place);
       Server before = one.postgres().inspect();
+      assertThat(one.postgres().repeatedInspection()).isEmpty();
+      var frozen = place.world().monotonic();
       one.freeze();
       Server seen = one.postgres().inspect();
+      assertThat(one.postgres().repeatedInspection().filter(frozen::isAfter)).isPresent();
       assertThat(seen.isPrimary()).isTrue();
       assertThat(seen.wal().position()).isEqualTo(before.wal().position());
       assertThat(one.postgres().process()).isPresent();

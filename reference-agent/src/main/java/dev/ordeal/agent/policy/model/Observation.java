@@ -55,6 +55,7 @@ public record Observation(
   /**
    * The state of this node's server.
    *
+   * @param asOf {@code server} is from this moment or later; early if a query is late or has failed
    * @param walComparison how its WAL compares with its leader's; for a stopped server, at the last
    *     failed start
    * @param stall of this node's work as the leader; empty if it has none
@@ -63,6 +64,7 @@ public record Observation(
    */
   public record ServerReport(
       Server server,
+      Moment asOf,
       SilentSince silentSince,
       WalComparison walComparison,
       Optional<Stall> stall,

@@ -128,6 +128,19 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
                 end.since(seen.now()).toMillis() / 1e3));
   }
 
+  /**
+   * Whether a delay was running at {@code since} and is over now. An end at this very moment stands
+   * for no delay, unless it was known before.
+   */
+  public static boolean endedSince(Observation seen, Moment since) {
+    return after(seen)
+        .filter(delay -> delay.until.isAfter(since) && !delay.until.isAfter(seen.now()))
+        .filter(delay ->
+            delay.until.isBefore(seen.now())
+                || seen.memory().vacancy().filter(delay::equals).isPresent())
+        .isPresent();
+  }
+
   private static Moment until(Observation seen) {
     if (neverLed(seen) || isMine(seen)) {
       return seen.now();

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.world.Moment;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +23,10 @@ public final class ServerInspection {
 
   /**
    * @param starts number of server starts before the inspection
+   * @param asOf when the inspection began that found {@code server}
+   * @param repeated whether that was an earlier one
    */
-  private record Inspected(Server server, long starts) {}
+  private record Inspected(Server server, long starts, Moment asOf, boolean repeated) {}
 
   public ServerInspection(ServerComponents parts) {
     this.parts = parts;
@@ -31,9 +34,20 @@ public final class ServerInspection {
 
   public Server inspect() {
     long starts = parts.state().starts();
-    Server seen = parts.postmaster().isAlive() ? running() : down();
-    last = Optional.of(new Inspected(seen, starts));
-    return seen;
+    Moment begun = parts.world().monotonic();
+    Optional<Server> found = parts.postmaster().isAlive() ? running() : Optional.of(down());
+    Inspected seen =
+        found
+            .map(server -> new Inspected(server, starts, begun, false))
+            .or(this::lastRunning)
+            .orElseGet(() -> new Inspected(starting(), starts, begun, false));
+    last = Optional.of(seen);
+    return seen.server();
+  }
+
+  /** When the inspection began whose result the last one has repeated; empty if it has not. */
+  public Optional<Moment> repeated() {
+    return last.filter(Inspected::repeated).map(Inspected::asOf);
   }
 
   /** The last result; empty before the first inspection. */
@@ -41,14 +55,8 @@ public final class ServerInspection {
     return last.map(Inspected::server);
   }
 
-  /**
-   * Records a promotion: if the next query gets no answer, the role from before must not be reused.
-   */
-  void promoted() {
-    last = last.map(seen -> new Inspected(seen.server().promoted(), seen.starts()));
-  }
-
-  private Server running() {
+  /** Empty without an answer. */
+  private Optional<Server> running() {
     try {
       ServerAnswer answer = parts.query(LocalQueries.Session.HEARTBEAT);
       parts.state().answered();
@@ -74,28 +82,32 @@ public final class ServerInspection {
                   answer.streaming(),
                   answer.standbys(),
                   answer.names()));
-      return parts.written().in(seen);
+      return Optional.of(parts.written().in(seen));
     } catch (SQLException e) {
       if (LocalQueries.CANNOT_CONNECT_NOW.equals(e.getSQLState())) {
         parts.state().rejected(parts.world().monotonic());
       }
-      return unanswered();
+      return Optional.empty();
     }
   }
 
   /**
-   * A running server that does not answer may still accept writes, so its last role is kept. If it
-   * has not answered since its start, it is starting.
+   * A running server that does not answer may still accept writes, so its last role is kept. A
+   * replica may have been promoted since: that removes {@code standby.signal} before any write.
    */
-  private Server unanswered() {
-    ServerState state = parts.state().get();
-    return last.filter(_ -> state == ServerState.RUNNING)
-        .filter(seen -> seen.starts() == parts.state().starts())
-        .map(Inspected::server)
-        .filter(Server::isRunning)
-        .orElseGet(() ->
-            withoutAnswer(
-                parts.state().unlessTransitional(ServerState.STARTING), Optional.empty()));
+  private Optional<Inspected> lastRunning() {
+    return last.filter(_ -> parts.state().get() == ServerState.RUNNING)
+        .filter(seen -> seen.starts() == parts.state().starts() && seen.server().isRunning())
+        .map(seen -> {
+          boolean promoted = seen.server().isReplica() && !parts.directory().hasStandbySignal();
+          Server server = promoted ? seen.server().promoted() : seen.server();
+          return new Inspected(server, seen.starts(), seen.asOf(), true);
+        });
+  }
+
+  /** A server that has not answered since its start. */
+  private Server starting() {
+    return withoutAnswer(parts.state().unlessTransitional(ServerState.STARTING), Optional.empty());
   }
 
   private Server down() {

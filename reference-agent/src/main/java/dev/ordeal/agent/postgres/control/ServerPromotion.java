@@ -31,7 +31,6 @@ public final class ServerPromotion {
       parts.directory().removePromoteSignal();
       throw new PortFailure.Unavailable("could not promote PostgreSQL: " + e.getMessage(), e);
     }
-    inspection.promoted();
     parts.configuration().streamFrom(Optional.empty());
     try {
       parts.configuration().write(false);

@@ -7,7 +7,10 @@ import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.names.Lsn;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,6 +153,20 @@ class SynchronousStepsTest {
         .containsExactly(new Action.SetSynchronousNames(""), AGAIN);
     assertThat(SynchronousSteps.next(seen.namesNow("").now()))
         .containsExactly(new Action.SetSynchronousNames(names), AGAIN);
+  }
+
+  /** Commits after an earlier position may not have waited for the new standby. */
+  @Test
+  void names_take_effect_at_a_position_that_was_queried_after_the_reload() {
+    Seen seen = Seen.leader().mode(SynchronousMode.ON, false, 1).namesNow("node2");
+    seen.remembers(MemoryUpdate.after(seen.now())).later(Duration.ofMillis(500));
+
+    assertThat(effectiveAt(seen.inspectedAgo(Duration.ofMillis(400)))).isEmpty();
+    assertThat(effectiveAt(seen.inspectedAgo(Duration.ofMillis(100)))).isPresent();
+  }
+
+  private static Optional<Lsn> effectiveAt(Seen seen) {
+    return MemoryUpdate.after(seen.now()).synchronous().namesEffectiveAt();
   }
 
   @Test
