@@ -1,25 +1,18 @@
-scenario: 'found by seed 191: every-node-streams-again broken'
-about: 'Generated and shortened by `ordeal explore`; with seed 191 in simulation: node2 was still not
-  streaming on timeline 2 at 149.011 s, 120.068 s after the last fault was healed. node3 was still not
-  streaming on timeline 2 at 149.011 s, 120.068 s after the last fault was healed.'
+scenario: 'found by seed 337: leaders-at-once broken'
+about: 'Generated and shortened by `ordeal explore`; with seed 337 in simulation: node1 and node3 committed
+  writes at the same time, from 9.491 s to 9.550 s.'
 environment:
-  based-on: three-nodes-quorum
+  based-on: three-nodes
   store: {kind: zookeeper}
-  replication: {standbys: 2}
-workload: {writes: 50/s, reads: 20/s, registers: 10/s, long-sessions: 3}
+workload: {writes: 50/s}
 warm-up: 2s
 settle: 2m
 missing-target: skip
 steps:
-- {maintenance: on}
-- after: 3944ms
-  cut: {between: leader, and: everything-else, by: silence}
-  for: 2864ms
-- after: 3613ms
-  failover: {to: any-replica}
-  background: true
-- {after: 1720.147379ms, kill: node2, for: 140ms}
-- {promote-server: any-replica}
-- {wait: 8s}
+- slow: {between: leader, and: everything-else, latency: 210ms, jitter: 67ms}
+  for: 600ms
+- {revoke-lease: leader}
+- await: {leader: another-node}
+  within: 700ms
 promises:
-  every-node-streams-again: {within: 100s}
+  leaders-at-once: {at-most: 1}
