@@ -54,9 +54,6 @@ final class Observer {
 
   private static final Duration READ_AGAIN = Duration.ofMillis(15);
 
-  /** The end of the takeover delay, and that of failsafe mode. */
-  private static final int FORMER_LEADER_DEADLINES = 2;
-
   private final AgentParts parts;
   private final AgentState agentState;
   private final PublishedRole role;
@@ -72,6 +69,7 @@ final class Observer {
   private final DuplicateMemberName duplicateName;
   private Moment serverAsked;
   private Moment serverAsOf;
+  private Moment peersAsked;
   private SilentSince silentSince = SilentSince.NOT;
   private Optional<Moment> lastAnswer = Optional.empty();
   private boolean hasNewAnswer;
@@ -97,6 +95,7 @@ final class Observer {
     this.pending = pending;
     this.serverAsked = parts.world().monotonic();
     this.serverAsOf = serverAsked;
+    this.peersAsked = serverAsked;
     this.serverQuery = new BoundedQuery<>(group, "inspect the server", this::inspect);
     this.walComparison = new WalComparisonQuery(parts.postgres(), group, parts.world().monotonic());
     this.progress = new ProgressWatch(parts.identity().name(), parts.postgres()::progress);
@@ -170,33 +169,10 @@ final class Observer {
   }
 
   /**
-   * Votes count only if they were requested after the former leader had to stop: until then a voter
-   * may confirm further commits. If that moment passes during an observation, it is repeated.
-   */
-  Observation observe(DynamicSettings known) {
-    for (int repetitions = 0; ; repetitions++) {
-      Moment begun = parts.world().monotonic();
-      Observation seen = observeOnce(known);
-      if (repetitions == FORMER_LEADER_DEADLINES || !hasEarlyVotes(seen, begun)) {
-        return seen;
-      }
-    }
-  }
-
-  private boolean hasEarlyVotes(Observation seen, Moment begun) {
-    boolean votesCount = seen.store().sync().quorum() > 0 && seen.store().leader().isEmpty();
-    boolean failsafeEnded =
-        agentState.acceptedLeader(begun).isPresent() && seen.fromPeers().failsafeLeader().isEmpty();
-    return votesCount
-        && !seen.answers().isEmpty()
-        && (failsafeEnded || TakeoverDelay.endedSince(seen, begun));
-  }
-
-  /**
    * A job that was running when an observation began counts as running: the observed state of the
    * store, or of a server that has not answered since, may be older than the job's result.
    */
-  private Observation observeOnce(DynamicSettings known) {
+  Observation observe(DynamicSettings known) {
     Optional<Job> before = jobs.current();
     readStore(known);
     awaitNewLeader(known);
@@ -234,6 +210,7 @@ final class Observer {
     stall =
         progress.poll(
             parts.world().monotonic(), settings, mayWork ? store : StoreView.EMPTY, server, busy);
+    peersAsked = parts.world().monotonic();
     Observation seen =
         observation(settings, server, lease, busy, new TreeMap<>(), false, WalComparison.UNKNOWN);
     SortedMap<String, String> addresses = PeersToAsk.addresses(seen);
@@ -373,7 +350,8 @@ final class Observer {
         new ServerReport(server, serverAsOf, silentSince, comparison, stall, replayNeedsRestart),
         new PeerReport(
             answers,
-            agentState.acceptedLeader(parts.world().monotonic()).map(Report.FailsafeLeader::name),
+            peersAsked,
+            agentState.acceptedLeader(peersAsked).map(Report.FailsafeLeader::name),
             failsafeAgreed,
             leaderContact.apply(agentState.store())),
         busy.or(jobs::current),

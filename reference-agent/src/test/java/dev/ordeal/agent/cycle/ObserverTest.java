@@ -11,7 +11,6 @@ import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
-import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SilentSince;
@@ -38,7 +37,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -284,74 +282,34 @@ class ObserverTest {
           SyncState.ABSENT,
           Map.of());
 
-  /** Until then the former leader may commit with the confirmation of a voter. */
+  /** Until its time is over, that leader may commit with the confirmation of a voter. */
   @Test
-  void votes_requested_before_the_end_of_the_takeover_delay_are_requested_again() {
-    assertThat(requestsWhenDelayEndsIn(Duration.ofMillis(500), 1)).isEqualTo(2);
-    assertThat(requestsWhenDelayEndsIn(Duration.ZERO, 1)).as("it was over").isEqualTo(1);
-    assertThat(requestsWhenDelayEndsIn(Duration.ofSeconds(5), 1)).as("it goes on").isEqualTo(1);
-    assertThat(requestsWhenDelayEndsIn(Duration.ofMillis(500), 0)).as("no quorum").isEqualTo(1);
-  }
-
-  @Test
-  void votes_requested_while_a_leader_was_accepted_in_failsafe_mode_are_requested_again() {
-    int requests =
-        requestsInOneObservation(
-            1,
-            (world, node) -> {
-              world.sleep(DynamicSettings.DEFAULTS.timing().timeToLive());
-              Moment until = world.monotonic().plus(Duration.ofMillis(500));
-              node.agentState
-                  .channel()
-                  .report(new Report.FailsafeLeader("node2", new TreeMap<>(), until));
-            });
-    assertThat(requests).isEqualTo(2);
-  }
-
-  private static int requestsWhenDelayEndsIn(Duration left, int quorum) {
-    return requestsInOneObservation(
-        quorum,
-        (world, node) -> {
-          Moment end = node.agentState.memory().vacancy().orElseThrow().until();
-          world.sleep(end.minus(left).since(world.monotonic()));
-        });
-  }
-
-  /** How often a replica that has found the key free asks its peers, which take a second. */
-  private static int requestsInOneObservation(int quorum, BiConsumer<SimulatedWorld, Node> before) {
-    StoreView led = LED_BY_ANOTHER;
-    var free =
-        new StoreView(
-            Optional.empty(),
-            led.members(),
-            led.configuration(),
-            led.initialize(),
-            led.failover(),
-            led.timelines(),
-            led.released(),
-            led.status(),
-            SyncState.of("node2", List.of("node1", "node3"), quorum, 3),
-            led.failsafe());
-    return SimulatedWorld.compute(
+  void a_leader_in_failsafe_mode_counts_if_it_did_when_the_peers_were_asked() {
+    SimulatedWorld.run(
         1,
         SimulationLimits.USUAL,
         world -> {
-          AtomicInteger requests = new AtomicInteger();
-          Peers peers =
+          Peers slow =
               Ports.port(
                   Peers.class,
                   method -> {
-                    requests.incrementAndGet();
                     world.sleep(Duration.ofSeconds(1));
-                    return new TreeMap<>(Map.of("node2", PeerAnswer.unreachable("node2")));
+                    return new TreeMap<>();
                   });
-          Node node =
-              new Node(world, () -> free, Ports.port(Postgres.class, method -> STRANDED), peers);
-          node.agentState.remember(node.observes());
-          before.accept(world, node);
-          requests.set(0);
-          node.observes();
-          return requests.get();
+          Member other = LED_BY_ANOTHER.member("node2").orElseThrow();
+          Postgres replica = Ports.port(Postgres.class, method -> STRANDED);
+          Node node = new Node(world, () -> Views.with(other), replica, slow);
+          Moment until = world.monotonic().plus(Duration.ofMillis(500));
+          node.agentState
+              .channel()
+              .report(new Report.FailsafeLeader("node2", new TreeMap<>(), until));
+
+          Observation during = node.observes();
+
+          assertThat(during.fromPeers().asked().isBefore(until)).isTrue();
+          assertThat(during.now().isAfter(until)).isTrue();
+          assertThat(during.fromPeers().failsafeLeader()).contains("node2");
+          assertThat(node.observes().fromPeers().failsafeLeader()).isEmpty();
         });
   }
 

@@ -86,6 +86,7 @@ public final class Seen {
           Optional.of(LEASE), NOW.plus(Duration.ofSeconds(1)), NOW.plus(Duration.ofSeconds(2)));
   private SilentSince silentSince = SilentSince.NOT;
   private Duration serverAge = Duration.ZERO;
+  private Duration answersAge = Duration.ZERO;
   private Optional<RemainingLease> leaseLeft = Optional.empty();
   private final SortedMap<String, PeerAnswer> peers = new TreeMap<>();
   private Optional<String> failsafeLeader = Optional.empty();
@@ -220,6 +221,11 @@ public final class Seen {
   /** The server's state is the result of a query that began so long ago. */
   public Seen inspectedAgo(Duration age) {
     serverAge = age;
+    return this;
+  }
+
+  public Seen askedAgo(Duration age) {
+    answersAge = age;
     return this;
   }
 
@@ -661,7 +667,8 @@ public final class Seen {
         new Observation.StoreReport(reachable, store, lease, leaseLeft, capabilities),
         new Observation.ServerReport(
             server, now.minus(serverAge), silentSince, fit, stall, replayNeedsRestart),
-        new Observation.PeerReport(peers, failsafeLeader, failsafeAgreed, LeaderContact.NONE),
+        new Observation.PeerReport(
+            peers, now.minus(answersAge), failsafeLeader, failsafeAgreed, LeaderContact.NONE),
         job,
         wanted,
         memory);

@@ -46,6 +46,7 @@ final class MistakenObservation {
         original.fromServer(),
         new PeerReport(
             noLag ? withoutPositions(peers.answers()) : peers.answers(),
+            peers.asked(),
             remembers ? onceByFailsafe : peers.failsafeLeader(),
             peers.failsafeAgreed(),
             peers.leaderContact()),

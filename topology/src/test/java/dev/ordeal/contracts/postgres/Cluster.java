@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Common initial states and waits of the tests. */
-final class Cluster {
+public final class Cluster {
   private Cluster() {}
 
   /** Node one runs as a primary with an empty table. */
@@ -45,7 +45,7 @@ final class Cluster {
   }
 
   /** Node two is a replica whose primary, node one, has stopped; both have the same rows. */
-  static Node replicaLeftAlone(Place place) {
+  public static Node replicaLeftAlone(Place place) {
     Node one = primary(place);
     Node two = place.two();
     replica(place, two, one);

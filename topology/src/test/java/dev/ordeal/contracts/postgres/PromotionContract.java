@@ -44,15 +44,15 @@ public interface PromotionContract extends ServerFixture {
     });
   }
 
-  /** Its agent would otherwise neither guard nor demote it. */
+  /** As a supposed primary of its old timeline, it would take a free key without an election. */
   @Test
-  default void a_replica_that_was_promoted_unseen_and_then_hangs_is_taken_for_a_primary() {
+  default void a_replica_that_hangs_after_a_manual_promotion_is_not_taken_for_a_primary() {
     at(place -> {
       Node two = Cluster.replicaLeftAlone(place);
       assertThat(two.postgres().inspect().isReplica()).isTrue();
       two.anotherAgent().promote(2);
       two.freeze();
-      assertThat(two.postgres().inspect().isPrimary()).isTrue();
+      assertThat(two.postgres().inspect().isPrimary()).isFalse();
     });
   }
 

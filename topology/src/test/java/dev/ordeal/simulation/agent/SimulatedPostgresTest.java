@@ -2,12 +2,14 @@ package dev.ordeal.simulation.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server.DataDirectory;
 import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.contracts.postgres.Cluster;
 import dev.ordeal.contracts.postgres.PostgresContract;
 import dev.ordeal.contracts.postgres.Settings;
 import dev.ordeal.simulation.delays.Delays;
@@ -58,6 +60,38 @@ final class SimulatedPostgresTest implements PostgresContract {
       assertThatThrownBy(() -> one.postgres().startAsReplica(Optional.empty(), LIMIT))
           .isInstanceOf(PortFailure.class);
     });
+  }
+
+  /** With some seeds the promotion takes effect although its call fails. */
+  @Test
+  void a_promoted_server_that_hangs_is_taken_for_a_primary_whichever_calls_fail() {
+    int failedButPromoted = 0;
+    for (long seed = 1; seed <= 60; seed++) {
+      failedButPromoted +=
+          SimulatedWorld.compute(
+              seed,
+              SimulationLimits.USUAL,
+              world -> {
+                var nodes = new SimulatedNodes(world);
+                Node two = Cluster.replicaLeftAlone(nodes);
+                var calls = new DisturbedCalls(world, "two");
+                Postgres postgres =
+                    SimulatedServerNode.agent(
+                        world, nodes.network, "two", nodes.servers::get, calls);
+                assertThat(postgres.inspect().isReplica()).isTrue();
+
+                calls.disturb(0.5);
+                boolean failed = catchThrowable(() -> postgres.promote(2)) != null;
+                calls.disturb(0);
+                world.sleep(Duration.ofSeconds(5));
+                boolean promoted = two.postgres().inspect().isPrimary();
+                two.freeze();
+
+                assertThat(postgres.inspect().isPrimary()).isEqualTo(promoted);
+                return failed && promoted ? 1 : 0;
+              });
+    }
+    assertThat(failedButPromoted).isPositive();
   }
 
   /** Some of the seeds make the signal for the fast shutdown fail. */

@@ -74,12 +74,14 @@ public record Observation(
    * The responses of the other members.
    *
    * @param answers in this cycle, by name; empty if none had to be asked
-   * @param failsafeLeader the leader by a recent {@code POST /failsafe}
+   * @param asked the answers are from this moment or later
+   * @param failsafeLeader the leader by a {@code POST /failsafe} that was recent at that moment
    * @param failsafeAgreed whether all members of the failsafe list accepted this node as leader in
    *     this cycle; false if they were not asked
    */
   public record PeerReport(
       SortedMap<String, PeerAnswer> answers,
+      Moment asked,
       Optional<String> failsafeLeader,
       boolean failsafeAgreed,
       LeaderContact leaderContact) {

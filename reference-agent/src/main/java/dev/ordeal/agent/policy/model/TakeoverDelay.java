@@ -129,14 +129,14 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
   }
 
   /**
-   * Whether a delay was running at {@code since} and is over now. An end at this very moment stands
-   * for no delay, unless it was known before.
+   * Whether the peers were asked before the end of the delay: they may have confirmed further
+   * commits since. An end at this very moment stands for no delay, unless it was known before.
    */
-  public static boolean endedSince(Observation seen, Moment since) {
+  public static boolean outlastedAnswers(Observation seen) {
     return after(seen)
-        .filter(delay -> delay.until.isAfter(since) && !delay.until.isAfter(seen.now()))
+        .filter(delay -> delay.until.isAfter(seen.fromPeers().asked()))
         .filter(delay ->
-            delay.until.isBefore(seen.now())
+            !delay.until.equals(seen.now())
                 || seen.memory().vacancy().filter(delay::equals).isPresent())
         .isPresent();
   }

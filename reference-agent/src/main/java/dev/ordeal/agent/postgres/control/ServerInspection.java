@@ -21,6 +21,9 @@ public final class ServerInspection {
   private volatile Optional<Inspected> last = Optional.empty();
   private volatile boolean replayPaused;
 
+  /** The number of server starts at this agent's request to promote, until it shows no effect. */
+  private volatile Optional<Long> promotionRequested = Optional.empty();
+
   /**
    * @param starts number of server starts before the inspection
    * @param asOf when the inspection began that found {@code server}
@@ -35,7 +38,11 @@ public final class ServerInspection {
   public Server inspect() {
     long starts = parts.state().starts();
     Moment begun = parts.world().monotonic();
+    boolean requestedBefore = promotionRequested.isPresent();
     Optional<Server> found = parts.postmaster().isAlive() ? running() : Optional.of(down());
+    if (requestedBefore && found.filter(server -> server.replication().streaming()).isPresent()) {
+      promotionRequested = Optional.empty();
+    }
     Inspected seen =
         found
             .map(server -> new Inspected(server, starts, begun, false))
@@ -53,6 +60,11 @@ public final class ServerInspection {
   /** The last result; empty before the first inspection. */
   public Optional<Server> last() {
     return last.map(Inspected::server);
+  }
+
+  /** Records that the server may have been promoted, even if the request has failed. */
+  void promotionRequested() {
+    promotionRequested = Optional.of(parts.state().starts());
   }
 
   /** Empty without an answer. */
@@ -92,14 +104,18 @@ public final class ServerInspection {
   }
 
   /**
-   * A running server that does not answer may still accept writes, so its last role is kept. A
-   * replica may have been promoted since: that removes {@code standby.signal} before any write.
+   * A running server that does not answer may still accept writes, so its last role is kept, unless
+   * this agent has promoted it since: that removes {@code standby.signal} before any write. The
+   * file alone is no evidence, since a supposed primary takes a free key without an election.
    */
   private Optional<Inspected> lastRunning() {
     return last.filter(_ -> parts.state().get() == ServerState.RUNNING)
         .filter(seen -> seen.starts() == parts.state().starts() && seen.server().isRunning())
         .map(seen -> {
-          boolean promoted = seen.server().isReplica() && !parts.directory().hasStandbySignal();
+          boolean promoted =
+              seen.server().isReplica()
+                  && promotionRequested.equals(Optional.of(seen.starts()))
+                  && !parts.directory().hasStandbySignal();
           Server server = promoted ? seen.server().promoted() : seen.server();
           return new Inspected(server, seen.starts(), seen.asOf(), true);
         });

@@ -30,6 +30,8 @@ public final class ServerPromotion {
     } catch (SQLException e) {
       parts.directory().removePromoteSignal();
       throw new PortFailure.Unavailable("could not promote PostgreSQL: " + e.getMessage(), e);
+    } finally {
+      inspection.promotionRequested();
     }
     parts.configuration().streamFrom(Optional.empty());
     try {

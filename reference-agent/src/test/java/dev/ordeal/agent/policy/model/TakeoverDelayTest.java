@@ -63,6 +63,25 @@ final class TakeoverDelayTest {
     waits(leaseEnded(later), "node2");
   }
 
+  /** Until then the former leader may commit with the confirmation of a voter. */
+  @Test
+  void votes_count_only_if_they_were_requested_after_the_delay() {
+    Duration sinceVacancy = TIME_TO_LIVE.plus(SECOND);
+    AgentMemory early = whenLed(sinceVacancy.plus(SECOND), Duration.ofSeconds(20));
+    AgentMemory gone = MemoryUpdate.after(leaseEnded(early).later(sinceVacancy.negated()).now());
+    Seen seen =
+        leaseEnded(gone)
+            .mode(SynchronousMode.QUORUM, false, 1)
+            .sync("node2", Set.of("node1", "node3"), 1)
+            .peersStreamed(PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED);
+
+    takesTheKey(seen.askedAgo(SECOND));
+    Decision tooEarly = seen.askedAgo(SECOND.plusMillis(1)).decision();
+    assertThat(tooEarly.actions()).isEmpty();
+    assertThat(tooEarly.reason()).contains("the votes were requested while");
+    takesTheKey(leaseEnded(gone).askedAgo(SECOND.plusMillis(1)));
+  }
+
   @Test
   void it_waits_even_if_the_former_leader_answers_or_has_a_member_key_again() {
     AgentMemory gone =

@@ -140,7 +140,11 @@ final class SeenBallot {
             base.fromStore().capabilities()),
         base.fromServer(),
         new Observation.PeerReport(
-            base.fromPeers().answers(), base.fromPeers().failsafeLeader(), false, contact),
+            base.fromPeers().answers(),
+            Seen.NOW,
+            base.fromPeers().failsafeLeader(),
+            false,
+            contact),
         base.job(),
         base.wanted(),
         new AgentMemory(
