@@ -285,7 +285,8 @@ public final class Election {
   private static Optional<String> votes(Observation seen) {
     if (seen.store().sync().quorum() > 0 && TakeoverDelay.outlastedAnswers(seen)) {
       return Optional.of(
-          "delaying the leader race: the votes were requested while the former leader could still accept writes");
+          "delaying the leader race: the votes were requested while the former leader could still"
+              + " accept writes");
     }
     Voter me = Voter.me(seen);
     return Votes.suffice(seen, me)
