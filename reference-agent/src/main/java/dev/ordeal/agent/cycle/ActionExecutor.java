@@ -207,9 +207,7 @@ final class ActionExecutor {
         yield begin(
             Job.Kind.PROMOTE,
             ProgressWatch.PROMOTE,
-            promoting ->
-                work.promote(
-                    me, claim.timeline(), guarded, () -> promoting.isCurrent() && holdsLease()));
+            promoting -> work.promote(promoting, me, claim.timeline(), guarded, this::holdsLease));
       }
       case Action.AbortPromotion() -> begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
       case Action.InterruptJob() -> done(postgres::interrupt);

@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 
 /** The sleep between two cycles; handles the events that arrive during it. */
 final class CycleSleep {
-  private static final Set<String> IGNORED_KEYS = Set.of("status", "optime/leader", "released");
+  private static final Set<String> IGNORED_KEYS =
+      Set.of("status", "optime/leader", "released", "acquired");
 
   private final AgentParts parts;
   private final AgentState agentState;
@@ -84,13 +85,16 @@ final class CycleSleep {
     };
   }
 
-  /** Positions change with every write, and a release is announced by the leader key itself. */
+  /** Positions change with every write, and the leader key itself announces a change of owner. */
   private boolean isIgnored(String key) {
     return IGNORED_KEYS.contains(key) || key.startsWith("members/");
   }
 
   private void jobEnded(Job job, Optional<Job.Failure> failure) {
     requests.jobEnded(job, failure.map(Job.Failure::why));
+    if (failure.isEmpty()) {
+      agentState.remember(memory -> MemoryUpdate.afterSuccess(memory, job));
+    }
     failure.ifPresent(how -> {
       parts.log().error(job.what() + " failed: " + how.why());
       Moment eligibleAgain = parts.world().monotonic().plus(promotionBackoff.get());

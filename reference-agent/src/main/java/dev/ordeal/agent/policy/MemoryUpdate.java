@@ -96,6 +96,17 @@ public final class MemoryUpdate {
   }
 
   /**
+   * The memory after a job that has not failed. After a promotion the server may have taken writes,
+   * so the failure of an earlier attempt must not release the key.
+   */
+  public static AgentMemory afterSuccess(AgentMemory before, Job job) {
+    Failures known = before.failures();
+    return job.kind() == Job.Kind.PROMOTE
+        ? before.with(new Failures(known.start(), known.rejoin(), Optional.empty()))
+        : before;
+  }
+
+  /**
    * The memory after a failed job.
    *
    * @param eligibleAgain when this node may join the leader race again after a failed promotion

@@ -10,6 +10,7 @@ import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +77,18 @@ public class FailedPromotionTest {
         mayLeadAlone(Seen.leader()).server(ServerState.CRASHED).remembers(failed(taken(), false)),
         "server-down",
         new Action.ReleaseLeaderKey());
+  }
+
+  /** As when a second attempt has stopped a server whose first promotion had just finished. */
+  @Test
+  void the_key_is_kept_if_a_later_attempt_has_not_failed() {
+    AgentMemory memory =
+        MemoryUpdate.afterSuccess(
+            failed(taken(), false), new Job(Job.Kind.PROMOTE, "promote", Seen.NOW));
+    decides(
+        mayLeadAlone(Seen.leader()).server(ServerState.CRASHED).remembers(memory),
+        "server-down",
+        new Action.Rejoin(Optional.empty()));
   }
 
   @Test
