@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** When a primary stops, and when it does not. */
@@ -122,6 +125,22 @@ class StoppingPrimaryTest {
         "leader-race",
         new Action.TakeLeaderKey(),
         new Action.Promote());
+  }
+
+  /** The voter may have answered before it confirmed that leader's last commit. */
+  @Test
+  void a_candidate_that_needs_votes_waits_for_a_failsafe_leader_with_more_wal() {
+    Seen seen =
+        Seen.replica()
+            .noLeader()
+            .mode(SynchronousMode.QUORUM, false, 1)
+            .sync("node2", Set.of("node1", "node3"), 1)
+            .toldByFailsafe("node2")
+            .answers("node3", false, 1000)
+            .peersStreamed(PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED);
+    assertThat(seen.answers("node2", false, 1000).decision().takesKey()).isTrue();
+    assertThat(seen.answers("node2", false, 1001).decision().reason())
+        .endsWith("node2 is the leader in failsafe mode");
   }
 
   /** Its server may be stopping, with sessions that still commit. */

@@ -177,6 +177,11 @@ public final class Election {
         .anyMatch(answer -> seen.store().sync().exists() || isCaughtUp(seen, answer));
   }
 
+  /** Whether this node is known to have as much WAL as a peer. */
+  public static boolean hasWalOf(Observation seen, PeerAnswer answer) {
+    return compareToMine(seen, answer).filter(ahead -> ahead <= 0).isPresent();
+  }
+
   private static boolean isCaughtUp(Observation seen, PeerAnswer answer) {
     return compareToMine(seen, answer).filter(ahead -> ahead >= 0).isPresent();
   }
@@ -283,7 +288,7 @@ public final class Election {
   }
 
   private static Optional<String> votes(Observation seen) {
-    if (seen.store().sync().quorum() > 0 && TakeoverDelay.outlastedAnswers(seen)) {
+    if (Votes.areNeeded(seen) && TakeoverDelay.outlastedAnswers(seen)) {
       return Optional.of(
           "delaying the leader race: the votes were requested while the former leader could still"
               + " accept writes");

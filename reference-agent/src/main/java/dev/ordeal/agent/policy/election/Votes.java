@@ -33,13 +33,23 @@ public final class Votes {
 
   /** As {@link #suffice(Observation, Voter)}, if the key {@code sync} had this value. */
   public static boolean suffice(Observation seen, SyncState sync, Voter candidate) {
+    return !areNeeded(seen, sync, candidate.name())
+        || count(seen, sync, candidate) >= sync.quorum();
+  }
+
+  /** Whether this node depends on the vote of another. */
+  public static boolean areNeeded(Observation seen) {
+    return areNeeded(seen, seen.store().sync(), seen.me());
+  }
+
+  private static boolean areNeeded(Observation seen, SyncState sync, String candidate) {
     // The key keeps its quorum until the leader has acted on a change to synchronous mode.
     boolean counts =
         seen.settings().isQuorum() || (seen.settings().isSynchronous() && sync.quorum() > 0);
-    return !counts
-        || !sync.exists()
-        || sync.leader().filter(candidate.name()::equalsIgnoreCase).isPresent()
-        || count(seen, sync, candidate) >= sync.quorum();
+    return counts
+        && sync.exists()
+        && sync.leader().filter(candidate::equalsIgnoreCase).isEmpty()
+        && (sync.quorum() > 0 || !sync.isStandby(candidate));
   }
 
   /** Number of other voters that support {@code candidate}; one less if it is no voter itself. */

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.rules;
 
 import dev.ordeal.agent.policy.election.Election;
+import dev.ordeal.agent.policy.election.Votes;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
@@ -51,8 +52,12 @@ final class LeaderRace extends Rule {
   /**
    * As after a switchover soon after the store came back: its earlier failsafe request no longer
    * counts. Its role alone does not show that: a server that is being stopped may still commit.
+   * Votes may be older than its answer, and so than its last commit; its own position is not.
    */
   private static boolean hasStopped(Observation seen, String failsafeLeader) {
-    return seen.answer(failsafeLeader).filter(PeerAnswer::isReplica).isPresent();
+    return seen.answer(failsafeLeader)
+        .filter(PeerAnswer::isReplica)
+        .filter(answer -> !Votes.areNeeded(seen) || Election.hasWalOf(seen, answer))
+        .isPresent();
   }
 }
