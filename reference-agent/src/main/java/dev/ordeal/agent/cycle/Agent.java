@@ -10,6 +10,7 @@ import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.policy.rules.HandoverInProgress;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.agent.policy.takeover.FastFailover;
+import dev.ordeal.agent.policy.takeover.Suspicion;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskFailed;
@@ -320,7 +321,8 @@ public final class Agent {
         seen.server().isRunning()
             && observer.hasNewAnswer()
             && seen.fromServer().silentSince().queries().isEmpty();
-    if (answers && seen.knowsSlots() && jobs.current().isEmpty()) {
+    boolean isVoting = seen.store().ballot().isPresent() && Suspicion.exists(seen);
+    if (answers && !isVoting && seen.knowsSlots() && jobs.current().isEmpty()) {
       try {
         boolean leads = seen.leads() || seen.fromPeers().failsafeAgreed();
         agentState.slotsKept(

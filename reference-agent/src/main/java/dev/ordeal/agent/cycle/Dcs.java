@@ -74,8 +74,9 @@ public interface Dcs {
 
   /**
    * As {@link #takeLeaderKey}, for a replica that is to be promoted: {@code claim} is written in
-   * the same request. Also false if the key has been released or {@code sync} written since {@code
-   * seen}: the former primary may have led again, without a new timeline, and acknowledged writes.
+   * the same request. Also false if the key has been taken or released, or {@code sync} written
+   * since {@code seen}: the former primary may have led again, without a new timeline, and
+   * acknowledged writes.
    */
   boolean takeLeaderKeyToBePromoted(
       StoreView seen, String name, LeaseId lease, TimelineClaim claim);

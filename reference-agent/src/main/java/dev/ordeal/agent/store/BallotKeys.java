@@ -32,19 +32,17 @@ final class BallotKeys {
     return Json.text(fields);
   }
 
-  static Optional<Ballot> decode(Map<String, Entry> entries) {
-    return Optional.ofNullable(entries.get(Ballot.KEY))
-        .map(ballot -> {
-          SortedMap<String, Ballot.Vote> votes = new TreeMap<>();
-          entries.forEach((key, entry) -> {
-            if (key.startsWith(VOTES) && entry.revision() > ballot.revision()) {
-              Json.object(entry.value())
-                  .flatMap(BallotKeys::vote)
-                  .ifPresent(vote -> votes.put(key.substring(VOTES.length()), vote));
-            }
-          });
-          return new Ballot(votes, ballot.revision());
-        });
+  static Ballot decode(Sightings.Sighting ballot, Map<String, Entry> entries) {
+    long revision = ballot.entry().revision();
+    SortedMap<String, Ballot.Vote> votes = new TreeMap<>();
+    entries.forEach((key, entry) -> {
+      if (key.startsWith(VOTES) && entry.revision() > revision) {
+        Json.object(entry.value())
+            .flatMap(BallotKeys::vote)
+            .ifPresent(vote -> votes.put(key.substring(VOTES.length()), vote));
+      }
+    });
+    return new Ballot(votes, revision, ballot.first());
   }
 
   static List<Write> deletions(Ballot ballot) {

@@ -35,6 +35,7 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
   private final RenewalRecorder recorder;
   private final Sightings renewals;
   private final Sightings statuses;
+  private final Sightings ballots;
   private final DecodedValueCache decoded = new DecodedValueCache();
   private volatile Duration limit = Duration.ofSeconds(10);
   private volatile Duration renewalLimit = Duration.ofSeconds(3);
@@ -45,6 +46,7 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
     this.recorder = new RenewalRecorder(store);
     this.renewals = new Sightings(world, ClusterKeys.RENEWED);
     this.statuses = new Sightings(world, "status");
+    this.ballots = new Sightings(world, Ballot.KEY);
   }
 
   @Override
@@ -69,6 +71,7 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
               entries,
               renewals.in(entries).map(seen -> StoreDecoding.renewal(seen.entry(), seen.first())),
               statuses.in(entries).map(Sightings.Sighting::first),
+              ballots.in(entries).map(seen -> BallotKeys.decode(seen, entries)),
               decoded);
       if (recorder.accepts(before, view.leader(), deadline)) {
         return view;
@@ -104,7 +107,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
         "acquire the leader key",
         lease,
         List.of(absent("leader"), unchanged("timeline", seen.revision())),
-        List.of(put("leader", name, lease)));
+        List.of(put("leader", name, lease)),
+        put("acquired", name));
   }
 
   @Override
@@ -116,6 +120,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
         List.of(
             absent("leader"),
             unchanged("timeline", claim.revision()),
+            unchanged("acquired", seen.acquired()),
+            // Patroni and earlier releases do not write that key.
             unchanged("released", seen.released()),
             unchanged("sync", seen.sync().revision())),
         List.of(put("leader", name, lease), claimed(claim)));
@@ -129,7 +135,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
         lease,
         List.of(
             unchanged("leader", outdated.modRevision()), unchanged("timeline", seen.revision())),
-        List.of(put("leader", name, lease)));
+        List.of(put("leader", name, lease)),
+        put("acquired", name));
   }
 
   @Override
@@ -355,7 +362,7 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
 
   @Override
   public void watch(Consumer<String> onChange) {
-    store.watch(new DistinctChanges(onChange, List.of(renewals, statuses)));
+    store.watch(new DistinctChanges(onChange, List.of(renewals, statuses, ballots)));
   }
 
   private void write(String key, String value, LeaseId lease) {

@@ -3,6 +3,7 @@ package dev.ordeal.agent.store;
 import dev.ordeal.agent.cycle.Timestamps;
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
+import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -49,6 +50,7 @@ final class StoreDecoding {
       Map<String, Entry> entries,
       Optional<RecordedRenewal> renewal,
       Optional<Moment> statusSeen,
+      Optional<Ballot> ballot,
       DecodedValueCache values) {
     SortedMap<String, Member> members = new TreeMap<>();
     entries.forEach((key, entry) -> {
@@ -82,7 +84,8 @@ final class StoreDecoding {
         statusSeen,
         UnreadableKeys.in(entries, values),
         bootstrapping(entries),
-        BallotKeys.decode(entries));
+        ballot,
+        revision(entries, "acquired"));
   }
 
   /**

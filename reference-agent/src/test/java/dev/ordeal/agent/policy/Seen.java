@@ -69,6 +69,7 @@ public final class Seen {
   private Optional<String> initialize = Optional.of("71");
   private Optional<String> bootstrapping = Optional.empty();
   private Optional<List<HistoryLine>> history = Optional.empty();
+  private long acquired;
   private long released;
   private Optional<Moment> statusSeen = Optional.empty();
   private Set<UnreadableKey> unreadable = Set.of();
@@ -151,7 +152,7 @@ public final class Seen {
         AgentMemory.NONE.failures(),
         new AgentMemory.LastLeader(
             Optional.of("node2"), new TreeMap<>(), Optional.empty(), Optional.empty()),
-        Optional.of(new LastStoreRead(NOW, LeaseId.of(8), false, 0, 0, 0, Optional.empty())),
+        Optional.of(new LastStoreRead(NOW, LeaseId.of(8), false, 0, 0, 0, 0, Optional.empty())),
         Optional.empty(),
         false,
         new AgentMemory.Synchronous(
@@ -356,6 +357,11 @@ public final class Seen {
     return this;
   }
 
+  public Seen acquired(long revision) {
+    acquired = revision;
+    return this;
+  }
+
   public Seen claimed(int timeline, long revision) {
     claim = new TimelineClaim(timeline, revision);
     return this;
@@ -473,7 +479,7 @@ public final class Seen {
             memory.failures(),
             memory.lastLeader(),
             Optional.of(
-                new LastStoreRead(now.minus(time), LEASE, false, 0, 0, 0, Optional.empty())),
+                new LastStoreRead(now.minus(time), LEASE, false, 0, 0, 0, 0, Optional.empty())),
             memory.vacancy(),
             memory.takeUnanswered(),
             memory.synchronous(),
@@ -645,7 +651,8 @@ public final class Seen {
             statusSeen,
             unreadable,
             bootstrapping,
-            Optional.empty());
+            Optional.empty(),
+            acquired);
     Server server =
         new Server(
             state,

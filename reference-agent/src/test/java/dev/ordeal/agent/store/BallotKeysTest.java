@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.store.KeyValueStore.Entry;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -23,10 +24,10 @@ class BallotKeysTest {
     entries.put("votes/earlier", entry(BallotKeys.encode(VOTE), 4));
     entries.put("votes/later", entry(BallotKeys.encode(VOTE), 6));
     entries.put("votes/invalid", entry("{\"timeline\": 3, \"lsn\": \"far\"}", 7));
-    assertThat(BallotKeys.decode(entries)).isEmpty();
 
-    entries.put("ballot", entry("node1", 5));
+    var ballot = new Sightings.Sighting(entry("node1", 5), new Moment(0));
 
-    assertThat(BallotKeys.decode(entries).orElseThrow().votes()).isEqualTo(Map.of("later", VOTE));
+    entries.put("ballot", ballot.entry());
+    assertThat(BallotKeys.decode(ballot, entries).votes()).isEqualTo(Map.of("later", VOTE));
   }
 }

@@ -18,7 +18,11 @@ class StoreDecodingTest {
   private static SyncState sync(String json) {
     var entry = new KeyValueStore.Entry(json.replace('\'', '"'), 9, LeaseId.NONE);
     return StoreDecoding.view(
-            Map.of("sync", entry), Optional.empty(), Optional.empty(), new DecodedValueCache())
+            Map.of("sync", entry),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            new DecodedValueCache())
         .sync();
   }
 
@@ -55,7 +59,8 @@ class StoreDecodingTest {
             "initializer", new KeyValueStore.Entry("node1", 9, LeaseId.NONE));
 
     StoreView view =
-        StoreDecoding.view(entries, Optional.empty(), Optional.empty(), new DecodedValueCache());
+        StoreDecoding.view(
+            entries, Optional.empty(), Optional.empty(), Optional.empty(), new DecodedValueCache());
 
     assertThat(view.bootstrapping()).isEqualTo(Optional.ofNullable(expected));
   }
@@ -63,7 +68,11 @@ class StoreDecodingTest {
   private static StoreView view(UnreadableKey key, String json) {
     var entry = new KeyValueStore.Entry(json.replace('\'', '"'), 9, LeaseId.NONE);
     return StoreDecoding.view(
-        Map.of(key.key(), entry), Optional.empty(), Optional.empty(), new DecodedValueCache());
+        Map.of(key.key(), entry),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        new DecodedValueCache());
   }
 
   @ParameterizedTest

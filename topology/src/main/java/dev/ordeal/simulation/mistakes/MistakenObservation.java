@@ -86,7 +86,8 @@ final class MistakenObservation {
         store.statusSeen(),
         store.unreadable(),
         store.bootstrapping(),
-        ballot);
+        ballot,
+        store.acquired());
   }
 
   private LeaseView lease(Observation original) {
@@ -118,7 +119,8 @@ final class MistakenObservation {
             original.statusSeen(),
             original.unreadable(),
             original.bootstrapping(),
-            original.ballot())
+            original.ballot(),
+            original.acquired())
         : original;
   }
 

@@ -89,17 +89,25 @@ public interface LeaderKeyContract extends StoreFixture {
       LeaseId its = former.grantLease(longEnough).id();
       TimelineClaim claim = new TimelineClaim(2, 0);
       for (int release = 1; release <= 2; release++) {
-        StoreView before = dcs.read();
         assertThat(former.takeLeaderKey("node2", its, TimelineClaim.NONE)).isTrue();
+        StoreView before = dcs.read();
         assertThat(former.releaseLeaderKey("node2")).isTrue();
         assertThat(dcs.takeLeaderKeyToBePromoted(before, "node1", own, claim))
             .as("after release %d", release)
             .isFalse();
       }
 
-      StoreView before = dcs.read();
+      StoreView free = dcs.read();
       Lease expiring = former.grantLease(TIME_TO_LIVE);
       assertThat(former.takeLeaderKey("node2", expiring.id(), TimelineClaim.NONE)).isTrue();
+      place.until(expiring.timeToLive().multipliedBy(3), () -> dcs.read().leader().isEmpty());
+      assertThat(dcs.takeLeaderKeyToBePromoted(free, "node1", own, claim))
+          .as("after a leader that has written no other key")
+          .isFalse();
+
+      expiring = former.grantLease(TIME_TO_LIVE);
+      assertThat(former.takeLeaderKey("node2", expiring.id(), TimelineClaim.NONE)).isTrue();
+      StoreView before = dcs.read();
       assertThat(former.writeSync(SyncState.of("node2", List.of(), 0, 0), "node2")).isPresent();
       place.until(expiring.timeToLive().multipliedBy(3), () -> dcs.read().leader().isEmpty());
       assertThat(dcs.takeLeaderKeyToBePromoted(before, "node1", own, claim))

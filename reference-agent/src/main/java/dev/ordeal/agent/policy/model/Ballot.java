@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.model;
 
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,8 +12,9 @@ import java.util.TreeMap;
  *
  * @param votes the keys {@code votes/<name>} that were written after it, by name
  * @param revision of the key
+ * @param seen when this agent first saw that revision, by its watch or a read
  */
-public record Ballot(SortedMap<String, Vote> votes, long revision) {
+public record Ballot(SortedMap<String, Vote> votes, long revision, Moment seen) {
   public static final String KEY = "ballot";
 
   /**

@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * When this agent has seen the key {@code ballot}.
  *
- * @param openSince the first of the reads in a row that show it; empty if the last did not
+ * @param openSince since when the leader has had the chance to close it; empty if the last read did
+ *     not show it
  * @param lastSeen the last read that showed it, or the last change that the watch reported
  * @param votersMissingSince since when a standby in {@code sync} has not streamed from this
  *     primary, if that began with a ballot
@@ -28,12 +29,25 @@ public record BallotMemory(
     Optional<Moment> last = isOpen ? now : before.lastSeen;
     boolean isRecent = last.filter(at -> seen.now().isBefore(at.plus(RECONNECT))).isPresent();
     return new BallotMemory(
-        before.openSince.or(() -> now).filter(_ -> isOpen),
+        seen.store().ballot().filter(_ -> isOpen).map(ballot -> openSince(seen, ballot)),
         last,
         before
             .votersMissingSince
             .or(() -> now.filter(_ -> isRecent))
             .filter(_ -> isVoterMissing(seen)));
+  }
+
+  /**
+   * The watch reports a ballot before a cycle has read it. That time counts for at most half of
+   * what the leader has: a slow store delays the leader too.
+   */
+  private static Moment openSince(Observation seen, Ballot ballot) {
+    Duration timeout = seen.settings().failover().fastTimeout().orElse(Duration.ZERO);
+    return seen.memory()
+        .ballots()
+        .openSince
+        .filter(since -> !since.isBefore(ballot.seen()))
+        .orElse(Comparables.max(ballot.seen(), seen.now().minus(timeout.dividedBy(4))));
   }
 
   private static boolean isVoterMissing(Observation seen) {

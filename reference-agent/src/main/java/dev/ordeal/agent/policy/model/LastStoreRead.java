@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param leaderLease lease of the leader key; {@link LeaseId#NONE} if the key was free
  * @param ledByPatroni whether the leader was known to be no reference agent
  * @param claimRevision of the key {@code timeline}, which changes before every promotion
+ * @param acquired revision at which a reference agent last took the leader key without a promotion
  * @param released revision at which a reference agent last released the leader key
  * @param renewalRevision of the key {@code renewed}; 0 if it was absent
  * @param leaderKey of this read or, if the key was free, of an earlier one
@@ -18,6 +19,7 @@ public record LastStoreRead(
     LeaseId leaderLease,
     boolean ledByPatroni,
     long claimRevision,
+    long acquired,
     long released,
     long renewalRevision,
     Optional<NewestLeaderKey> leaderKey) {
@@ -33,6 +35,7 @@ public record LastStoreRead(
             .filter(leader -> !leader.isReferenceAgent())
             .isPresent(),
         store.timelines().claim().revision(),
+        store.acquired(),
         store.released(),
         RecordedRenewal.revision(store),
         NewestLeaderKey.after(seen));

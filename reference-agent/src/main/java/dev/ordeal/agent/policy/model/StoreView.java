@@ -25,6 +25,8 @@ import java.util.TreeSet;
  * @param statusSeen when this agent first saw this revision of {@code status}
  * @param bootstrapping the member that has claimed an unfinished bootstrap, if that is recorded
  * @param ballot present while standbys vote on replacing the leader
+ * @param acquired revision at which a reference agent last took the leader key without claiming a
+ *     timeline; 0 for never
  */
 public record StoreView(
     Optional<LeaderKey> leader,
@@ -41,7 +43,8 @@ public record StoreView(
     Optional<Moment> statusSeen,
     Set<UnreadableKey> unreadable,
     Optional<String> bootstrapping,
-    Optional<Ballot> ballot) {
+    Optional<Ballot> ballot,
+    long acquired) {
 
   /**
    * The key {@code config}.
@@ -82,7 +85,7 @@ public record StoreView(
     failsafe = Collections.unmodifiableMap(new LinkedHashMap<>(failsafe));
   }
 
-  /** A view without a recorded renewal, an unreadable key, a recorded bootstrap or a ballot. */
+  /** A view without a recorded renewal, acquisition or bootstrap, an unreadable key or a ballot. */
   public StoreView(
       Optional<LeaderKey> leader,
       SortedMap<String, Member> members,
@@ -109,7 +112,8 @@ public record StoreView(
         Optional.empty(),
         Set.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        0);
   }
 
   /** A view with nothing but a remembered configuration. */
@@ -146,7 +150,8 @@ public record StoreView(
             statusSeen,
             unreadable,
             bootstrapping,
-            ballot);
+            ballot,
+            acquired);
   }
 
   /** The cluster's system identifier, if {@code initialize} holds one. */

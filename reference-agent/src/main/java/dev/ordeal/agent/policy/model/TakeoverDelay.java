@@ -41,7 +41,7 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
       return Optional.empty();
     }
     return before
-        .filter(_ -> !wasClaimed(seen) && !RecordedRenewal.hasChanged(seen))
+        .filter(_ -> !wasClaimed(seen) && !wasTakenBack(seen) && !RecordedRenewal.hasChanged(seen))
         .filter(_ -> !(mayHaveMissedPatroni(seen) && wasStatusWritten(seen)))
         .map(known ->
             isWaitedFor(seen.memory()) && stillRenewsLease(seen)
@@ -148,14 +148,15 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
     if (!seen.storeHas(StoreCapability.LEASE_LEFT)) {
       return byRecordedRenewal(seen);
     }
-    boolean missedNothing = wasReadRecently(seen) && !wasClaimed(seen);
+    boolean mayStillLead = wasTakenBack(seen) && seen.store().released() <= seen.store().acquired();
+    boolean missedNothing = wasReadRecently(seen) && !wasClaimed(seen) && !mayStillLead;
     if (missedNothing && wasReleased(seen) && !wasTakeoverGivenUp(seen)) {
       return seen.now();
     }
     return seen.memory()
         .lastLeader()
         .leaseLeft()
-        .filter(left -> missedNothing && isRecent(seen, left.asked()))
+        .filter(left -> missedNothing && !wasTakenBack(seen) && isRecent(seen, left.asked()))
         .filter(
             left -> left.isOverdue(seen.settings().timing()) && !seen.now().isBefore(left.until()))
         .map(RemainingLease::atMost)
@@ -199,6 +200,12 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
   private static boolean wasClaimed(Observation seen) {
     long claim = seen.store().timelines().claim().revision();
     return seen.memory().lastRead().filter(read -> read.claimRevision() != claim).isPresent();
+  }
+
+  /** Whether a member took the key without a promotion since the previous read. */
+  private static boolean wasTakenBack(Observation seen) {
+    long acquired = seen.store().acquired();
+    return seen.memory().lastRead().filter(read -> read.acquired() != acquired).isPresent();
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.ordeal.agent.policy.takeover;
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
 import dev.ordeal.agent.policy.model.BallotMemory;
-import dev.ordeal.agent.policy.model.Comparables;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -65,6 +64,6 @@ public record Suspicion(Moment since, Duration timeout) {
         FastFailover.timeout(seen)
             .filter(_ -> isOpen || FastFailover.awaitsVoters(seen))
             .map(timeout -> seen.now().plus(timeout.dividedBy(CYCLES_IN_TIMEOUT)));
-    return step.map(at -> poll.map(other -> Comparables.min(at, other)).orElse(at)).or(() -> poll);
+    return step.or(() -> poll);
   }
 }

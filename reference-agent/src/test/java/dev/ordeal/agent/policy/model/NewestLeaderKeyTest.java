@@ -25,7 +25,8 @@ class NewestLeaderKeyTest {
             old.server(),
             old.failures(),
             old.lastLeader(),
-            Optional.of(new LastStoreRead(now, LeaseId.of(8), false, 0, 0, 0, Optional.of(newer))),
+            Optional.of(
+                new LastStoreRead(now, LeaseId.of(8), false, 0, 0, 0, 0, Optional.of(newer))),
             old.vacancy(),
             old.takeUnanswered(),
             old.synchronous(),

@@ -80,6 +80,29 @@ final class TakeoverDelayTest {
     assertThat(tooEarly.actions()).isEmpty();
     assertThat(tooEarly.reason()).contains("the votes were requested while");
     takesTheKey(leaseEnded(gone).askedAgo(SECOND.plusMillis(1)));
+
+    // At a quorum of 0 only a candidate that is no voter needs a vote.
+    takesTheKey(seen.sync("node2", Set.of("node1"), 0));
+    assertThat(seen.sync("node2", Set.of("node3"), 0).decision().reason())
+        .contains("the votes were requested while");
+    takesTheKey(seen.askedAgo(SECOND));
+  }
+
+  @Test
+  void the_delay_begins_again_if_the_former_leader_has_taken_the_key_back_unseen() {
+    AgentMemory early = whenLed(TIME_TO_LIVE.plus(SECOND), Duration.ofSeconds(20));
+    AgentMemory gone = MemoryUpdate.after(leaseEnded(early).later(TIME_TO_LIVE.negated()).now());
+    takesTheKey(leaseEnded(gone));
+    waits(leaseEnded(gone).acquired(12), "node2");
+    waits(leaseEnded(whenLed(SECOND, Duration.ZERO)).acquired(12), "node2");
+  }
+
+  @Test
+  void a_release_counts_only_if_it_is_later_than_the_last_acquisition() {
+    Seen seen = keyGone(whenLed(SECOND, Duration.ofSeconds(20))).released().released();
+    long released = seen.now().store().released();
+    takesTheKey(seen.acquired(released - 1));
+    waits(seen.acquired(released + 1), "node2");
   }
 
   @Test

@@ -71,6 +71,19 @@ class BallotRulesTest {
   }
 
   @Test
+  void the_time_to_close_a_ballot_counts_from_its_report_unless_the_store_was_slow() {
+    assertThat(Suspicion.nextCycle(of(voter()).silentFor(5000).reported(60).now()))
+        .contains(ago(-140));
+    assertThat(Suspicion.nextCycle(of(voter()).silentFor(5000).reported(3000).now()))
+        .contains(ago(-100));
+  }
+
+  @Test
+  void a_new_ballot_does_not_inherit_the_time_of_one_that_was_closed_between_two_reads() {
+    assertThat(of(voter()).silentFor(5000).openFor(5000).reported(199).actions()).isEmpty();
+  }
+
+  @Test
   void only_a_synchronous_standby_votes_and_not_against_a_leader_in_failsafe_mode() {
     assertThat(votable(voter().sync("node2", Set.of("node3"), 0)).actions()).isEmpty();
     assertThat(votable(voter().toldByFailsafe("node2")).actions()).isEmpty();

@@ -89,10 +89,16 @@ final class SeenBallot {
     return this;
   }
 
+  /** A ballot that the watch has reported, and no earlier cycle has read. */
+  SeenBallot reported(long millis) {
+    ballot = Optional.of(new Ballot(new TreeMap<>(), 9, ago(millis)));
+    return this;
+  }
+
   SeenBallot openFor(long millis) {
-    ballot = Optional.of(new Ballot(new TreeMap<>(), 9));
-    return remembering(
-        new BallotMemory(Optional.of(ago(millis)), Optional.of(ago(0)), Optional.empty()));
+    return reported(millis)
+        .remembering(
+            new BallotMemory(Optional.of(ago(millis)), Optional.of(ago(0)), Optional.empty()));
   }
 
   SeenBallot remembering(BallotMemory known) {
@@ -103,7 +109,7 @@ final class SeenBallot {
   SeenBallot vote(String name, int timeline, long position, long priority) {
     var votes = new TreeMap<>(ballot.orElseThrow().votes());
     votes.put(name, new Ballot.Vote(timeline, new Lsn(position), priority));
-    ballot = Optional.of(new Ballot(votes, 9));
+    ballot = Optional.of(new Ballot(votes, 9, ballot.orElseThrow().seen()));
     return this;
   }
 
@@ -126,7 +132,8 @@ final class SeenBallot {
             keys.statusSeen(),
             keys.unreadable(),
             keys.bootstrapping(),
-            ballot);
+            ballot,
+            keys.acquired());
     return new Observation(
         base.now(),
         base.wallClock(),
