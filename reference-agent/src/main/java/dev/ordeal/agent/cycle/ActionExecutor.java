@@ -207,7 +207,9 @@ final class ActionExecutor {
         yield begin(
             Job.Kind.PROMOTE,
             ProgressWatch.PROMOTE,
-            promoting -> work.promote(promoting, me, claim.timeline(), guarded, this::holdsLease));
+            promoting ->
+                work.promote(
+                    me, claim.timeline(), guarded, () -> promoting.isCurrent() && holdsLease()));
       }
       case Action.AbortPromotion() -> begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
       case Action.InterruptJob() -> done(postgres::interrupt);

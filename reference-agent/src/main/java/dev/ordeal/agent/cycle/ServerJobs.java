@@ -26,9 +26,6 @@ final class ServerJobs {
   private final RoleListener listener;
   private final Rejoin rejoin;
 
-  /** The server process whose promotion has failed with an unknown outcome. */
-  private volatile Optional<Long> mayBePromoting = Optional.empty();
-
   /**
    * Called at once when the server's role changes, without waiting for the next cycle.
    *
@@ -113,39 +110,12 @@ final class ServerJobs {
 
   /**
    * Promotes, unless the watchdog or the user's script forbids it; then the policy releases the
-   * key, so that another node may try. If an earlier attempt may still take effect, the server is
-   * stopped first.
+   * key, so that another node may try.
    *
    * @param guarded whether the watchdog's state allows this node to lead
+   * @param stillLeads whether this node is still the leader
    */
-  void promote(
-      JobRunner.RunningJob job,
-      String me,
-      int timeline,
-      boolean guarded,
-      BooleanSupplier holdsLease) {
-    try {
-      attemptPromotion(me, timeline, guarded, () -> job.isCurrent() && holdsLease.getAsBoolean());
-    } catch (PortFailure.Unavailable e) {
-      mayBePromoting = parts.postgres().process();
-      throw e;
-    } catch (PortFailure.Refused e) {
-      boolean isPending =
-          mayBePromoting.isPresent() && mayBePromoting.equals(parts.postgres().process());
-      if (!isPending || !job.isCurrent()) {
-        throw e;
-      }
-      parts
-          .log()
-          .warning(
-              e.getMessage()
-                  + "; stopping PostgreSQL, which may still finish an earlier promotion");
-      abortPromotion(job);
-    }
-  }
-
-  private void attemptPromotion(
-      String me, int timeline, boolean guarded, BooleanSupplier stillLeads) {
+  void promote(String me, int timeline, boolean guarded, BooleanSupplier stillLeads) {
     Postgres postgres = parts.postgres();
     if (!guarded) {
       throw new PortFailure.Refused(NO_WATCHDOG);

@@ -61,9 +61,15 @@ public final class MemoryUpdate {
 
   private static Failures failures(Observation seen) {
     Failures before = seen.memory().failures();
+    Optional<FailedPromotion> promotion =
+        before
+            .promotion()
+            .map(failed ->
+                new FailedPromotion(
+                    failed.eligibleAgain(), failed.refused(), seen.isPromotionPending()));
     return seen.server().isRunning()
-        ? new Failures(false, Optional.empty(), before.promotion())
-        : before;
+        ? new Failures(false, Optional.empty(), promotion)
+        : new Failures(before.start(), before.rejoin(), promotion);
   }
 
   private static LastLeader lastLeader(Observation seen) {
@@ -125,7 +131,11 @@ public final class MemoryUpdate {
             known.start() || starting,
             rejoining ? Optional.of(failure.why()) : known.rejoin(),
             job.kind() == Job.Kind.PROMOTE
-                ? Optional.of(new FailedPromotion(eligibleAgain, failure.refused()))
+                ? Optional.of(
+                    new FailedPromotion(
+                        eligibleAgain,
+                        failure.refused(),
+                        !failure.refused() || known.isPromotionPending()))
                 : known.promotion()));
   }
 

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.agent.policy.rules.HaPolicy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -77,6 +80,36 @@ public class FailedPromotionTest {
         mayLeadAlone(Seen.leader()).server(ServerState.CRASHED).remembers(failed(taken(), false)),
         "server-down",
         new Action.ReleaseLeaderKey());
+  }
+
+  @Test
+  void a_refusal_after_an_unanswered_attempt_stops_the_server_first() {
+    decides(
+        mayLeadAlone(Seen.leader().replicaServer())
+            .standbySignal()
+            .remembers(failed(failed(taken(), false), true)),
+        "promotion",
+        new Action.AbortPromotion());
+  }
+
+  @Test
+  void after_an_unanswered_attempt_a_replica_is_guarded_and_demoted_until_it_has_stopped() {
+    AgentMemory pending =
+        MemoryUpdate.after(Seen.leader().replicaServer().remembers(failed(taken(), false)).now());
+    assertThat(HaPolicy.standing(Seen.replica().storeUnreachable().remembers(pending).now()))
+        .flatMap(Decision::actions)
+        .doesNotContain(new Action.ReleaseServer());
+    decides(
+        Seen.replica().remembers(pending),
+        "leadership-lost",
+        new Action.Demote(StopMode.IMMEDIATE, false));
+
+    AgentMemory stopped =
+        MemoryUpdate.after(Seen.replica().server(ServerState.CRASHED).remembers(pending).now());
+    assertThat(HaPolicy.standing(Seen.replica().remembers(stopped).now()))
+        .flatMap(Decision::actions)
+        .contains(new Action.ReleaseServer());
+    decides(Seen.replica().remembers(stopped), "following");
   }
 
   /** As when a second attempt has stopped a server whose first promotion had just finished. */

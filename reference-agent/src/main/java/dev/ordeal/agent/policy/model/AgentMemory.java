@@ -39,15 +39,20 @@ public record AgentMemory(
    * @param rejoin why it failed to rejoin the cluster
    */
   public record Failures(
-      boolean start, Optional<String> rejoin, Optional<FailedPromotion> promotion) {}
+      boolean start, Optional<String> rejoin, Optional<FailedPromotion> promotion) {
+    public boolean isPromotionPending() {
+      return promotion.filter(FailedPromotion::pending).isPresent();
+    }
+  }
 
   /**
    * A promotion that failed.
    *
    * @param eligibleAgain when this node may join the leader race again
-   * @param refused whether the promotion certainly never reached the server
+   * @param refused whether the last attempt certainly never reached the server
+   * @param pending whether an attempt may still take effect: PostgreSQL cannot cancel a promotion
    */
-  public record FailedPromotion(Moment eligibleAgain, boolean refused) {}
+  public record FailedPromotion(Moment eligibleAgain, boolean refused, boolean pending) {}
 
   /**
    * The last known leader, present or former.
@@ -157,7 +162,7 @@ public record AgentMemory(
     return failures.promotion.filter(failed -> now.isBefore(failed.eligibleAgain())).isPresent();
   }
 
-  /** As {@link #isOutAfterFailedPromotion}, where the server cannot become a primary any more. */
+  /** As {@link #isOutAfterFailedPromotion}, where the last attempt was refused. */
   public boolean isOutAfterRefusedPromotion(Moment now) {
     return isOutAfterFailedPromotion(now)
         && failures.promotion.filter(FailedPromotion::refused).isPresent();

@@ -185,6 +185,11 @@ public record Observation(
     return hasItsName() && store().isLeader(me());
   }
 
+  /** Whether this replica may still become a primary through an attempt that has failed. */
+  public boolean isPromotionPending() {
+    return server().isReplica() && memory.failures().isPromotionPending();
+  }
+
   /** The leader, unless that is this node. */
   public Optional<Member> otherLeader() {
     return isNamedLeader() ? Optional.empty() : store().leaderMember();

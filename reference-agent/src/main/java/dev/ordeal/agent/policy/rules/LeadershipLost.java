@@ -39,6 +39,6 @@ final class LeadershipLost extends Rule {
               case HAND_OVER -> seen.server().isPrimary();
               case BOOTSTRAP, CLONE, REJOIN, DEMOTE -> false;
             })
-        .orElse(seen.server().mayTakeWrites());
+        .orElse(seen.server().mayTakeWrites() || seen.isPromotionPending());
   }
 }

@@ -30,6 +30,11 @@ final class Promotion extends Rule {
       return Optional.empty();
     }
     if (seen.memory().isOutAfterRefusedPromotion(seen.now())) {
+      if (seen.isPromotionPending()) {
+        return decide(
+            "stopping postgres: the promotion was refused, but an earlier attempt may still finish",
+            new Action.AbortPromotion());
+      }
       return decide(
           "removed leader key: the promotion was refused; see the previous error",
           SynchronousSteps.afterFailedPromotion(seen));

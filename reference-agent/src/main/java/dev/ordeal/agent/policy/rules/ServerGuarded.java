@@ -28,6 +28,7 @@ final class ServerGuarded extends Rule {
   public Optional<Decision> evaluate(Observation seen) {
     boolean mayWrite =
         seen.server().mayTakeWrites()
+            || seen.isPromotionPending()
             || seen.job().filter(job -> GUARDED_JOBS.contains(job.kind())).isPresent();
     if (seen.settings().paused() || !mayWrite) {
       return decide("the server needs no guardian", new Action.ReleaseServer());
