@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedMistakesTest {
   private static final int SEEDS = 40;
 
+  /** No known schedule exposes stale reads; {@code ConsulStoreTest} checks the requests instead. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "READS_FROM_ANY_CONSUL_SERVER")
   void is_caught_by_its_stored_schedule(Misbehaviour mistake) {
     StoredSchedule stored = StoredSchedule.of(mistake);
 
