@@ -103,6 +103,14 @@ public class FailedPromotionTest {
         Seen.replica().remembers(pending),
         "leadership-lost",
         new Action.Demote(StopMode.IMMEDIATE, false));
+    decides(
+        Seen.replica().noLeader().remembers(pending),
+        "leadership-lost",
+        new Action.Demote(StopMode.IMMEDIATE, false));
+    decides(
+        Seen.leader().replicaServer().settings(Settings.paused()).remembers(pending),
+        "promotion",
+        new Action.Promote());
 
     AgentMemory stopped =
         MemoryUpdate.after(Seen.replica().server(ServerState.CRASHED).remembers(pending).now());

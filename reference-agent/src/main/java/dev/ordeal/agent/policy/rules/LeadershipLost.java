@@ -18,6 +18,12 @@ final class LeadershipLost extends Rule {
     if (!mayTakeWrites(seen) || seen.settings().paused()) {
       return Optional.empty();
     }
+    // Unlike a primary, it cannot take the key back, and the others do not wait for it.
+    if (seen.isPromotionPending() && seen.job().isEmpty() && seen.store().leader().isEmpty()) {
+      return decide(
+          "stopping postgres: the leader key is gone, but a failed promotion may still finish",
+          new Action.Demote(StopMode.IMMEDIATE, false));
+    }
     return seen.otherLeader()
         .flatMap(leader ->
             decide(

@@ -105,7 +105,10 @@ class HaPolicyTest {
   }
 
   private static AgentMemory failedPromotion() {
-    return FailedPromotionTest.failed(AgentMemory.NONE, false);
+    AgentMemory failed = FailedPromotionTest.failed(AgentMemory.NONE, false);
+    // The server has stopped since, so that the promotion is no longer pending.
+    Seen stopped = Seen.leader().server(ServerState.CRASHED).remembers(failed);
+    return failed.with(MemoryUpdate.after(stopped.now()).failures());
   }
 
   /** PostgreSQL ends with PANIC if the last record is incomplete on a new timeline. */
