@@ -105,8 +105,11 @@ class HaPolicyTest {
   }
 
   private static AgentMemory failedPromotion() {
-    AgentMemory failed = FailedPromotionTest.failed(AgentMemory.NONE, false);
-    // The server has stopped since, so that the promotion is no longer pending.
+    return FailedPromotionTest.failed(AgentMemory.NONE, false);
+  }
+
+  private static AgentMemory stoppedAfterFailedPromotion() {
+    AgentMemory failed = failedPromotion();
     Seen stopped = Seen.leader().server(ServerState.CRASHED).remembers(failed);
     return failed.with(MemoryUpdate.after(stopped.now()).failures());
   }
@@ -123,7 +126,7 @@ class HaPolicyTest {
             .noLeader()
             .silent("node2")
             .answers("node3", false, 1000)
-            .remembers(failedPromotion()),
+            .remembers(stoppedAfterFailedPromotion()),
         "leader-race");
   }
 
