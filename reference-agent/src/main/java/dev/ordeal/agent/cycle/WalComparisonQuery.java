@@ -31,6 +31,9 @@ final class WalComparisonQuery {
   private Moment lastQuery;
   private final AtomicLong queries = new AtomicLong();
 
+  /** The last query that may have seen the WAL before a job, such as a rewind, changed it. */
+  private long outdated;
+
   /**
    * The comparison of this server's WAL with that of {@code leader} when asked; empty without an
    * answer.
@@ -44,6 +47,9 @@ final class WalComparisonQuery {
   }
 
   WalComparison compare(Observation seen) {
+    if (seen.job().isPresent() || !seen.server().isReplica()) {
+      outdated = queries.get();
+    }
     // A server that was not a replica may have been promoted in between, so the leader is asked
     // again.
     Optional<Upstream> authority =
@@ -73,7 +79,7 @@ final class WalComparisonQuery {
     lastQuery = seen.now();
     target = authority;
     source = seen.server().replication().upstream().filter(_ -> !seen.isStandbyCluster());
-    Optional<Answer> answer = query.latest(LIMIT);
+    Optional<Answer> answer = query.latest(LIMIT).filter(found -> found.number() > outdated);
     boolean isNewAnswer = !answer.equals(lastAnswer);
     lastAnswer = answer;
     Optional<WalComparison> comparison =
