@@ -112,7 +112,12 @@ final class OutageSettings {
 
   private Optional<Cause> cause(String phase) {
     return switch (phase) {
-      case "detection" -> agent("ttl", "the leader key expires `ttl` (%s) after its last renewal");
+      case "detection" ->
+          outage.endedByBallot(run.agentTiming())
+              ? agent(
+                  "fast_failover_timeout",
+                  "the standbys vote after `fast_failover_timeout` (%s) of silence")
+              : agent("ttl", "the leader key expires `ttl` (%s) after its last renewal");
       case "election" -> agent("loop_wait", "a replica may wait `loop_wait` (%s) before it acts");
       case "routing" -> run.proxyChecks().map(OutageSettings::markingUp);
       case "client" ->

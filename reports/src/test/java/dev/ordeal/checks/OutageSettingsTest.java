@@ -57,6 +57,16 @@ class OutageSettingsTest {
   }
 
   @Test
+  void a_key_that_was_never_free_is_explained_by_fast_failover() {
+    var timing = new TreeMap<>(Map.of("ttl", 30.0, "fast_failover_timeout", 20.0));
+    var run = failover(50).run(each -> each.withSettings(timing, Optional.of(USUAL)));
+    assertThat(explanation(run)).contains("`ttl` (30 s)");
+    assertThat(explanation(run.leader(37_000, "node2")))
+        .contains("the standbys vote after `fast_failover_timeout` (20 s) of silence")
+        .doesNotContain("`ttl`");
+  }
+
+  @Test
   void a_promise_that_held_gets_no_advice() {
     var verdict = new WritesOut(Duration.ofSeconds(40)).judge(with(failover(50), USUAL).build());
     assertThat(verdict.words()).doesNotContain("`ttl`");

@@ -142,11 +142,19 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
         .max(Comparator.comparingLong(part -> part.toNs() - part.fromNs()))
         .filter(part -> (part.toNs() - part.fromNs()) * 2 >= outage.lengthNs())
         .map(part ->
-            " Most of that time (%s) was spent waiting until %s%s."
+            " Most of that time (%s) was spent waiting until %s."
                 .formatted(
                     DurationText.of(part.toNs() - part.fromNs()),
-                    PhaseText.end(part.name()),
-                    part.name().equals("detection") ? expiry(timing) : ""));
+                    end(part.name(), outage, timing)));
+  }
+
+  private static String end(String phase, Outage outage, Map<String, Double> timing) {
+    if (!phase.equals("detection")) {
+      return PhaseText.end(phase);
+    }
+    return outage.endedByBallot(timing)
+        ? "the standbys had voted to replace the leader"
+        : PhaseText.end(phase) + expiry(timing);
   }
 
   /** Explains why the key of an unresponsive leader remains for a while. */

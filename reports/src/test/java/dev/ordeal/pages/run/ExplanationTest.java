@@ -49,6 +49,26 @@ class ExplanationTest {
   }
 
   @Test
+  void a_fast_failover_is_not_explained_by_the_lease() {
+    assertThat(withFastFailover(0)).endsWith("until the standbys had voted to replace the leader.");
+    assertThat(withFastFailover(1)).endsWith("the key expires 30 s after its last renewal.");
+  }
+
+  private static String withFastFailover(long electionNs) {
+    long detected = 600_000_000;
+    List<Outage.Part> phases =
+        List.of(
+            new Outage.Part("detection", 0, detected, true),
+            new Outage.Part("election", detected, detected + electionNs, true));
+    return Explanation.of(
+            List.of(verdict("writes-out", Outcome.PASS, "")),
+            Expected.HOLDS,
+            Optional.of(new Outage(0, detected + electionNs, true, Optional.of("node2"), phases)),
+            Map.of("ttl", 30.0, "fast_failover_timeout", 0.4))
+        .why();
+  }
+
+  @Test
   void two_writers_at_once_are_named() {
     EvidenceBuilder run =
         PagesOfRuns.failover()
