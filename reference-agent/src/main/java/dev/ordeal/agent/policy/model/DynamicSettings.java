@@ -189,6 +189,23 @@ public record DynamicSettings(
         standbyCluster);
   }
 
+  /** A copy with an empty {@code restore_command}. */
+  public DynamicSettings withoutArchive() {
+    SortedMap<String, String> recovery = new TreeMap<>(postgresql.recoveryParameters());
+    recovery.put("restore_command", "");
+    return new DynamicSettings(
+        timing,
+        failover,
+        synchronous,
+        failsafeMode,
+        paused,
+        slots,
+        rewind,
+        maximumTimelinesHistory,
+        new Postgresql(postgresql.parameters(), recovery, postgresql.hba(), postgresql.ident()),
+        standbyCluster);
+  }
+
   public boolean isSynchronous() {
     return synchronous.mode() != SynchronousMode.OFF;
   }

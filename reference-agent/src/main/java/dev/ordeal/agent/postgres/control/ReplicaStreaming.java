@@ -1,6 +1,7 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
@@ -48,11 +49,30 @@ public final class ReplicaStreaming {
   /**
    * Removes the upstream, and returns the end of the WAL once nothing more can be received.
    *
-   * <p>That no WAL receiver runs would not show this: the startup process may not have reloaded
-   * yet, and start another. The postmaster passes SIGHUP on to it before it accepts the next
-   * connection.
+   * <p>The archive is turned off meanwhile: recovery never sleeps if {@code restore_command} takes
+   * longer than {@code wal_retrieve_retry_interval}. A promotion needs it again, to find the
+   * timelines that are in use.
    */
   public Server.Wal disconnect(Duration limit) {
+    DynamicSettings settings = parts.configuration().dynamic();
+    if (!settings.hasArchive()) {
+      return removeUpstream(limit);
+    }
+    parts.configuration().use(settings.withoutArchive());
+    try {
+      return removeUpstream(limit);
+    } finally {
+      parts.configuration().use(settings);
+      reload.rewrite(true);
+    }
+  }
+
+  /**
+   * Waits until recovery sleeps. That no WAL receiver runs would not be enough: the startup process
+   * may not have reloaded yet, and start another. The postmaster passes SIGHUP on to it before it
+   * accepts the next connection.
+   */
+  private Server.Wal removeUpstream(Duration limit) {
     Moment end = parts.world().monotonic().plus(limit);
     // Not undone after a failure: the server may still read the files.
     parts.configuration().streamFrom(Optional.empty());
