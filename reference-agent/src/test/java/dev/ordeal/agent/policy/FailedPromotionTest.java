@@ -120,6 +120,20 @@ public class FailedPromotionTest {
     decides(Seen.replica().remembers(stopped), "following");
   }
 
+  @Test
+  void a_promotion_stays_pending_while_the_role_of_the_server_is_unknown() {
+    Seen unknown = Seen.leader().server(ServerState.STARTING).standbySignal();
+    AgentMemory pending = MemoryUpdate.after(unknown.remembers(failed(taken(), false)).now());
+
+    assertThat(HaPolicy.standing(unknown.remembers(pending).now()))
+        .flatMap(Decision::actions)
+        .doesNotContain(new Action.ReleaseServer());
+    decides(
+        Seen.replica().remembers(pending),
+        "leadership-lost",
+        new Action.Demote(StopMode.IMMEDIATE, false));
+  }
+
   /** As when a second attempt has stopped a server whose first promotion had just finished. */
   @Test
   void the_key_is_kept_if_a_later_attempt_has_not_failed() {

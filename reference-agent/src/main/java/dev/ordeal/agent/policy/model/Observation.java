@@ -185,9 +185,12 @@ public record Observation(
     return hasItsName() && store().isLeader(me());
   }
 
-  /** Whether this replica may still become a primary through an attempt that has failed. */
+  /**
+   * Whether the server may still become a primary through an attempt that has failed. That ends
+   * only when it is seen down or as a primary; an unknown role decides nothing.
+   */
   public boolean isPromotionPending() {
-    return server().isReplica() && memory.failures().isPromotionPending();
+    return memory.failures().isPromotionPending() && !server().isDown() && !server().isPrimary();
   }
 
   /** The leader, unless that is this node. */

@@ -10,7 +10,10 @@ import java.util.Optional;
 /** The key was lost to another node. In maintenance mode the server keeps running. */
 final class LeadershipLost extends Rule {
   LeadershipLost() {
-    super("leadership-lost", "If another node holds the leader key, stop the primary immediately.");
+    super(
+        "leadership-lost",
+        "If another node holds the leader key, stop the primary immediately. A server whose failed"
+            + " promotion may still finish is also stopped if the key is free.");
   }
 
   @Override

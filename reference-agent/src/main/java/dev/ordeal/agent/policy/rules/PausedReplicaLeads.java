@@ -11,7 +11,7 @@ final class PausedReplicaLeads extends Rule {
     super(
         "paused-replica-leads",
         "In maintenance mode, release the leader key if PostgreSQL runs as a replica, except in a"
-            + " standby cluster.");
+            + " standby cluster or while a failed promotion may still finish.");
   }
 
   @Override

@@ -21,7 +21,7 @@ final class Promotion extends Rule {
         "promotion",
         "If this node holds the leader key and runs as a replica, update the synchronous state,"
             + " then promote (not in a standby cluster). Release the key if the promotion is"
-            + " refused.");
+            + " refused, but first stop a server in which an earlier attempt may still finish.");
   }
 
   @Override
