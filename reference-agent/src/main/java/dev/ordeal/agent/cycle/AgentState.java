@@ -30,6 +30,7 @@ final class AgentState {
   private Optional<Map<String, Object>> configuration = Optional.empty();
   private NameHolder nameHolder = NameHolder.THIS_NODE;
   private AgentMemory memory = AgentMemory.NONE;
+  private long jobsRemembered;
   private SlotRetention retention = SlotRetention.UNKNOWN;
   private SortedMap<String, Lsn> slots = new TreeMap<>();
   private long promotions;
@@ -154,6 +155,16 @@ final class AgentState {
 
   void remember(UnaryOperator<AgentMemory> change) {
     memory = change.apply(memory);
+  }
+
+  /** The number of ended jobs whose result is in the memory. */
+  long jobsRemembered() {
+    return jobsRemembered;
+  }
+
+  void rememberEndOfJob(UnaryOperator<AgentMemory> result) {
+    remember(result);
+    jobsRemembered++;
   }
 
   // The server.

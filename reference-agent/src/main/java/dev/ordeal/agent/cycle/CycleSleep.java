@@ -91,14 +91,12 @@ final class CycleSleep {
   }
 
   private void jobEnded(Job job, Optional<Job.Failure> failure) {
+    Moment eligibleAgain = parts.world().monotonic().plus(promotionBackoff.get());
+    agentState.rememberEndOfJob(memory ->
+        failure
+            .map(how -> MemoryUpdate.afterFailure(memory, job, how, eligibleAgain))
+            .orElseGet(() -> MemoryUpdate.afterSuccess(memory, job)));
     requests.jobEnded(job, failure.map(Job.Failure::why));
-    if (failure.isEmpty()) {
-      agentState.remember(memory -> MemoryUpdate.afterSuccess(memory, job));
-    }
-    failure.ifPresent(how -> {
-      parts.log().error(job.what() + " failed: " + how.why());
-      Moment eligibleAgain = parts.world().monotonic().plus(promotionBackoff.get());
-      agentState.remember(memory -> MemoryUpdate.afterFailure(memory, job, how, eligibleAgain));
-    });
+    failure.ifPresent(how -> parts.log().error(job.what() + " failed: " + how.why()));
   }
 }

@@ -114,10 +114,9 @@ final class JobRunner {
     if (closed) {
       return;
     }
-    current().ifPresent(replaced -> wakes.put(new WakeReason.JobReplaced(replaced)));
     tasks.removeIf(Task::isDone);
     var begins = new RunningJob(new Job(kind, what, world.monotonic()), tasks);
-    current = Optional.of(begins);
+    makeCurrent(begins).ifPresent(replaced -> wakes.put(new WakeReason.JobReplaced(replaced)));
     begun++;
     Task task =
         group.spawn(
@@ -135,12 +134,27 @@ final class JobRunner {
                 failure = Optional.of(new Job.Failure(e.toString(), false));
                 begins.pause();
               }
-              if (begins.isLast()) {
-                ended = new Ended(ended.jobs() + 1, Optional.of(begins.job));
-                current = Optional.empty();
+              if (endUnlessReplaced(begins)) {
                 wakes.put(new WakeReason.JobEnded(begins.job, failure));
               }
             });
     tasks.add(task);
+  }
+
+  /** Returns the job that {@code next} replaces. */
+  private synchronized Optional<Job> makeCurrent(RunningJob next) {
+    Optional<Job> replaced = current();
+    current = Optional.of(next);
+    return replaced;
+  }
+
+  /** Synchronized, since a job that ends while it is replaced must not remove its successor. */
+  private synchronized boolean endUnlessReplaced(RunningJob running) {
+    if (!running.isLast()) {
+      return false;
+    }
+    ended = new Ended(ended.jobs() + 1, Optional.of(running.job));
+    current = Optional.empty();
+    return true;
   }
 }

@@ -170,10 +170,11 @@ final class Observer {
 
   /**
    * A job that was running when an observation began counts as running: the observed state of the
-   * store, or of a server that has not answered since, may be older than the job's result.
+   * store, or of a server that has not answered since, may be older than the job's result. So does
+   * one whose result is not in the memory yet.
    */
   Observation observe(DynamicSettings known) {
-    Optional<Job> before = jobs.current();
+    Optional<Job> before = jobs.current().or(() -> endedAfter(agentState.jobsRemembered()));
     readStore(known);
     awaitNewLeader(known);
     StoreView store = agentState.store();
@@ -193,7 +194,7 @@ final class Observer {
             server,
             max(settings.timing().timeToLive(), keeper.grantedTimeToLive()),
             peerLimit(keeper.timing())));
-    Optional<Job> busy = before.or(() -> endedSince(inspection));
+    Optional<Job> busy = before.or(() -> endedAfter(inspection.jobsEnded()));
     // The query may block, and must not delay an election or a promotion.
     boolean follows =
         store.leader().isPresent()
@@ -250,9 +251,10 @@ final class Observer {
         : Optional.empty();
   }
 
-  private Optional<Job> endedSince(Inspection inspection) {
+  /** The job that ended last, if more than {@code count} have ended. */
+  private Optional<Job> endedAfter(long count) {
     JobRunner.Ended ended = jobs.ended();
-    return ended.jobs() == inspection.jobsEnded() ? Optional.empty() : ended.last();
+    return ended.jobs() > count ? ended.last() : Optional.empty();
   }
 
   /**

@@ -58,6 +58,24 @@ class ObserverTest {
           Observation during = node.observes();
           assertThat(node.jobs.current()).isEmpty();
           assertThat(during.job()).map(Job::kind).contains(Job.Kind.DEMOTE);
+          node.remembersEndOfJob();
+          assertThat(node.observes().job()).isEmpty();
+        });
+  }
+
+  /** Otherwise a cycle would not know that a failed promotion may still finish. */
+  @Test
+  void a_job_counts_as_running_until_its_result_is_in_the_memory() {
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          Node node = new Node(world, () -> StoreView.EMPTY, STOPPED);
+          node.jobs.begin(Job.Kind.PROMOTE, "promote", _ -> {});
+          world.sleep(READ);
+          assertThat(node.jobs.current()).isEmpty();
+          assertThat(node.observes().job()).map(Job::kind).contains(Job.Kind.PROMOTE);
+          node.remembersEndOfJob();
           assertThat(node.observes().job()).isEmpty();
         });
   }
@@ -86,6 +104,7 @@ class ObserverTest {
           node.jobs.begin(Job.Kind.PROMOTE, "promote", _ -> world.sleep(READ));
           world.sleep(READ.multipliedBy(2));
           assertThat(node.jobs.current()).isEmpty();
+          node.remembersEndOfJob();
           slow.set(true);
           Observation silent = node.observes();
           assertThat(silent.server()).as("as it was seen last").isEqualTo(STRANDED);
@@ -427,6 +446,10 @@ class ObserverTest {
               new PendingRequests(),
               group,
               _ -> LeaderContact.NONE);
+    }
+
+    void remembersEndOfJob() {
+      agentState.rememberEndOfJob(memory -> memory);
     }
 
     Observation observes() {
