@@ -31,6 +31,7 @@ public interface BallotContract extends StoreFixture {
       assertThat(dcs.openBallot(leader)).isFalse();
       assertThat(dcs.vote(first, "node2", VOTE, leader)).isTrue();
       dcs.closeBallot(first);
+      assertThat(dcs.read().ballot()).as("with a vote that was not deleted").isEmpty();
       assertThat(dcs.vote(first, "node2", VOTE, leader)).isFalse();
       assertThat(dcs.openBallot(leader)).isTrue();
       assertThat(dcs.vote(first, "node2", VOTE, leader)).isFalse();
