@@ -5,7 +5,6 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.LeaderSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,18 +36,6 @@ public record Outage(
 
   public long lengthNs() {
     return toNs - fromNs;
-  }
-
-  /**
-   * Whether the standbys replaced the leader by fast failover: its key was never free.
-   *
-   * @param agentTiming the times of the agent, by name
-   */
-  public boolean endedByBallot(Map<String, Double> agentTiming) {
-    return agentTiming.containsKey("fast_failover_timeout")
-        && phases.stream()
-            .anyMatch(part ->
-                part.name().equals("election") && part.known() && part.fromNs() == part.toNs());
   }
 
   /** Empty if there was no fault, or no write was scheduled after it. */

@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
+import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.analysis.Timeouts;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Evidence;

@@ -3,6 +3,7 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.Leaders;
 import dev.ordeal.analysis.LongSession;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.ProxyChecks;
 import dev.ordeal.evidence.RunDescription;
@@ -29,6 +30,7 @@ final class OutageSettings {
   private final RunDescription run;
   private final Outage outage;
   private final boolean leaderChanged;
+  private final boolean endedByBallot;
 
   /** Whether the proxy had marked the old primary down before the client phase began. */
   private final boolean wasMarkedDown;
@@ -43,6 +45,7 @@ final class OutageSettings {
     leaderChanged =
         before.isPresent()
             && outage.backAt().filter(next -> !next.equals(before.get())).isPresent();
+    endedByBallot = Takeovers.ended(run, outage);
     wasMarkedDown =
         outage.phases().stream()
             .filter(part -> part.name().equals("client"))
@@ -113,7 +116,7 @@ final class OutageSettings {
   private Optional<Cause> cause(String phase) {
     return switch (phase) {
       case "detection" ->
-          outage.endedByBallot(run.agentTiming())
+          endedByBallot
               ? agent(
                   "fast_failover_timeout",
                   "the standbys vote after `fast_failover_timeout` (%s) of silence")

@@ -81,6 +81,30 @@ class LeadersAtOnceTest {
   }
 
   @Test
+  void a_long_timeout_of_fast_failover_needs_a_pause_of_half_its_length() {
+    Runs.passes(ONE, takenOverAfterPause(10_500));
+    Runs.fails(ONE, takenOverAfterPause(9_000), "from node1 to node2 at 19.000 s");
+  }
+
+  /** With a {@code fast_failover_timeout} of 20 s. */
+  private static EvidenceBuilder takenOverAfterPause(long pauseMs) {
+    long takenMs = 10_000 + pauseMs;
+    long endMs = takenMs + 5_000;
+    var timing = new TreeMap<>(Map.of("fast_failover_timeout", 20.0));
+    return new EvidenceBuilder()
+        .run(run -> run.withSettings(timing, run.proxyChecks()))
+        .sensor(0, Sensor.LEADER_KEY, "store", 0)
+        .leader(1, "node1")
+        .leader(takenMs, "node2")
+        .commits("node1", 0, 10_000, CommitResult.COMMITTED, 1)
+        .commits("node1", 10_000, endMs, CommitResult.READ_ONLY, 1)
+        .commits("node2", 0, takenMs + 500, CommitResult.READ_ONLY, 1)
+        .commits("node2", takenMs + 500, endMs, CommitResult.COMMITTED, 2)
+        .commits("node3", 0, endMs, CommitResult.READ_ONLY, 1)
+        .ended(endMs);
+  }
+
+  @Test
   void a_key_that_was_overwritten_before_it_was_read_is_inconclusive() {
     var taken =
         new Event.LeaderKeyChanged(19_001_000_000L, Optional.of("node2"), 99, Optional.of(true));

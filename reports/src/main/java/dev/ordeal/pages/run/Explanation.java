@@ -2,7 +2,6 @@ package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.checks.Expected;
-import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Judge;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -12,7 +11,6 @@ import dev.ordeal.world.DurationText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -32,15 +30,9 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
   /** So many further promises are explained; the page lists all of them further down. */
   private static final int MOST_OTHERS = 3;
 
-  /**
-   * @param timing the times of the agent in seconds, by name
-   */
   static Explanation of(
-      List<Verdict> verdicts,
-      Expected expected,
-      Optional<Outage> outage,
-      Map<String, Double> timing) {
-    Optional<String> writes = outage.map(found -> ofOutage(found, timing));
+      List<Verdict> verdicts, Expected expected, Optional<Outage> outage, PhaseText phases) {
+    Optional<String> writes = outage.map(found -> ofOutage(found, phases));
     Outcome outcome = Judge.overall(verdicts);
     List<Verdict> causes =
         verdicts.stream()
@@ -123,7 +115,7 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
     return broken.isEmpty() ? verdict.promise() : "%s (%s)".formatted(broken, verdict.promise());
   }
 
-  private static String ofOutage(Outage outage, Map<String, Double> timing) {
+  private static String ofOutage(Outage outage, PhaseText phases) {
     if (outage.lengthNs() == 0) {
       return " Writes were not interrupted.";
     }
@@ -132,38 +124,18 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
           .formatted(DurationText.of(outage.lengthNs()));
     }
     return " Clients could not write for %s.".formatted(OutageBlock.length(outage))
-        + longestPhase(outage, timing).orElse("");
+        + longestPhase(outage, phases).orElse("");
   }
 
   /** What took most of the outage; empty if its phases are unknown. */
-  private static Optional<String> longestPhase(Outage outage, Map<String, Double> timing) {
+  private static Optional<String> longestPhase(Outage outage, PhaseText phases) {
     return outage.phases().stream()
         .filter(Outage.Part::known)
         .max(Comparator.comparingLong(part -> part.toNs() - part.fromNs()))
         .filter(part -> (part.toNs() - part.fromNs()) * 2 >= outage.lengthNs())
         .map(part ->
             " Most of that time (%s) was spent waiting until %s."
-                .formatted(
-                    DurationText.of(part.toNs() - part.fromNs()),
-                    end(part.name(), outage, timing)));
-  }
-
-  private static String end(String phase, Outage outage, Map<String, Double> timing) {
-    if (!phase.equals("detection")) {
-      return PhaseText.end(phase);
-    }
-    return outage.endedByBallot(timing)
-        ? "the standbys had voted to replace the leader"
-        : PhaseText.end(phase) + expiry(timing);
-  }
-
-  /** Explains why the key of an unresponsive leader remains for a while. */
-  private static String expiry(Map<String, Double> timing) {
-    return Optional.ofNullable(timing.get("ttl"))
-        .map(ttl ->
-            "; the key expires %s after its last renewal"
-                .formatted(new Figure("", ttl, "s").text()))
-        .orElse("");
+                .formatted(DurationText.of(part.toNs() - part.fromNs()), phases.end(part.name())));
   }
 
   /** The first sentence, or its beginning if it is long; the page has all of it further down. */

@@ -14,7 +14,7 @@ final class OutageBlock {
   /**
    * @param limit the longest promised outage; empty if none was promised
    */
-  static String html(Optional<Outage> outage, Optional<Duration> limit) {
+  static String html(Optional<Outage> outage, Optional<Duration> limit, PhaseText text) {
     if (outage.isEmpty()) {
       return "";
     }
@@ -28,7 +28,7 @@ final class OutageBlock {
             .orElse(", no limit promised"));
     html.append("</p>\n");
     bar(html, found, limit);
-    phases(html, found);
+    phases(html, found, text);
     return html.append("</section>\n").toString();
   }
 
@@ -69,7 +69,7 @@ final class OutageBlock {
     return String.format(Locale.ROOT, "%.3f%%", share * 100);
   }
 
-  private static void phases(StringBuilder html, Outage outage) {
+  private static void phases(StringBuilder html, Outage outage, PhaseText text) {
     if (outage.phases().isEmpty()) {
       return;
     }
@@ -78,7 +78,7 @@ final class OutageBlock {
       html.append(
           "<li title=\"until %s\"><i class=\"%s\"></i>%s <b>%s</b></li>"
               .formatted(
-                  Html.text(PhaseText.end(phase.name())),
+                  Html.text(text.end(phase.name())),
                   style(phase),
                   Html.text(phase.name()),
                   phase.known() ? DurationText.of(phase.toNs() - phase.fromNs()) : "unknown"));

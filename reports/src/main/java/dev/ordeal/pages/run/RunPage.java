@@ -79,7 +79,8 @@ public final class RunPage {
     Run run = Run.of(evidence);
     Optional<Duration> limit = WritesOut.limit(promises);
     Optional<Outage> outage = WritesOut.outage(promises, run);
-    Explanation why = Explanation.of(verdicts, expected, outage, evidence.run().agentTiming());
+    PhaseText phases = PhaseText.of(run, outage);
+    Explanation why = Explanation.of(verdicts, expected, outage, phases);
     boolean explainsService =
         why.cause()
             .filter(cause ->
@@ -87,7 +88,7 @@ public final class RunPage {
             .isPresent();
     header(why, explainsService ? Warnings.apartFromService(run) : Warnings.of(run));
     html.append(BrokenFigure.html(why, run));
-    html.append(OutageBlock.html(outage, limit));
+    html.append(OutageBlock.html(outage, limit, phases));
     html.append(PageFrame.resource(RunPage.class, "timeline.html"));
     promises();
     html.append(ProxyTable.html(evidence));

@@ -16,10 +16,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ExplanationTest {
-  private static final Map<String, Double> TIMING = Map.of("ttl", 5.0);
+  private static final PhaseText TIMING = new PhaseText(Optional.of(5.0), false);
 
   private static Explanation of(EvidenceBuilder run, Expected expected) {
     Evidence evidence = run.build();
@@ -50,21 +51,30 @@ class ExplanationTest {
 
   @Test
   void a_fast_failover_is_not_explained_by_the_lease() {
-    assertThat(withFastFailover(0)).endsWith("until the standbys had voted to replace the leader.");
-    assertThat(withFastFailover(1)).endsWith("the key expires 30 s after its last renewal.");
+    assertThat(withFastFailover(PagesOfRuns.failover().leader(11_900, "node2")))
+        .endsWith("until the standbys had voted to replace the leader.");
+    assertThat(withFastFailover(PagesOfRuns.failover()))
+        .endsWith("the key expires 30 s after its last renewal.");
   }
 
-  private static String withFastFailover(long electionNs) {
-    long detected = 600_000_000;
-    List<Outage.Part> phases =
-        List.of(
-            new Outage.Part("detection", 0, detected, true),
-            new Outage.Part("election", detected, detected + electionNs, true));
+  @Test
+  void a_key_that_is_overwritten_while_its_leader_commits_is_no_fast_failover() {
+    EvidenceBuilder overwritten =
+        PagesOfRuns.failover()
+            .leader(11_900, "node2")
+            .commits("node1", 10_000, 13_000, CommitResult.COMMITTED, 1);
+    assertThat(withFastFailover(overwritten)).contains("Most of that time").doesNotContain("voted");
+  }
+
+  private static String withFastFailover(EvidenceBuilder evidence) {
+    var timing = new TreeMap<>(Map.of("ttl", 30.0, "fast_failover_timeout", 0.4));
+    Run run = Run.of(evidence.run(each -> each.withSettings(timing, Optional.empty())).build());
+    Optional<Outage> outage = Outage.longest(run);
     return Explanation.of(
             List.of(verdict("writes-out", Outcome.PASS, "")),
             Expected.HOLDS,
-            Optional.of(new Outage(0, detected + electionNs, true, Optional.of("node2"), phases)),
-            Map.of("ttl", 30.0, "fast_failover_timeout", 0.4))
+            outage,
+            PhaseText.of(run, outage))
         .why();
   }
 
@@ -119,7 +129,10 @@ class ExplanationTest {
     Verdict late = new WritesOut(Duration.ofSeconds(3)).judge(evidence);
     assertThat(
             Explanation.of(
-                    List.of(late), Expected.HOLDS, Outage.longest(Run.of(evidence)), Map.of())
+                    List.of(late),
+                    Expected.HOLDS,
+                    Outage.longest(Run.of(evidence)),
+                    new PhaseText(Optional.empty(), false))
                 .why())
         .isEqualTo(
             "Clients could not write for 3.402 s. Most of that time (2 s) was spent waiting until"

@@ -1,7 +1,5 @@
-package dev.ordeal.checks;
+package dev.ordeal.analysis;
 
-import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.WriteSpan;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +11,7 @@ import java.util.Optional;
  * <p>Limit: if steps change the settings, the feature counts as on in the whole run, with its
  * shortest timeout.
  */
-final class Takeovers {
+public final class Takeovers {
   /** The longest time from the end of the pause to the report of the change. */
   private static final long BALLOT_NS = 5_000_000_000L;
 
@@ -22,7 +20,7 @@ final class Takeovers {
   /**
    * @param lostNs when the key passed directly from {@code former} to another node
    */
-  static boolean isFastFailover(Run run, String former, long lostNs) {
+  public static boolean isFastFailover(Run run, String former, long lostNs) {
     Optional<Double> timeout = timeout(run);
     if (timeout.isEmpty()) {
       return false;
@@ -33,7 +31,7 @@ final class Takeovers {
         commits.stream().filter(commit -> commit.atNs() <= lostNs).toList();
     Optional<Integer> timeline = before.isEmpty() ? Optional.empty() : before.getLast().timeline();
     long until = mayLeadAgain(run, former, lostNs);
-    return longestPause(before, lostNs) >= timeout.get() * 1e9 / 2
+    return hasPause(before, Math.round(timeout.get() * 1e9 / 2), lostNs)
         && commits.stream()
             .filter(commit ->
                 timeline.isEmpty()
@@ -42,19 +40,30 @@ final class Takeovers {
             .noneMatch(commit -> commit.sentNs() > lostNs && commit.atNs() <= until);
   }
 
+  /** Whether {@code outage} ended by a fast failover, without the key having been free. */
+  public static boolean ended(Run run, Outage outage) {
+    Optional<String> former = run.leaders().at(outage.fromNs());
+    return former.isPresent()
+        && outage.phases().stream()
+            .filter(part -> part.name().equals("election") && part.known())
+            .filter(election -> election.fromNs() == election.toNs())
+            .anyMatch(election -> isFastFailover(run, former.get(), election.toNs()));
+  }
+
   /** In seconds; empty if the run has no fast failover. */
-  static Optional<Double> timeout(Run run) {
+  public static Optional<Double> timeout(Run run) {
     return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"));
   }
 
-  private static long longestPause(List<WriteSpan.Commit> commits, long toNs) {
-    long last = toNs - BALLOT_NS;
+  /** Whether a pause of {@code leastNs} ended at most {@link #BALLOT_NS} before {@code toNs}. */
+  private static boolean hasPause(List<WriteSpan.Commit> commits, long leastNs, long toNs) {
+    long last = toNs - BALLOT_NS - leastNs;
     long longest = 0;
     for (WriteSpan.Commit commit : commits) {
       longest = Math.max(longest, commit.atNs() - last);
       last = Math.max(last, commit.atNs());
     }
-    return Math.max(longest, toNs - last);
+    return Math.max(longest, toNs - last) >= leastNs;
   }
 
   /**
