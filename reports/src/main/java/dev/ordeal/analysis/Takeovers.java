@@ -12,7 +12,7 @@ import java.util.Optional;
  * shortest timeout.
  */
 public final class Takeovers {
-  /** The longest time from the end of the pause to the report of the change. */
+  /** The pause must lie within this time before the change, or within a longer timeout. */
   private static final long BALLOT_NS = 5_000_000_000L;
 
   private Takeovers() {}
@@ -30,8 +30,9 @@ public final class Takeovers {
     List<WriteSpan.Commit> before =
         commits.stream().filter(commit -> commit.atNs() <= lostNs).toList();
     Optional<Integer> timeline = before.isEmpty() ? Optional.empty() : before.getLast().timeline();
+    long timeoutNs = Math.round(timeout.get() * 1e9);
     long until = mayLeadAgain(run, former, lostNs);
-    return hasPause(before, Math.round(timeout.get() * 1e9 / 2), lostNs)
+    return longestPause(before, lostNs - Math.max(BALLOT_NS, timeoutNs), lostNs) >= timeoutNs / 2
         && commits.stream()
             .filter(commit ->
                 timeline.isEmpty()
@@ -55,15 +56,14 @@ public final class Takeovers {
     return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"));
   }
 
-  /** Whether a pause of {@code leastNs} ended at most {@link #BALLOT_NS} before {@code toNs}. */
-  private static boolean hasPause(List<WriteSpan.Commit> commits, long leastNs, long toNs) {
-    long last = toNs - BALLOT_NS - leastNs;
+  private static long longestPause(List<WriteSpan.Commit> commits, long fromNs, long toNs) {
+    long last = fromNs;
     long longest = 0;
     for (WriteSpan.Commit commit : commits) {
       longest = Math.max(longest, commit.atNs() - last);
       last = Math.max(last, commit.atNs());
     }
-    return Math.max(longest, toNs - last) >= leastNs;
+    return Math.max(longest, toNs - last);
   }
 
   /**
