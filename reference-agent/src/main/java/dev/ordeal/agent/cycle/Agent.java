@@ -161,9 +161,16 @@ public final class Agent {
    * another node takes over.
    */
   private void run() {
+    boolean failed = false;
     while (!stopped) {
       try {
+        if (failed) {
+          // A job counts as running until its end has been handled.
+          cycleSleep.await(world.monotonic());
+        }
+        failed = true;
         cycleSleep.await(runCycle());
+        failed = false;
       } catch (RuntimeException e) {
         cycleFailed(e);
       } catch (StackOverflowError e) {

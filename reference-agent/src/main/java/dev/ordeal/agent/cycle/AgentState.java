@@ -163,8 +163,8 @@ final class AgentState {
   }
 
   void rememberEndOfJob(UnaryOperator<AgentMemory> result) {
-    remember(result);
     jobsRemembered++;
+    remember(result);
   }
 
   // The server.

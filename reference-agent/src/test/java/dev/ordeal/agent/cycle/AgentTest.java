@@ -107,6 +107,33 @@ class AgentTest {
     assertThat(decisions).hasValueGreaterThan(2);
   }
 
+  @Test
+  void the_end_of_a_job_is_noticed_while_every_cycle_fails() {
+    List<Boolean> busy = new ArrayList<>();
+    Policy policy =
+        seen -> {
+          busy.add(seen.job().isPresent());
+          if (busy.size() > 1) {
+            throw new IllegalStateException("a mistake");
+          }
+          return RACE;
+        };
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          Dcs dcs = Ports.port(Dcs.class, method -> store(world, new AtomicInteger(), method));
+          Postgres postgres =
+              Ports.port(Postgres.class, method -> server(world, Duration.ofSeconds(2), method));
+          TaskGroup group = world.group("agent");
+          AgentMessages log = Ports.port(AgentMessages.class, _ -> true);
+          new Agent(Ports.logging(Ports.parts(world, policy, dcs, postgres), log), group).start();
+          world.sleep(Duration.ofSeconds(6));
+          group.kill();
+        });
+    assertThat(busy).contains(true).endsWith(false);
+  }
+
   private record Found(boolean leads, boolean isPrimary) {}
 
   private static Found afterTheRace(Duration promotion) {
