@@ -8,8 +8,8 @@ import java.util.Optional;
  * the former leader must have paused for half of its timeout, the time after which a ballot is
  * opened; and it must commit nothing on that timeline which was sent after the change.
  *
- * <p>Limit: if steps change the settings, the feature counts as on in the whole run, with its
- * shortest timeout.
+ * <p>Limits: if steps change the settings, the feature counts as on in the whole run, with its
+ * shortest timeout. A leader that has not committed yet counts as paused.
  */
 public final class Takeovers {
   /** The pause must lie within this time before the change, or within a longer timeout. */
@@ -25,35 +25,56 @@ public final class Takeovers {
     if (timeout.isEmpty()) {
       return false;
     }
-    List<WriteSpan.Commit> commits =
-        run.commits().stream().filter(commit -> commit.node().equals(former)).toList();
+    List<WriteSpan.Commit> commits = commitsOnLastTimeline(run, former, lostNs);
     List<WriteSpan.Commit> before =
         commits.stream().filter(commit -> commit.atNs() <= lostNs).toList();
-    Optional<Integer> timeline = before.isEmpty() ? Optional.empty() : before.getLast().timeline();
     long timeoutNs = Math.round(timeout.get() * 1e9);
+    long fromNs = lostNs - Math.max(BALLOT_NS, timeoutNs);
+    if (!before.isEmpty()) {
+      // Before its first commit the node was a standby, which is no sign of a failure.
+      fromNs = Math.max(fromNs, before.getFirst().sentNs());
+    }
     long until = mayLeadAgain(run, former, lostNs);
-    return longestPause(before, lostNs - Math.max(BALLOT_NS, timeoutNs), lostNs) >= timeoutNs / 2
-        && commits.stream()
-            .filter(commit ->
-                timeline.isEmpty()
-                    || commit.timeline().isEmpty()
-                    || commit.timeline().equals(timeline))
-            .noneMatch(commit -> commit.sentNs() > lostNs && commit.atNs() <= until);
+    return longestPause(before, fromNs, lostNs) >= timeoutNs / 2
+        && commits.stream().noneMatch(commit -> commit.sentNs() > lostNs && commit.atNs() <= until);
   }
 
-  /** Whether {@code outage} ended by a fast failover, without the key having been free. */
+  /** Whether {@code outage} ended by a fast failover. */
   public static boolean ended(Run run, Outage outage) {
     Optional<String> former = run.leaders().at(outage.fromNs());
     return former.isPresent()
-        && outage.phases().stream()
-            .filter(part -> part.name().equals("election") && part.known())
-            .filter(election -> election.fromNs() == election.toNs())
-            .anyMatch(election -> isFastFailover(run, former.get(), election.toNs()));
+        && directHandover(outage).filter(at -> isFastFailover(run, former.get(), at)).isPresent();
+  }
+
+  /** When the key passed to another node in {@code outage}, if it was not seen to be free. */
+  public static Optional<Long> directHandover(Outage outage) {
+    return outage.phases().stream()
+        .filter(part -> part.name().equals("election") && part.known())
+        .filter(election -> election.fromNs() == election.toNs())
+        .map(Outage.Part::toNs)
+        .findFirst();
   }
 
   /** In seconds; empty if the run has no fast failover. */
   public static Optional<Double> timeout(Run run) {
     return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"));
+  }
+
+  /**
+   * The commits of {@code node} that may be on the timeline of its last one before {@code atNs}.
+   */
+  private static List<WriteSpan.Commit> commitsOnLastTimeline(Run run, String node, long atNs) {
+    List<WriteSpan.Commit> commits =
+        run.commits().stream().filter(commit -> commit.node().equals(node)).toList();
+    Optional<Integer> timeline =
+        commits.stream()
+            .filter(commit -> commit.atNs() <= atNs)
+            .reduce((earlier, later) -> later)
+            .flatMap(WriteSpan.Commit::timeline);
+    return commits.stream()
+        .filter(commit ->
+            timeline.isEmpty() || commit.timeline().isEmpty() || commit.timeline().equals(timeline))
+        .toList();
   }
 
   private static long longestPause(List<WriteSpan.Commit> commits, long fromNs, long toNs) {

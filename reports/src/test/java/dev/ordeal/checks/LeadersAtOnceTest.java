@@ -81,6 +81,31 @@ class LeadersAtOnceTest {
   }
 
   @Test
+  void the_time_before_the_first_commit_of_a_leader_is_no_pause() {
+    Runs.fails(ONE, takenFromNewLeader(14_000), "from node2 to node3 at 14.000 s");
+    Runs.passes(ONE, takenFromNewLeader(14_500));
+  }
+
+  /** node2 leads from 12.5 s on, and commits from 13 s to 14 s. */
+  private static EvidenceBuilder takenFromNewLeader(long takenMs) {
+    var timing = new TreeMap<>(Map.of("fast_failover_timeout", 0.4));
+    return new EvidenceBuilder()
+        .run(run -> run.withSettings(timing, run.proxyChecks()))
+        .sensor(0, Sensor.LEADER_KEY, "store", 0)
+        .leader(1, "node1")
+        .leader(12_500, "node2")
+        .leader(takenMs, "node3")
+        .commits("node1", 0, 10_000, CommitResult.COMMITTED, 1)
+        .commits("node1", 10_000, 20_000, CommitResult.READ_ONLY, 1)
+        .commits("node2", 0, 13_000, CommitResult.READ_ONLY, 1)
+        .commits("node2", 13_000, 14_000, CommitResult.COMMITTED, 2)
+        .commits("node2", 14_000, 20_000, CommitResult.READ_ONLY, 2)
+        .commits("node3", 0, 15_000, CommitResult.READ_ONLY, 2)
+        .commits("node3", 15_000, 20_000, CommitResult.COMMITTED, 3)
+        .ended(20_000);
+  }
+
+  @Test
   void a_long_timeout_of_fast_failover_needs_a_pause_of_half_its_length() {
     Runs.passes(ONE, takenOverAfterPause(10_500));
     Runs.fails(ONE, takenOverAfterPause(9_000), "from node1 to node2 at 19.000 s");

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ExplanationTest {
-  private static final PhaseText TIMING = new PhaseText(Optional.of(5.0), false);
+  private static final PhaseText TIMING = PhaseText.withFreeKey(Optional.of(5.0));
 
   private static Explanation of(EvidenceBuilder run, Expected expected) {
     Evidence evidence = run.build();
@@ -63,7 +63,8 @@ class ExplanationTest {
         PagesOfRuns.failover()
             .leader(11_900, "node2")
             .commits("node1", 10_000, 13_000, CommitResult.COMMITTED, 1);
-    assertThat(withFastFailover(overwritten)).contains("Most of that time").doesNotContain("voted");
+    assertThat(withFastFailover(overwritten))
+        .endsWith("until the leader key passed to another node.");
   }
 
   private static String withFastFailover(EvidenceBuilder evidence) {
@@ -132,7 +133,7 @@ class ExplanationTest {
                     List.of(late),
                     Expected.HOLDS,
                     Outage.longest(Run.of(evidence)),
-                    new PhaseText(Optional.empty(), false))
+                    PhaseText.withFreeKey(Optional.empty()))
                 .why())
         .isEqualTo(
             "Clients could not write for 3.402 s. Most of that time (2 s) was spent waiting until"
