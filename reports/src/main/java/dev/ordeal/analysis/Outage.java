@@ -38,6 +38,14 @@ public record Outage(
     return toNs - fromNs;
   }
 
+  /** The end of the detection phase, at which the leader lost its key; empty if not observed. */
+  public Optional<Long> detectedNs() {
+    return phases.stream()
+        .filter(part -> part.name().equals("detection") && part.known())
+        .map(Part::toNs)
+        .findFirst();
+  }
+
   /** Empty if there was no fault, or no write was scheduled after it. */
   public static Optional<Outage> longest(Run run) {
     return longest(run, _ -> true);

@@ -1,5 +1,8 @@
 package dev.ordeal.analysis;
 
+import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.Event;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,17 +18,29 @@ public final class Takeovers {
   /** The pause must lie within this time before the change, or within a longer timeout. */
   private static final long BALLOT_NS = 5_000_000_000L;
 
+  /** Why the leader key passed from one node to another without being free. */
+  public enum Kind {
+    FAST_FAILOVER,
+    STOLEN,
+    /** No commit was seen for long enough, but no test write was seen to fail or wait either. */
+    UNKNOWN
+  }
+
   private Takeovers() {}
 
   /**
    * @param lostNs when the key passed directly from {@code former} to another node
    */
-  public static boolean isFastFailover(Run run, String former, long lostNs) {
+  public static Kind classify(Run run, String former, long lostNs) {
     Optional<Double> timeout = timeout(run);
     if (timeout.isEmpty()) {
-      return false;
+      return Kind.STOLEN;
     }
     List<WriteSpan.Commit> commits = commitsOnLastTimeline(run, former, lostNs);
+    long until = mayLeadAgain(run, former, lostNs);
+    if (commits.stream().anyMatch(commit -> commit.sentNs() > lostNs && commit.atNs() <= until)) {
+      return Kind.STOLEN;
+    }
     List<WriteSpan.Commit> before =
         commits.stream().filter(commit -> commit.atNs() <= lostNs).toList();
     long timeoutNs = Math.round(timeout.get() * 1e9);
@@ -34,25 +49,29 @@ public final class Takeovers {
       // Before its first commit the node was a standby, which is no sign of a failure.
       fromNs = Math.max(fromNs, before.getFirst().sentNs());
     }
-    long until = mayLeadAgain(run, former, lostNs);
-    return longestPause(before, fromNs, lostNs) >= timeoutNs / 2
-        && commits.stream().noneMatch(commit -> commit.sentNs() > lostNs && commit.atNs() <= until);
+    List<Span> pauses = pauses(before, new Span(former, fromNs, lostNs), timeoutNs / 2);
+    if (pauses.isEmpty()) {
+      return Kind.STOLEN;
+    }
+    return pauses.stream().anyMatch(pause -> isObserved(run, pause))
+        ? Kind.FAST_FAILOVER
+        : Kind.UNKNOWN;
   }
 
-  /** Whether {@code outage} ended by a fast failover. */
-  public static boolean ended(Run run, Outage outage) {
-    Optional<String> former = run.leaders().at(outage.fromNs());
-    return former.isPresent()
-        && directHandover(outage).filter(at -> isFastFailover(run, former.get(), at)).isPresent();
+  /** How the leader lost its key in {@code outage}; empty unless another node overwrote it. */
+  public static Optional<Kind> during(Run run, Outage outage) {
+    return run.leaders()
+        .at(outage.fromNs())
+        .flatMap(former -> outage.detectedNs().flatMap(at -> at(run, former, at)));
   }
 
-  /** When the key passed to another node in {@code outage}, if it was not seen to be free. */
-  public static Optional<Long> directHandover(Outage outage) {
-    return outage.phases().stream()
-        .filter(part -> part.name().equals("election") && part.known())
-        .filter(election -> election.fromNs() == election.toNs())
-        .map(Outage.Part::toNs)
-        .findFirst();
+  /** How {@code former} lost the key at {@code lostNs}; empty unless another node overwrote it. */
+  public static Optional<Kind> at(Run run, String former, long lostNs) {
+    return run.leaders().changes().stream()
+        .filter(change -> change.atNs() == lostNs && !change.leader().equals(Optional.of(former)))
+        .findFirst()
+        .flatMap(Event.LeaderKeyChanged::leader)
+        .map(_ -> classify(run, former, lostNs));
   }
 
   /** In seconds; empty if the run has no fast failover. */
@@ -77,14 +96,32 @@ public final class Takeovers {
         .toList();
   }
 
-  private static long longestPause(List<WriteSpan.Commit> commits, long fromNs, long toNs) {
-    long last = fromNs;
-    long longest = 0;
+  /** The parts of {@code window} without a commit that last at least {@code leastNs}. */
+  private static List<Span> pauses(List<WriteSpan.Commit> commits, Span window, long leastNs) {
+    List<Span> pauses = new ArrayList<>();
+    long last = window.fromNs();
     for (WriteSpan.Commit commit : commits) {
-      longest = Math.max(longest, commit.atNs() - last);
+      if (commit.atNs() - last >= leastNs) {
+        pauses.add(new Span(window.node(), last, commit.atNs()));
+      }
       last = Math.max(last, commit.atNs());
     }
-    return Math.max(longest, toNs - last);
+    if (window.toNs() - last >= leastNs) {
+      pauses.add(new Span(window.node(), last, window.toNs()));
+    }
+    return pauses;
+  }
+
+  /** Whether a test write failed during the pause, or waited for half of it. */
+  private static boolean isObserved(Run run, Span pause) {
+    return run.evidence()
+        .of(Event.CommitProbe.class)
+        .filter(probe -> probe.node().equals(pause.node()))
+        .anyMatch(probe -> {
+          long sharedNs =
+              Math.min(probe.atNs(), pause.toNs()) - Math.max(probe.sentNs(), pause.fromNs());
+          return sharedNs >= (probe.result() == CommitResult.COMMITTED ? pause.lengthNs() / 2 : 0);
+        });
   }
 
   /**

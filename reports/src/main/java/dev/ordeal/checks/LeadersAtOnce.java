@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * were committed after the start of the warm-up (a refusal and a timeout are samples), if no write
  * was seen to commit, or if the leader key was not watched or its creator is unknown. Also if a
  * node without a fault let all requests time out for longer than 1 s while another node committed,
- * see {@link Timeouts}.
+ * see {@link Timeouts}, and if a fast failover cannot be told from a stolen key.
  */
 public record LeadersAtOnce(int atMost) implements Check {
   public LeadersAtOnce {
@@ -151,26 +151,34 @@ public record LeadersAtOnce(int atMost) implements Check {
       Optional<String> before = changes.get(i - 1).leader();
       Optional<String> after = changes.get(i).leader();
       if (before.isPresent() && after.isPresent() && !before.equals(after)) {
-        long at = changes.get(i).atNs();
-        if (Takeovers.isFastFailover(run, before.get(), at)) {
-          continue;
-        }
-        String sentence =
-            "The leader key passed from %s to %s at %s without being released or expiring%s"
-                .formatted(
-                    before.get(),
-                    after.get(),
-                    DurationText.seconds(at),
-                    Takeovers.timeout(run).isPresent()
-                        ? ", although " + before.get() + " could still commit"
-                        : "");
-        findings.violation(
-            sentence, List.of(before.get(), after.get()), changes.get(i - 1).atNs(), at);
+        var term = new Span(before.get(), changes.get(i - 1).atNs(), changes.get(i).atNs());
+        judgeDirectHandover(run, term, after.get(), findings);
       } else if (after.isPresent() && changes.get(i).creatorUnknown().orElse(false)) {
         findings.gap(
             "It is unknown whether the leader key was free when %s took it at %s, because it was overwritten before it was read"
                 .formatted(after.get(), DurationText.seconds(changes.get(i).atNs())));
       }
+    }
+  }
+
+  private static void judgeDirectHandover(Run run, Span term, String next, Findings findings) {
+    String former = term.node();
+    String passed =
+        "The leader key passed from %s to %s at %s without being released or expiring"
+            .formatted(former, next, DurationText.seconds(term.toNs()));
+    switch (Takeovers.classify(run, former, term.toNs())) {
+      case FAST_FAILOVER -> {}
+      case UNKNOWN ->
+          findings.gap(
+              passed + ", and it is unknown whether the commits of " + former + " had paused");
+      case STOLEN ->
+          findings.violation(
+              Takeovers.timeout(run).isPresent()
+                  ? passed + ", although " + former + " could still commit"
+                  : passed,
+              List.of(former, next),
+              term.fromNs(),
+              term.toNs());
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * <p>Inconclusive if no long-lived session was served by a node that lost the key, if the leader
  * key was not watched, if the node of a session that stayed open is unknown, or if the run ended
- * before the time was up.
+ * before the time was up. Also if a session outlasted what may have been a fast failover.
  */
 public record OldSessionsClosed(Duration within) implements Check {
   public OldSessionsClosed {
@@ -55,10 +55,17 @@ public record OldSessionsClosed(Duration within) implements Check {
                 "Session %s stayed open after %s had lost the leader key, and its node is unknown"
                     .formatted(session.name(), node));
           }
-        } else if (session.node().equals(Optional.of(node))
-            && !outlastsTakeover(session, node, lost, run)) {
-          affected++;
-          slowest = Math.max(slowest, judge(session, node, lost, run, findings));
+        } else if (session.node().equals(Optional.of(node))) {
+          Optional<Takeovers.Kind> outlasted = outlastedTakeover(session, node, lost, run);
+          if (outlasted.isEmpty() || outlasted.get() == Takeovers.Kind.STOLEN) {
+            affected++;
+            slowest = Math.max(slowest, judge(session, node, lost, run, findings));
+          } else if (outlasted.get() == Takeovers.Kind.UNKNOWN) {
+            affected++;
+            findings.gap(
+                "Session %s stayed open on %s, which may have lost the leader key by a fast failover"
+                    .formatted(session.name(), node));
+          }
         }
       }
     }
@@ -73,12 +80,17 @@ public record OldSessionsClosed(Duration within) implements Check {
             .formatted(affected, DurationText.of(slowest)));
   }
 
-  /** After a fast failover that was given up, the former leader goes on with its sessions. */
-  private boolean outlastsTakeover(LongSession session, String node, long lost, Run run) {
+  /**
+   * How {@code node} lost the key, if it got it back in time and kept the session. That is correct
+   * after a fast failover that was given up.
+   */
+  private Optional<Takeovers.Kind> outlastedTakeover(
+      LongSession session, String node, long lost, Run run) {
     long end = lost + within.toNanos();
     return session.closedNs().orElse(Long.MAX_VALUE) > end
-        && Takeovers.isFastFailover(run, node, lost)
-        && run.leaders().held(node, lost + 1, end);
+            && run.leaders().held(node, lost + 1, end)
+        ? Takeovers.at(run, node, lost)
+        : Optional.empty();
   }
 
   private long judge(LongSession session, String node, long lost, Run run, Findings findings) {

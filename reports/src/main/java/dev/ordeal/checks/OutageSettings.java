@@ -30,7 +30,7 @@ final class OutageSettings {
   private final RunDescription run;
   private final Outage outage;
   private final boolean leaderChanged;
-  private final boolean endedByBallot;
+  private final Optional<Takeovers.Kind> takeover;
 
   /** Whether the proxy had marked the old primary down before the client phase began. */
   private final boolean wasMarkedDown;
@@ -45,7 +45,7 @@ final class OutageSettings {
     leaderChanged =
         before.isPresent()
             && outage.backAt().filter(next -> !next.equals(before.get())).isPresent();
-    endedByBallot = Takeovers.ended(run, outage);
+    takeover = Takeovers.during(run, outage);
     wasMarkedDown =
         outage.phases().stream()
             .filter(part -> part.name().equals("client"))
@@ -115,12 +115,7 @@ final class OutageSettings {
 
   private Optional<Cause> cause(String phase) {
     return switch (phase) {
-      case "detection" ->
-          endedByBallot
-              ? agent(
-                  "fast_failover_timeout",
-                  "the standbys vote after `fast_failover_timeout` (%s) of silence")
-              : agent("ttl", "the leader key expires `ttl` (%s) after its last renewal");
+      case "detection" -> detection();
       case "election" -> agent("loop_wait", "a replica may wait `loop_wait` (%s) before it acts");
       case "routing" -> run.proxyChecks().map(OutageSettings::markingUp);
       case "client" ->
@@ -129,6 +124,18 @@ final class OutageSettings {
               .map(OutageSettings::markingDown);
       default -> Optional.empty();
     };
+  }
+
+  /** No setting accounts for a key that was overwritten without a ballot. */
+  private Optional<Cause> detection() {
+    if (takeover.isEmpty()) {
+      return agent("ttl", "the leader key expires `ttl` (%s) after its last renewal");
+    }
+    return takeover.get() == Takeovers.Kind.FAST_FAILOVER
+        ? agent(
+            "fast_failover_timeout",
+            "the standbys vote after `fast_failover_timeout` (%s) of silence")
+        : Optional.empty();
   }
 
   private Optional<Cause> agent(String setting, String sentence) {

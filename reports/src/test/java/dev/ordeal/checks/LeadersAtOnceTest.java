@@ -81,6 +81,47 @@ class LeadersAtOnceTest {
   }
 
   @Test
+  void a_pause_in_which_no_test_write_was_sent_is_inconclusive() {
+    Runs.cannotSay(
+        ONE, takenAfterUnprobedTime(), "unknown whether the commits of node1 had paused");
+  }
+
+  @Test
+  void a_test_write_that_fails_or_waits_shows_a_pause() {
+    Runs.passes(ONE, takenAfterUnprobedTime().add(probe(10_000, 11_000, CommitResult.SILENT)));
+    Runs.passes(ONE, takenAfterUnprobedTime().add(probe(10_000, 10_450, CommitResult.COMMITTED)));
+  }
+
+  @Test
+  void a_quick_commit_between_two_unprobed_times_shows_no_pause() {
+    Runs.cannotSay(
+        ONE,
+        takenAfterUnprobedTime().add(probe(10_250, 10_252, CommitResult.COMMITTED)),
+        "had paused");
+  }
+
+  private static Event probe(long sentMs, long atMs, CommitResult result) {
+    return new Event.CommitProbe(
+        atMs * 1_000_000, sentMs * 1_000_000, "node1", result, Optional.empty());
+  }
+
+  /** node1 loses the key at 10.5 s, and gets no test write from 10 s to 10.6 s. */
+  private static EvidenceBuilder takenAfterUnprobedTime() {
+    var timing = new TreeMap<>(Map.of("fast_failover_timeout", 0.4));
+    return new EvidenceBuilder()
+        .run(run -> run.withSettings(timing, run.proxyChecks()))
+        .sensor(0, Sensor.LEADER_KEY, "store", 0)
+        .leader(1, "node1")
+        .leader(10_500, "node2")
+        .commits("node1", 0, 10_000, CommitResult.COMMITTED, 1)
+        .commits("node1", 10_600, 20_000, CommitResult.READ_ONLY, 1)
+        .commits("node2", 0, 11_000, CommitResult.READ_ONLY, 1)
+        .commits("node2", 11_000, 20_000, CommitResult.COMMITTED, 2)
+        .commits("node3", 0, 20_000, CommitResult.READ_ONLY, 1)
+        .ended(20_000);
+  }
+
+  @Test
   void the_time_before_the_first_commit_of_a_leader_is_no_pause() {
     Runs.fails(ONE, takenFromNewLeader(14_000), "from node2 to node3 at 14.000 s");
     Runs.passes(ONE, takenFromNewLeader(14_500));

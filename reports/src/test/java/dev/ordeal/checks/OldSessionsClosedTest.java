@@ -3,6 +3,7 @@ package dev.ordeal.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.OperationKind;
@@ -43,8 +44,27 @@ class OldSessionsClosedTest {
   @Test
   void a_session_may_stay_on_a_leader_that_gets_its_key_back_after_a_fast_failover() {
     Runs.fails(ONE_SECOND, regained(Map.of()), "still open");
+    Runs.passes(
+        ONE_SECOND,
+        regained(Map.of("fast_failover_timeout", 0.4))
+            .commits("node1", 10_000, 11_000, CommitResult.SILENT, 1));
+  }
+
+  @Test
+  void a_session_that_outlasts_a_handover_of_unknown_cause_is_inconclusive() {
     Runs.cannotSay(
-        ONE_SECOND, regained(Map.of("fast_failover_timeout", 0.4)), "No long-lived session");
+        ONE_SECOND,
+        regained(Map.of("fast_failover_timeout", 0.4)),
+        "long1 stayed open on node1, which may have lost the leader key by a fast failover");
+  }
+
+  @Test
+  void a_key_that_was_free_excuses_no_session() {
+    var run =
+        regained(Map.of("fast_failover_timeout", 0.4))
+            .commits("node1", 10_000, 11_000, CommitResult.SILENT, 1)
+            .leader(10_500, "");
+    Runs.fails(ONE_SECOND, run, "still open");
   }
 
   private static EvidenceBuilder regained(Map<String, Double> timing) {
@@ -53,7 +73,9 @@ class OldSessionsClosedTest {
         .sensor(0, Sensor.LEADER_KEY, "store", 0)
         .leader(1, "node1")
         .session(100, "long1", "node1")
+        .session(100, "long2", "node1")
         .fault(10_000, 11_000, 1, "pause", "node1")
+        .sessionClosed(10_700, "long2")
         .leader(10_600, "node2")
         .leader(11_000, "")
         .leader(11_100, "node1")

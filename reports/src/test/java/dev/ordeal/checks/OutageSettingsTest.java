@@ -61,9 +61,19 @@ class OutageSettingsTest {
     var timing = new TreeMap<>(Map.of("ttl", 30.0, "fast_failover_timeout", 20.0));
     var run = failover(50).run(each -> each.withSettings(timing, Optional.of(USUAL)));
     assertThat(explanation(run)).contains("`ttl` (30 s)");
-    assertThat(explanation(run.leader(37_000, "node2")))
+    run.leader(37_000, "node2").commits("node1", 10_000, 38_000, CommitResult.SILENT, 1);
+    assertThat(explanation(run))
         .contains("the standbys vote after `fast_failover_timeout` (20 s) of silence")
         .doesNotContain("`ttl`");
+  }
+
+  @Test
+  void no_setting_is_blamed_for_a_key_that_was_overwritten() {
+    var timing = new TreeMap<>(Map.of("ttl", 30.0, "fast_failover_timeout", 20.0));
+    var run = failover(50).run(each -> each.withSettings(timing, Optional.of(USUAL)));
+    assertThat(explanation(run.leader(37_000, "node2")))
+        .contains("The detection phase took 27")
+        .doesNotContain("`ttl`", "`fast_failover_timeout`");
   }
 
   @Test

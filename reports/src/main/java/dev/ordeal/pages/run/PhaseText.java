@@ -13,11 +13,12 @@ import java.util.Optional;
  */
 record PhaseText(String detectionEnd) {
   static PhaseText of(Run run, Optional<Outage> outage) {
-    if (outage.flatMap(Takeovers::directHandover).isEmpty()) {
+    Optional<Takeovers.Kind> takeover = outage.flatMap(each -> Takeovers.during(run, each));
+    if (takeover.isEmpty()) {
       return withFreeKey(Optional.ofNullable(run.evidence().run().agentTiming().get("ttl")));
     }
     return new PhaseText(
-        Takeovers.ended(run, outage.orElseThrow())
+        takeover.get() == Takeovers.Kind.FAST_FAILOVER
             ? "the standbys had voted to replace the leader"
             : "the leader key passed to another node");
   }

@@ -58,6 +58,12 @@ class ExplanationTest {
   }
 
   @Test
+  void a_ballot_ends_the_detection_even_if_its_winner_is_not_promoted() {
+    assertThat(withFastFailover(PagesOfRuns.failover().leader(11_900, "node3")))
+        .endsWith("until the standbys had voted to replace the leader.");
+  }
+
+  @Test
   void a_key_that_is_overwritten_while_its_leader_commits_is_no_fast_failover() {
     EvidenceBuilder overwritten =
         PagesOfRuns.failover()
