@@ -1,7 +1,7 @@
 # The words that exclude some in every-word.yaml.
 scenario: idle clients without a proxy
 environment: { based-on: three-nodes, route: direct }
-workload: { idle-clients: 50, idle-interval: 5s }
+workload: { idle-clients: 50, idle-interval: 5s, idle-login-limit: 30s }
 steps:
   - kill: leader
 promises:

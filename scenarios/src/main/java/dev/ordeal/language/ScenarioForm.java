@@ -58,6 +58,9 @@ final class ScenarioForm {
       Field.optional(
           "idle-interval", Scalars.DURATION, "The time between two queries of an idle client.");
   static final Duration USUAL_IDLE_INTERVAL = Duration.ofSeconds(10);
+  static final Field<Duration> IDLE_LOGIN_LIMIT =
+      Field.optional(
+          "idle-login-limit", Scalars.DURATION, "How long an idle client waits for a login.");
   static final Field<WorkloadPlan.ApplicationLoad> APPLICATION =
       Field.optional(
           "application", ApplicationForm.SHAPE, "Your application, called at a fixed rate.");
@@ -76,6 +79,7 @@ final class ScenarioForm {
           BESIDE_NODES,
           IDLE_CLIENTS,
           IDLE_INTERVAL,
+          IDLE_LOGIN_LIMIT,
           APPLICATION);
 
   static final Field<List<Located<String>>> BREAKS =

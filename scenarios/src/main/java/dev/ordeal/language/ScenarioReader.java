@@ -212,7 +212,8 @@ public final class ScenarioReader {
             .map(count ->
                 new WorkloadPlan.IdleClients(
                     count,
-                    values.get(ScenarioForm.IDLE_INTERVAL, ScenarioForm.USUAL_IDLE_INTERVAL))),
+                    values.get(ScenarioForm.IDLE_INTERVAL, ScenarioForm.USUAL_IDLE_INTERVAL),
+                    values.get(ScenarioForm.IDLE_LOGIN_LIMIT, Duration.ofSeconds(10)))),
         values.get(ScenarioForm.APPLICATION));
   }
 

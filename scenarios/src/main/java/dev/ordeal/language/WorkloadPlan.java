@@ -89,8 +89,9 @@ public record WorkloadPlan(
 
   /**
    * @param interval between two queries of one client
+   * @param loginLimit after which a client gives up a login and starts another
    */
-  public record IdleClients(int count, Duration interval) {}
+  public record IdleClients(int count, Duration interval, Duration loginLimit) {}
 
   /**
    * @param limit after which a call counts as hung

@@ -30,9 +30,6 @@ final class IdleClients {
   private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
 
-  /** A login that is given up has cost the server as much as one that succeeds. */
-  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
-
   private final World world;
   private final Recorder recorder;
   private final Sessions sessions;
@@ -129,7 +126,7 @@ final class IdleClients {
         Session open = session;
         if (open == null) {
           countLogin();
-          open = sessions.open(PRIMARY, LOGIN_LIMIT);
+          open = sessions.open(PRIMARY, plan.loginLimit());
           session = open;
         }
         long sentNs = recorder.nowNs();

@@ -24,7 +24,12 @@ class IdleClientsTest {
   }
 
   private static void withClients(WorkloadPlan.Reconnect reconnect, Body body) {
-    var idle = new WorkloadPlan.IdleClients(CLIENTS, INTERVAL);
+    withClients(reconnect, Duration.ofSeconds(10), body);
+  }
+
+  private static void withClients(
+      WorkloadPlan.Reconnect reconnect, Duration loginLimit, Body body) {
+    var idle = new WorkloadPlan.IdleClients(CLIENTS, INTERVAL, loginLimit);
     var plan =
         new WorkloadPlan(
             0,
@@ -88,6 +93,24 @@ class IdleClientsTest {
               .allMatch(each -> each.servedAgain() && each.atNs() > healed && each.logins() > 1);
           assertThat(events.getLast().atNs() - events.getFirst().atNs() < SECOND)
               .isEqualTo(together);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, false", "1, true"})
+  void a_slow_login_succeeds_only_within_the_login_limit(int marginSeconds, boolean served) {
+    withClients(
+        WorkloadPlan.Reconnect.ONE_BY_ONE,
+        MemoryDatabase.SLOW_LOGIN.plusSeconds(marginSeconds),
+        (world, database, recorder, workload) -> {
+          database.setMode(MemoryDatabase.Mode.REFUSING);
+          world.sleep(INTERVAL.multipliedBy(2));
+          database.setMode(MemoryDatabase.Mode.SLOW_LOGINS);
+          world.sleep(Duration.ofMinutes(1));
+          workload.stop();
+          assertThat(recorder.of(Event.ClientInterrupted.class))
+              .hasSize(CLIENTS)
+              .allMatch(each -> each.servedAgain() == served);
         });
   }
 

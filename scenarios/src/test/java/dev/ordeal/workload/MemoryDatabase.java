@@ -20,9 +20,14 @@ final class MemoryDatabase implements Sessions {
     WELL,
     /** New sessions are refused. */
     REFUSING,
+    /** New sessions wait in a queue. */
+    SLOW_LOGINS,
     /** Statements are executed, but never answered. */
     SILENT
   }
+
+  /** How long a login takes in mode {@link Mode#SLOW_LOGINS}. */
+  static final Duration SLOW_LOGIN = Duration.ofSeconds(15);
 
   private final World world;
   private final Duration latency;
@@ -53,6 +58,13 @@ final class MemoryDatabase implements Sessions {
     if (mode == Mode.REFUSING) {
       throw new SessionFailure(ClientOutcome.DEFINITE, "refused", "refused", new Exception());
     }
+    if (mode == Mode.SLOW_LOGINS) {
+      if (limit.compareTo(SLOW_LOGIN) < 0) {
+        world.sleep(limit);
+        throw new SessionFailure(ClientOutcome.DEFINITE, "timeout", "timeout", new Exception());
+      }
+      world.sleep(SLOW_LOGIN);
+    }
     open.incrementAndGet();
     return new MemorySession();
   }
@@ -74,7 +86,7 @@ final class MemoryDatabase implements Sessions {
       if (broken) {
         throw new IllegalStateException("a session was used after it had failed");
       }
-      if (mode == Mode.WELL) {
+      if (mode == Mode.WELL || mode == Mode.SLOW_LOGINS) {
         world.sleep(latency);
         return;
       }
