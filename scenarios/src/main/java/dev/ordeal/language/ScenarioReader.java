@@ -213,7 +213,9 @@ public final class ScenarioReader {
                 new WorkloadPlan.IdleClients(
                     count,
                     values.get(ScenarioForm.IDLE_INTERVAL, ScenarioForm.USUAL_IDLE_INTERVAL),
-                    values.get(ScenarioForm.IDLE_LOGIN_LIMIT, Duration.ofSeconds(10)))),
+                    values.get(
+                        ScenarioForm.IDLE_LOGIN_LIMIT,
+                        WorkloadPlan.IdleClients.USUAL_LOGIN_LIMIT))),
         values.get(ScenarioForm.APPLICATION));
   }
 

@@ -91,7 +91,14 @@ public record WorkloadPlan(
    * @param interval between two queries of one client
    * @param loginLimit after which a client gives up a login and starts another
    */
-  public record IdleClients(int count, Duration interval, Duration loginLimit) {}
+  public record IdleClients(int count, Duration interval, Duration loginLimit) {
+    static final Duration USUAL_LOGIN_LIMIT = Duration.ofSeconds(10);
+
+    /** Clients with the default limit for logins. */
+    public IdleClients(int count, Duration interval) {
+      this(count, interval, USUAL_LOGIN_LIMIT);
+    }
+  }
 
   /**
    * @param limit after which a call counts as hung
