@@ -128,6 +128,11 @@ final class ScenarioRunner {
     inspect();
     workload.startIdleClients();
     awaitIdleClients("to log in", 0, IDLE_LOGINS_LIMIT);
+    if (scenario.workload().idle().isPresent()) {
+      // The first collection of thousands of sessions stops the sensors for up to a second. Before
+      // the warm-up, that leaves no gap in the evidence.
+      System.gc();
+    }
     Moment loadStarted = run.world().monotonic();
     workload.start(scenario.plan().nodes());
     application.ifPresent(ApplicationWorkload::start);
