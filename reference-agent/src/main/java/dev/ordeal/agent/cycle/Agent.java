@@ -52,7 +52,7 @@ public final class Agent {
   private boolean settingsPending;
   private Optional<Map<String, Object>> keptConfiguration = Optional.empty();
   private String lastReason = "";
-  private Optional<String> lastObstacle = Optional.empty();
+  private final FastFailoverLog fastFailoverLog = new FastFailoverLog();
   private Optional<String> lastAwaited = Optional.empty();
   private volatile boolean stopped;
 
@@ -204,7 +204,7 @@ public final class Agent {
     publish(seen, decision, seen.isNamedLeader(), seen.job().isPresent());
     leaderProbe.keep(seen);
     isolation.keep(seen);
-    logObstacle(seen);
+    fastFailoverLog.report(seen, parts.log());
     logAwaited(seen);
     long jobsBefore = jobs.begun();
     boolean tookKey = actor.act(seen, decision);
@@ -297,21 +297,6 @@ public final class Agent {
       parts.log().info(reason + " [" + decision.rule() + "]");
     }
     lastReason = reason;
-  }
-
-  private void logObstacle(Observation seen) {
-    Optional<String> obstacle = FastFailover.obstacle(seen);
-    if (seen.isNamedLeader() && seen.server().isPrimary() && !obstacle.equals(lastObstacle)) {
-      lastObstacle = obstacle;
-      obstacle.ifPresentOrElse(
-          reason -> parts.log().info("fast failover is not available: " + reason),
-          () ->
-              parts
-                  .log()
-                  .info(
-                      "fast failover is "
-                          + (FastFailover.timeout(seen).isPresent() ? "available" : "off")));
-    }
   }
 
   private void logAwaited(Observation seen) {

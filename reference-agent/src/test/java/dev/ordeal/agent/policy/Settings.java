@@ -43,6 +43,15 @@ public final class Settings {
     return settings.made();
   }
 
+  /** Quorum mode with this {@code ttl} and these parameters. */
+  public static DynamicSettings quorum(Duration timeToLive, Map<String, String> parameters) {
+    var settings = new Settings();
+    settings.synchronous = new SynchronousReplication(SynchronousMode.QUORUM, false, 1, -1);
+    settings.timing = timed(timeToLive, DEFAULTS.timing().loopWait()).timing();
+    settings.postgresql = postgresql(parameters, Map.of());
+    return settings.made();
+  }
+
   private static Postgresql postgresql(
       Map<String, String> parameters, Map<String, String> recoveryParameters) {
     return new Postgresql(
@@ -105,6 +114,7 @@ public final class Settings {
     settings.synchronous = base.synchronous();
     settings.paused = base.paused();
     settings.postgresql = base.postgresql();
+    settings.timing = base.timing();
     Failover defaults = DEFAULTS.failover();
     settings.failover =
         new Failover(

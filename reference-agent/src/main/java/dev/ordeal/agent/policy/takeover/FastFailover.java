@@ -10,6 +10,7 @@ import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.Set;
 /** Whether fast failover applies to the cluster. */
 public final class FastFailover {
   private static final Set<String> WITHOUT_STANDBYS = Set.of("off", "local", "false", "no", "0");
+  private static final String DEFAULT_SENDERS = "10";
 
   private FastFailover() {}
 
@@ -73,6 +75,9 @@ public final class FastFailover {
     if (!takesPart(settings)) {
       return Optional.of("synchronous_commit is " + synchronousCommit(settings));
     }
+    if (settings.failover().fastTimeout().get().compareTo(settings.timing().timeToLive()) >= 0) {
+      return Optional.of("fast_failover_timeout is not shorter than ttl");
+    }
     return ofMembers(seen.store());
   }
 
@@ -90,13 +95,36 @@ public final class FastFailover {
               + (other.get().isReferenceAgent() ? " does not take part" : " runs Patroni"));
     }
     SyncState sync = store.sync();
-    long voters =
-        sync.leader().equals(leader.map(Member::name))
-            ? store.members().keySet().stream().filter(sync::isStandby).count()
-            : 0;
-    return voters > sync.quorum()
+    List<Member> voters =
+        sync.leader().equals(leader.map(Member::name)) ? voters(store) : List.of();
+    if (voters.size() <= sync.quorum()) {
+      return Optional.of(
+          "too few synchronous standbys: " + voters.size() + " of " + (sync.quorum() + 1));
+    }
+    return voters.stream().allMatch(voter -> voter.tags().noFailover())
+        ? Optional.of("no synchronous standby may be promoted")
+        : Optional.empty();
+  }
+
+  private static List<Member> voters(StoreView store) {
+    return store.members().values().stream()
+        .filter(member -> store.sync().isStandby(member.name()))
+        .toList();
+  }
+
+  /** A warning if the probes of the voters can use up the WAL senders that standbys need. */
+  public static Optional<String> senderShortage(Observation seen) {
+    String limit =
+        seen.settings().postgresql().parameters().getOrDefault("max_wal_senders", DEFAULT_SENDERS);
+    if (timeout(seen).isEmpty() || !limit.matches("[0-9]{1,9}")) {
+      return Optional.empty();
+    }
+    int needed = seen.store().membersBut(seen.me()).size() + voters(seen.store()).size();
+    return Integer.parseInt(limit) >= needed
         ? Optional.empty()
-        : Optional.of("too few synchronous standbys: " + voters + " of " + (sync.quorum() + 1));
+        : Optional.of(
+            "max_wal_senders is %s, but the standbys and their probes for fast failover need %d; a standby may be unable to stream"
+                .formatted(limit, needed));
   }
 
   /**

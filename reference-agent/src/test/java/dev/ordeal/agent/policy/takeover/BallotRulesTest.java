@@ -20,6 +20,7 @@ import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -288,6 +289,24 @@ class BallotRulesTest {
         .isEqualTo("node3 does not take part");
     assertThat(obstacle.apply(of(voter().without("node3"))))
         .isEqualTo("too few synchronous standbys: 1 of 2");
+    assertThat(obstacle.apply(of(voter()).noFailover("node1"))).isEqualTo("none");
+    assertThat(obstacle.apply(of(voter()).noFailover("node1").noFailover("node3")))
+        .isEqualTo("no synchronous standby may be promoted");
+    DynamicSettings shortLease = Settings.quorum(Duration.ofMillis(400), Map.of());
+    assertThat(obstacle.apply(of(voter().settings(Settings.fastFailover(shortLease)))))
+        .isEqualTo("fast_failover_timeout is not shorter than ttl");
+  }
+
+  @Test
+  void each_voter_needs_a_second_wal_sender_while_the_setting_is_on() {
+    Function<String, DynamicSettings> senders =
+        limit -> Settings.quorum(Duration.ofSeconds(30), Map.of("max_wal_senders", limit));
+    Function<DynamicSettings, Optional<String>> shortage =
+        settings -> FastFailover.senderShortage(of(voter().settings(settings)).now());
+    assertThat(shortage.apply(Settings.fastFailover(senders.apply("3"))).orElseThrow())
+        .contains("max_wal_senders is 3", "need 4");
+    assertThat(shortage.apply(Settings.fastFailover(senders.apply("4")))).isEmpty();
+    assertThat(shortage.apply(senders.apply("3"))).isEmpty();
   }
 
   @Test

@@ -12,12 +12,14 @@ import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -63,6 +65,15 @@ final class SeenBallot {
   }
 
   SeenBallot member(String name, MemberRole role, Map<String, Object> fields) {
+    return member(name, role, base.store().member(name).orElseThrow().tags(), fields);
+  }
+
+  SeenBallot noFailover(String name) {
+    Member old = Objects.requireNonNull(members.get(name));
+    return member(name, old.role(), new Tags(Map.of("nofailover", true)), old.written());
+  }
+
+  private SeenBallot member(String name, MemberRole role, Tags tags, Map<String, Object> fields) {
     Member old = base.store().member(name).orElseThrow();
     members.put(
         name,
@@ -72,7 +83,7 @@ final class SeenBallot {
             old.apiUrl(),
             old.state(),
             role,
-            old.tags(),
+            tags,
             old.replication(),
             fields,
             old.lease()));
