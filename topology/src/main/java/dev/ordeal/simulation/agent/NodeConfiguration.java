@@ -3,12 +3,14 @@ package dev.ordeal.simulation.agent;
 import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.ConfigurationReader;
 import dev.ordeal.agent.configuration.DynamicReader;
+import dev.ordeal.agent.configuration.KnownParameters;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.cycle.SettingsReader;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.environment.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +28,8 @@ public final class NodeConfiguration implements SettingsReader {
 
   private final LocalConfiguration local;
   private Optional<Key> last = Optional.empty();
-  private DynamicSettings settings = DynamicSettings.DEFAULTS;
+  private DynamicReader.Reading reading =
+      new DynamicReader.Reading(DynamicSettings.DEFAULTS, List.of(), Map.of());
 
   private record Key(Map<String, Object> configuration, boolean foreignMembers) {}
 
@@ -93,10 +96,16 @@ public final class NodeConfiguration implements SettingsReader {
   public DynamicSettings read(Map<String, Object> configuration, boolean foreignMembers) {
     Key key = new Key(configuration, foreignMembers);
     if (!last.equals(Optional.of(key))) {
-      settings = DynamicReader.read(configuration, local, foreignMembers).settings();
+      reading =
+          DynamicReader.read(
+              configuration,
+              reading.configuration(),
+              local,
+              foreignMembers,
+              KnownParameters.UNCHECKED);
       last = Optional.of(key);
     }
-    return settings;
+    return reading.settings();
   }
 
   LocalConfiguration local() {

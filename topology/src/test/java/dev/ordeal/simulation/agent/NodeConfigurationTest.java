@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,5 +42,17 @@ final class NodeConfigurationTest {
     DynamicSettings agent = new NodeConfiguration(plan, plan.nodes().getFirst()).read(key, false);
 
     assertThat(FastFailoverSetting.timeout(written)).isEqualTo(agent.failover().fastTimeout());
+  }
+
+  @Test
+  void an_invalid_value_keeps_the_previous_one() {
+    EnvironmentPlan plan =
+        EnvironmentReader.read("e", "e.yaml", "nodes: 3", new Problems()).orElseThrow();
+    var node = new NodeConfiguration(plan, plan.nodes().getFirst());
+    node.read(Map.of(FastFailoverSetting.NAME, true), false);
+
+    DynamicSettings settings = node.read(Map.of(FastFailoverSetting.NAME, "maybe"), false);
+
+    assertThat(settings.failover().fastTimeout()).isPresent();
   }
 }
