@@ -73,6 +73,7 @@ final class UnsimulatedFeatures {
         used(
                 plan.security().tls().isPresent() ? "`security`" : "",
                 plan.images().versions().equals(Versions.USUAL) ? "" : "`versions`",
+                plan.commitsSkipStandbys() ? "`synchronous_commit`, which can lose writes" : "",
                 hasOptions ? "the proxy's threads, isolation, limits and filters" : "")
             .collect(Collectors.joining(", "));
     return Optional.of("the simulation ignores " + ignored).filter(_ -> !ignored.isEmpty());

@@ -57,6 +57,18 @@ class UnsimulatedFeaturesTest {
   }
 
   @Test
+  void commits_that_do_not_wait_are_noted() {
+    assertThat(
+            takes(
+                "postgresql: { parameters: { synchronous_commit: off } }",
+                "kill: leader",
+                "leaders-at-once: { at-most: 1 }"))
+        .isTrue();
+    assertThat(problems.notes())
+        .containsExactly("the simulation ignores `synchronous_commit`, which can lose writes");
+  }
+
+  @Test
   void disturbed_calls_are_refused_only_in_containers() {
     Scenario scenario =
         scenario(

@@ -52,6 +52,9 @@ public final class FastFailoverSetting {
     if (plan.store().kind() != StoreKind.ETCD) {
       return Optional.of("it needs etcd");
     }
+    if (plan.commitsSkipStandbys()) {
+      return Optional.of("it needs a `synchronous_commit` that waits for standbys");
+    }
     return plan.replication().mode() == Replication.Mode.ASYNCHRONOUS
         ? Optional.of("it needs synchronous or quorum replication")
         : Optional.empty();

@@ -97,6 +97,7 @@ class ProductionKeysTest {
           agent: { kind: patroni }            | the reference agent on every node
           store: { kind: consul }             | etcd
           replication: { mode: asynchronous } | synchronous or quorum replication
+          postgresql: { parameters: { synchronous_commit: local } } | a `synchronous_commit` that waits for standbys
           """)
   void fast_failover_that_cannot_apply_is_noted(String change, String need) {
     plan(
