@@ -2,6 +2,7 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Reach;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,9 @@ import java.util.Optional;
 public final class Takeovers {
   /** The pause must lie within this time before the change, or within a longer timeout. */
   private static final long BALLOT_NS = 5_000_000_000L;
+
+  /** Applies if only the agents report the feature, since a command has turned it on. */
+  private static final double LEAST_TIMEOUT_SECONDS = 0.1;
 
   /** Why the leader key passed from one node to another without being free. */
   public enum Kind {
@@ -76,7 +80,28 @@ public final class Takeovers {
 
   /** In seconds; empty if the run has no fast failover. */
   public static Optional<Double> timeout(Run run) {
-    return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"));
+    return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"))
+        .or(() ->
+            run.evidence()
+                .of(Event.FastFailoverSample.class)
+                .findFirst()
+                .map(_ -> LEAST_TIMEOUT_SECONDS));
+  }
+
+  /** Why fast failover was not available at {@code atNs}, as the leader had last reported it. */
+  public static Optional<String> obstacle(Run run, long atNs) {
+    Optional<String> leader = run.leaders().at(atNs);
+    return run.evidence()
+        .of(Event.AgentSample.class)
+        .filter(sample -> sample.atNs() <= atNs && sample.reach() == Reach.ANSWERED)
+        .filter(sample -> leader.equals(Optional.of(sample.node())))
+        .reduce((earlier, later) -> later)
+        .flatMap(last ->
+            run.evidence()
+                .of(Event.FastFailoverSample.class)
+                .filter(sample -> sample.atNs() == last.atNs() && sample.node().equals(last.node()))
+                .findFirst())
+        .flatMap(Event.FastFailoverSample::obstacle);
   }
 
   /**

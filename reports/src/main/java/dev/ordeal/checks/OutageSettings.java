@@ -27,10 +27,14 @@ final class OutageSettings {
   /** Checks, polls and timeouts add to the time that a setting prescribes. */
   private static final double MARGIN = 2;
 
+  /** Stopping the WAL receivers and writing the votes follow the timeout of fast failover. */
+  private static final double BALLOT_SECONDS = 0.25;
+
   private final RunDescription run;
   private final Outage outage;
   private final boolean leaderChanged;
   private final Optional<Takeovers.Kind> takeover;
+  private final Optional<String> obstacle;
 
   /** Whether the proxy had marked the old primary down before the client phase began. */
   private final boolean wasMarkedDown;
@@ -46,6 +50,7 @@ final class OutageSettings {
         before.isPresent()
             && outage.backAt().filter(next -> !next.equals(before.get())).isPresent();
     takeover = Takeovers.during(run, outage);
+    obstacle = Takeovers.obstacle(run, outage.fromNs());
     wasMarkedDown =
         outage.phases().stream()
             .filter(part -> part.name().equals("client"))
@@ -129,12 +134,20 @@ final class OutageSettings {
   /** No setting accounts for a key that was overwritten without a ballot. */
   private Optional<Cause> detection() {
     if (takeover.isEmpty()) {
-      return agent("ttl", "the leader key expires `ttl` (%s) after its last renewal");
+      return agent("ttl", "the leader key expires `ttl` (%s) after its last renewal")
+          .map(lease ->
+              obstacle
+                  .map(why ->
+                      new Cause(
+                          lease.seconds(),
+                          lease.text() + ", and fast failover was not available (" + why + ")"))
+                  .orElse(lease));
     }
     return takeover.get() == Takeovers.Kind.FAST_FAILOVER
         ? agent(
-            "fast_failover_timeout",
-            "the standbys vote after `fast_failover_timeout` (%s) of silence")
+                "fast_failover_timeout",
+                "the standbys vote after `fast_failover_timeout` (%s) of silence")
+            .map(silence -> new Cause(silence.seconds() + BALLOT_SECONDS, silence.text()))
         : Optional.empty();
   }
 

@@ -117,6 +117,14 @@ public sealed interface Event {
       implements Event {}
 
   /**
+   * Accompanies an {@link AgentSample} of the same instant whose agent has {@code fast_failover}
+   * on.
+   *
+   * @param obstacle why it is not available; empty if it is
+   */
+  record FastFailoverSample(long atNs, String node, Optional<String> obstacle) implements Event {}
+
+  /**
    * The leader key in the store became {@code leader}; empty if the key was deleted or expired.
    *
    * @param creatorUnknown true if the key was overwritten before the watch saw it, so that another

@@ -71,6 +71,14 @@ class LeadersAtOnceTest {
   }
 
   @Test
+  void fast_failover_also_counts_if_only_an_agent_reports_it() {
+    var run = Runs.failover().leader(12_000, "node1").leader(12_500, "node2");
+    Runs.fails(ONE, run, "from node1 to node2");
+    Runs.passes(
+        ONE, run.add(new Event.FastFailoverSample(9_000_000_000L, "node2", Optional.empty())));
+  }
+
+  @Test
   void with_fast_failover_a_key_taken_from_a_leader_that_still_commits_fails() {
     Runs.fails(ONE, withFastFailover().leader(19_000, "node3"), "from node2 to node3 at 19.000 s");
   }

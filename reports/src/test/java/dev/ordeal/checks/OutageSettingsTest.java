@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.ProxyChecks;
+import dev.ordeal.evidence.Reach;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +67,31 @@ class OutageSettingsTest {
     assertThat(explanation(run))
         .contains("the standbys vote after `fast_failover_timeout` (20 s) of silence")
         .doesNotContain("`ttl`");
+  }
+
+  @Test
+  void the_last_report_of_the_leader_says_why_the_lease_decided() {
+    var run =
+        failover(50)
+            .add(agentAnswer(9_000_000_000L))
+            .add(
+                new Event.FastFailoverSample(
+                    9_000_000_000L, "node1", Optional.of("node3 runs Patroni")));
+    assertThat(explanation(run)).contains("fast failover was not available (node3 runs Patroni)");
+    assertThat(explanation(run.add(agentAnswer(9_500_000_000L)))).doesNotContain("fast failover");
+  }
+
+  private static Event agentAnswer(long atNs) {
+    return new Event.AgentSample(
+        atNs,
+        atNs,
+        "node1",
+        Reach.ANSWERED,
+        Optional.of(200),
+        Optional.of(503),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Test

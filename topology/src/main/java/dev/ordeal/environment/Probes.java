@@ -120,7 +120,24 @@ public interface Probes {
       Optional<Integer> replicaStatus,
       Optional<String> state,
       Optional<String> role,
-      Optional<Integer> timeline) {}
+      Optional<Integer> timeline,
+      Optional<FastFailoverView> fastFailover) {
+    /** A view without the fields of the bodies. */
+    public AgentView(
+        Reach reach, Optional<Integer> primaryStatus, Optional<Integer> replicaStatus) {
+      this(
+          reach,
+          primaryStatus,
+          replicaStatus,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+  }
+
+  /** The state of fast failover while it is on; {@code obstacle} is empty if it is available. */
+  record FastFailoverView(Optional<String> obstacle) {}
 
   record ProxyView(Reach reach, List<ProxyLine> lines) {
     /** The nodes to which {@code backend} routes clients, sorted by name. */

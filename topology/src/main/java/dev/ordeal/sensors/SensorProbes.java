@@ -42,9 +42,10 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
     return () -> {
       long sent = clock.nowNs();
       var view = probes.agent(node, silence);
-      return List.of(
+      long at = clock.nowNs();
+      var sample =
           new Event.AgentSample(
-              clock.nowNs(),
+              at,
               sent,
               node.value(),
               view.reach(),
@@ -52,7 +53,12 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
               view.replicaStatus(),
               view.state(),
               view.role(),
-              view.timeline()));
+              view.timeline());
+      return view.fastFailover()
+          .map(feature ->
+              List.<Event>of(
+                  sample, new Event.FastFailoverSample(at, node.value(), feature.obstacle())))
+          .orElse(List.of(sample));
     };
   }
 

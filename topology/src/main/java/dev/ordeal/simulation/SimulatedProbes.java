@@ -205,7 +205,10 @@ final class SimulatedProbes implements Probes {
         Optional.of(replica.code()),
         field(status, "state", String.class),
         field(status, "role", String.class),
-        field(status, "timeline", Integer.class));
+        field(status, "timeline", Integer.class),
+        status.get("fast_failover") instanceof Map<?, ?> feature
+            ? Optional.of(new FastFailoverView(field(feature, "reason", String.class)))
+            : Optional.empty());
   }
 
   private static <T> Optional<T> field(Map<?, ?> status, String name, Class<T> type) {
@@ -213,13 +216,7 @@ final class SimulatedProbes implements Probes {
   }
 
   private static AgentView unanswered(Reach reach) {
-    return new AgentView(
-        reach,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new AgentView(reach, Optional.empty(), Optional.empty());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.ordeal.containers.probes;
 
 import dev.ordeal.environment.Probes.AgentView;
+import dev.ordeal.environment.Probes.FastFailoverView;
 import dev.ordeal.evidence.Reach;
 import java.time.Duration;
 import java.util.Optional;
@@ -64,25 +65,19 @@ final class AgentProbe {
           Optional.ofNullable(status.get("role")).map(JsonNode::asString),
           Optional.ofNullable(status.get("timeline"))
               .filter(JsonNode::isNumber)
-              .map(JsonNode::asInt));
+              .map(JsonNode::asInt),
+          Optional.ofNullable(status.get("fast_failover"))
+              .map(feature ->
+                  new FastFailoverView(
+                      Optional.ofNullable(feature.get("reason"))
+                          .filter(JsonNode::isString)
+                          .map(JsonNode::asString))));
     } catch (JacksonException e) {
-      return new AgentView(
-          Reach.FAILED,
-          Optional.of(primary),
-          Optional.of(replica),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+      return new AgentView(Reach.FAILED, Optional.of(primary), Optional.of(replica));
     }
   }
 
   static AgentView unanswered(Reach reach) {
-    return new AgentView(
-        reach,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new AgentView(reach, Optional.empty(), Optional.empty());
   }
 }
