@@ -108,6 +108,18 @@ public final class NodeConfiguration implements SettingsReader {
     return reading.settings();
   }
 
+  @Override
+  public Map<String, Object> taken(Map<String, Object> configuration) {
+    return last.filter(key -> key.configuration().equals(configuration)).isPresent()
+        ? reading.configuration()
+        : configuration;
+  }
+
+  /** Makes what the previous agent of the node has saved the configuration in effect. */
+  void startFrom(Map<String, Object> kept) {
+    reading = DynamicReader.read(kept, local, false);
+  }
+
   LocalConfiguration local() {
     return local;
   }

@@ -81,6 +81,7 @@ public final class SimulatedAgent {
     Postgres postgres =
         new SimulatedPostgres(world, context.network(), process, group, context.servers(), delays)
             .connect(context.mistakes(), context.calls());
+    postgres.keptConfiguration().ifPresent(configuration::startFrom);
     MemberIdentity identity =
         new MemberIdentity(scope, node.value(), MemberIdentity.CONTRACT_VERSION);
     RestSettings rest =

@@ -51,8 +51,12 @@ final class NodeConfigurationTest {
     var node = new NodeConfiguration(plan, plan.nodes().getFirst());
     node.read(Map.of(FastFailoverSetting.NAME, true), false);
 
-    DynamicSettings settings = node.read(Map.of(FastFailoverSetting.NAME, "maybe"), false);
+    Map<String, Object> invalid = Map.of(FastFailoverSetting.NAME, "maybe");
 
-    assertThat(settings.failover().fastTimeout()).isPresent();
+    assertThat(node.read(invalid, false).failover().fastTimeout()).isPresent();
+
+    var restarted = new NodeConfiguration(plan, plan.nodes().getFirst());
+    restarted.startFrom(node.taken(invalid));
+    assertThat(restarted.read(invalid, false).failover().fastTimeout()).isPresent();
   }
 }
