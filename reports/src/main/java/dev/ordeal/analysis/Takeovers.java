@@ -36,7 +36,7 @@ public final class Takeovers {
    * @param lostNs when the key passed directly from {@code former} to another node
    */
   public static Kind classify(Run run, String former, long lostNs) {
-    Optional<Double> timeout = timeout(run);
+    Optional<Double> timeout = timeout(run, lostNs);
     if (timeout.isEmpty()) {
       return Kind.STOLEN;
     }
@@ -78,12 +78,13 @@ public final class Takeovers {
         .map(_ -> classify(run, former, lostNs));
   }
 
-  /** In seconds; empty if the run has no fast failover. */
-  public static Optional<Double> timeout(Run run) {
+  /** In seconds; empty if fast failover is neither configured nor was available by {@code atNs}. */
+  public static Optional<Double> timeout(Run run, long atNs) {
     return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"))
         .or(() ->
             run.evidence()
                 .of(Event.FastFailoverSample.class)
+                .filter(sample -> sample.atNs() <= atNs && sample.obstacle().isEmpty())
                 .findFirst()
                 .map(_ -> LEAST_TIMEOUT_SECONDS));
   }

@@ -8,6 +8,7 @@ import dev.ordeal.evidence.ProxyChecks;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -83,8 +84,14 @@ final class OutageSettings {
             .map(this::explain);
     long unknownNs = outage.lengthNs() - known.stream().mapToLong(OutageSettings::lengthNs).sum();
     boolean muchUnknown = leaderChanged && unknownNs >= LEAST_SHARE * outage.lengthNs();
-    return Stream.concat(longest, muchUnknown ? unobserved(known).stream() : Stream.empty())
-        .toList();
+    List<String> sentences = new ArrayList<>(longest.toList());
+    if (muchUnknown) {
+      unobserved(known).ifPresent(sentences::add);
+    }
+    obstacle
+        .filter(_ -> takeover.isEmpty())
+        .ifPresent(why -> sentences.add("Fast failover was not available: " + why));
+    return sentences;
   }
 
   private String explain(Outage.Part part) {
@@ -134,14 +141,7 @@ final class OutageSettings {
   /** No setting accounts for a key that was overwritten without a ballot. */
   private Optional<Cause> detection() {
     if (takeover.isEmpty()) {
-      return agent("ttl", "the leader key expires `ttl` (%s) after its last renewal")
-          .map(lease ->
-              obstacle
-                  .map(why ->
-                      new Cause(
-                          lease.seconds(),
-                          lease.text() + ", and fast failover was not available (" + why + ")"))
-                  .orElse(lease));
+      return agent("ttl", "the leader key expires `ttl` (%s) after its last renewal");
     }
     return takeover.get() == Takeovers.Kind.FAST_FAILOVER
         ? agent(

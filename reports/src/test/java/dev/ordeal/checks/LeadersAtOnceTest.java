@@ -73,6 +73,8 @@ class LeadersAtOnceTest {
   @Test
   void fast_failover_also_counts_if_only_an_agent_reports_it() {
     var run = Runs.failover().leader(12_000, "node1").leader(12_500, "node2");
+    run.add(new Event.FastFailoverSample(8_000_000_000L, "node2", Optional.of("an obstacle")))
+        .add(new Event.FastFailoverSample(15_000_000_000L, "node2", Optional.empty()));
     Runs.fails(ONE, run, "from node1 to node2");
     Runs.passes(
         ONE, run.add(new Event.FastFailoverSample(9_000_000_000L, "node2", Optional.empty())));

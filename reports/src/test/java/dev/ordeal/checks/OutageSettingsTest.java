@@ -77,8 +77,8 @@ class OutageSettingsTest {
             .add(
                 new Event.FastFailoverSample(
                     9_000_000_000L, "node1", Optional.of("node3 runs Patroni")));
-    assertThat(explanation(run)).contains("fast failover was not available (node3 runs Patroni)");
-    assertThat(explanation(run.add(agentAnswer(9_500_000_000L)))).doesNotContain("fast failover");
+    assertThat(explanation(run)).contains("Fast failover was not available: node3 runs Patroni");
+    assertThat(explanation(run.add(agentAnswer(9_500_000_000L)))).doesNotContain("Fast failover");
   }
 
   private static Event agentAnswer(long atNs) {
