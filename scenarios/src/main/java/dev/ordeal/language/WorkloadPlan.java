@@ -94,7 +94,10 @@ public record WorkloadPlan(
   public record IdleClients(int count, Duration interval, Duration loginLimit) {
     static final Duration USUAL_LOGIN_LIMIT = Duration.ofSeconds(10);
 
-    /** Clients with the default limit for logins. */
+    /**
+     * @deprecated use the canonical constructor, which takes the limit for logins
+     */
+    @Deprecated
     public IdleClients(int count, Duration interval) {
       this(count, interval, USUAL_LOGIN_LIMIT);
     }
