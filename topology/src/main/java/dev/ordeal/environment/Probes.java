@@ -137,7 +137,14 @@ public interface Probes {
   }
 
   /** The state of fast failover while it is on; {@code obstacle} is empty if it is available. */
-  record FastFailoverView(Optional<String> obstacle) {}
+  record FastFailoverView(Optional<String> obstacle) {
+    /** Empty if the agent reports neither that it is available nor a reason. */
+    public static Optional<FastFailoverView> of(boolean available, Optional<String> reason) {
+      return available || reason.isPresent()
+          ? Optional.of(new FastFailoverView(reason))
+          : Optional.empty();
+    }
+  }
 
   record ProxyView(Reach reach, List<ProxyLine> lines) {
     /** The nodes to which {@code backend} routes clients, sorted by name. */

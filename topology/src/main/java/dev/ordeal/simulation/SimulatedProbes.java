@@ -207,7 +207,9 @@ final class SimulatedProbes implements Probes {
         field(status, "role", String.class),
         field(status, "timeline", Integer.class),
         status.get("fast_failover") instanceof Map<?, ?> feature
-            ? Optional.of(new FastFailoverView(field(feature, "reason", String.class)))
+            ? FastFailoverView.of(
+                field(feature, "available", Boolean.class).orElse(false),
+                field(feature, "reason", String.class))
             : Optional.empty());
   }
 

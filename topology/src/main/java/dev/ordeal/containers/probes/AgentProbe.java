@@ -67,8 +67,10 @@ final class AgentProbe {
               .filter(JsonNode::isNumber)
               .map(JsonNode::asInt),
           Optional.ofNullable(status.get("fast_failover"))
-              .map(feature ->
-                  new FastFailoverView(
+              .flatMap(feature ->
+                  FastFailoverView.of(
+                      feature.path("available").isBoolean()
+                          && feature.path("available").asBoolean(),
                       Optional.ofNullable(feature.get("reason"))
                           .filter(JsonNode::isString)
                           .map(JsonNode::asString))));
