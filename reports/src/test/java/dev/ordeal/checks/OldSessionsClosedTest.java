@@ -44,10 +44,11 @@ class OldSessionsClosedTest {
   @Test
   void a_session_may_stay_on_a_leader_that_gets_its_key_back_after_a_fast_failover() {
     Runs.fails(ONE_SECOND, regained(Map.of()), "still open");
-    Runs.passes(
-        ONE_SECOND,
+    var run =
         regained(Map.of("fast_failover_timeout", 0.4))
-            .commits("node1", 10_000, 11_000, CommitResult.SILENT, 1));
+            .commits("node1", 10_000, 11_000, CommitResult.SILENT, 1);
+    Runs.cannotSay(ONE_SECOND, run, "No long-lived session");
+    Runs.passes(ONE_SECOND, run.session(100, "long2", "node1").sessionClosed(10_700, "long2"));
   }
 
   @Test
@@ -73,9 +74,7 @@ class OldSessionsClosedTest {
         .sensor(0, Sensor.LEADER_KEY, "store", 0)
         .leader(1, "node1")
         .session(100, "long1", "node1")
-        .session(100, "long2", "node1")
         .fault(10_000, 11_000, 1, "pause", "node1")
-        .sessionClosed(10_700, "long2")
         .leader(10_600, "node2")
         .leader(11_000, "")
         .leader(11_100, "node1")
