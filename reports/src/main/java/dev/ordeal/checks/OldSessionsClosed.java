@@ -40,6 +40,7 @@ public record OldSessionsClosed(Duration within) implements Check {
     List<LongSession> sessions = LongSession.of(run);
     findings.needWatch(run.firstFaultNs().orElse(0L), run.settledNs());
     int affected = 0;
+    int excused = 0;
     long slowest = 0;
     for (Leaders.Handover handover : run.leaders().handovers()) {
       String node = handover.from().node();
@@ -65,19 +66,28 @@ public record OldSessionsClosed(Duration within) implements Check {
             findings.gap(
                 "Session %s stayed open on %s, which may have lost the leader key by a fast failover"
                     .formatted(session.name(), node));
+          } else {
+            excused++;
           }
         }
       }
     }
+    String exception =
+        excused == 0
+            ? ""
+            : ", apart from %d on a node that regained the key after a fast failover"
+                .formatted(excused);
     if (affected == 0) {
-      findings.gap("No long-lived session was served by a node that lost the leader key");
+      findings.gap(
+          "No long-lived session was served by a node that lost the leader key" + exception);
     } else {
       findings.seconds("slowest closing", slowest);
     }
     findings.figure("old sessions", affected, "1");
     return findings.verdict(
         "All %d sessions on nodes that lost the leader key were closed, the last after %s"
-            .formatted(affected, DurationText.of(slowest)));
+                .formatted(affected, DurationText.of(slowest))
+            + exception);
   }
 
   /**

@@ -47,8 +47,10 @@ class OldSessionsClosedTest {
     var run =
         regained(Map.of("fast_failover_timeout", 0.4))
             .commits("node1", 10_000, 11_000, CommitResult.SILENT, 1);
-    Runs.cannotSay(ONE_SECOND, run, "No long-lived session");
+    String exception = "apart from 1 on a node that regained the key after a fast failover";
+    Runs.cannotSay(ONE_SECOND, run, "lost the leader key, " + exception);
     Runs.passes(ONE_SECOND, run.session(100, "long2", "node1").sessionClosed(10_700, "long2"));
+    assertThat(ONE_SECOND.judge(run.build()).words()).contains("All 1 sessions", exception);
   }
 
   @Test
