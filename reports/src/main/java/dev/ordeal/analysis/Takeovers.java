@@ -6,6 +6,7 @@ import dev.ordeal.evidence.Reach;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Tells a fast failover from a stolen leader key. The run must have that feature; the commits of
@@ -19,14 +20,14 @@ public final class Takeovers {
   /** The pause must lie within this time before the change, or within a longer timeout. */
   private static final long BALLOT_NS = 5_000_000_000L;
 
-  /** Applies if only the agents report the feature, since a command has turned it on. */
-  private static final double LEAST_TIMEOUT_SECONDS = 0.1;
-
   /** Why the leader key passed from one node to another without being free. */
   public enum Kind {
     FAST_FAILOVER,
     STOLEN,
-    /** No commit was seen for long enough, but no test write was seen to fail or wait either. */
+    /**
+     * No commit was seen for long enough, but no test write was seen to fail or wait either; or the
+     * timeout is unknown.
+     */
     UNKNOWN
   }
 
@@ -36,14 +37,17 @@ public final class Takeovers {
    * @param lostNs when the key passed directly from {@code former} to another node
    */
   public static Kind classify(Run run, String former, long lostNs) {
-    Optional<Double> timeout = timeout(run, lostNs);
-    if (timeout.isEmpty()) {
+    if (!arePossible(run, lostNs)) {
       return Kind.STOLEN;
     }
     List<WriteSpan.Commit> commits = commitsOnLastTimeline(run, former, lostNs);
     long until = mayLeadAgain(run, former, lostNs);
     if (commits.stream().anyMatch(commit -> commit.sentNs() > lostNs && commit.atNs() <= until)) {
       return Kind.STOLEN;
+    }
+    Optional<Double> timeout = shortestTimeout(run, lostNs);
+    if (timeout.isEmpty()) {
+      return Kind.UNKNOWN;
     }
     List<WriteSpan.Commit> before =
         commits.stream().filter(commit -> commit.atNs() <= lostNs).toList();
@@ -78,15 +82,29 @@ public final class Takeovers {
         .map(_ -> classify(run, former, lostNs));
   }
 
-  /** In seconds; empty if fast failover is neither configured nor was available by {@code atNs}. */
-  public static Optional<Double> timeout(Run run, long atNs) {
-    return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"))
-        .or(() ->
-            run.evidence()
-                .of(Event.FastFailoverSample.class)
-                .filter(sample -> sample.atNs() <= atNs && sample.obstacle().isEmpty())
-                .findFirst()
-                .map(_ -> LEAST_TIMEOUT_SECONDS));
+  /**
+   * Whether fast failover is configured, or an agent had reported it as available by {@code atNs}.
+   */
+  public static boolean arePossible(Run run, long atNs) {
+    return configuredTimeout(run).isPresent() || availability(run, atNs).findAny().isPresent();
+  }
+
+  /** In seconds. A command may have changed it, which only the agents' reports show. */
+  private static Optional<Double> shortestTimeout(Run run, long atNs) {
+    return Stream.concat(
+            configuredTimeout(run).stream(),
+            availability(run, atNs).flatMap(sample -> sample.timeout().stream()))
+        .min(Double::compare);
+  }
+
+  private static Optional<Double> configuredTimeout(Run run) {
+    return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"));
+  }
+
+  private static Stream<Event.FastFailoverSample> availability(Run run, long untilNs) {
+    return run.evidence()
+        .of(Event.FastFailoverSample.class)
+        .filter(sample -> sample.atNs() <= untilNs && sample.obstacle().isEmpty());
   }
 
   /** Why fast failover was not available at {@code atNs}, as the leader had last reported it. */

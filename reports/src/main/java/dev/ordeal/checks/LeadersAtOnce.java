@@ -173,7 +173,7 @@ public record LeadersAtOnce(int atMost) implements Check {
               passed + ", and it is unknown whether the commits of " + former + " had paused");
       case STOLEN ->
           findings.violation(
-              Takeovers.timeout(run, term.toNs()).isPresent()
+              Takeovers.arePossible(run, term.toNs())
                   ? passed + ", although " + former + " could still commit"
                   : passed,
               List.of(former, next),

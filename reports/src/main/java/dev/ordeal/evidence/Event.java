@@ -121,8 +121,11 @@ public sealed interface Event {
    * on.
    *
    * @param obstacle why it is not available; empty if it is
+   * @param timeout {@code fast_failover_timeout} in seconds, if the agent reports it
    */
-  record FastFailoverSample(long atNs, String node, Optional<String> obstacle) implements Event {}
+  record FastFailoverSample(
+      long atNs, String node, Optional<String> obstacle, Optional<Double> timeout)
+      implements Event {}
 
   /**
    * The leader key in the store became {@code leader}; empty if the key was deleted or expired.

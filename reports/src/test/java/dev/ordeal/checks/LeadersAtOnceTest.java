@@ -73,11 +73,28 @@ class LeadersAtOnceTest {
   @Test
   void fast_failover_also_counts_if_only_an_agent_reports_it() {
     var run = Runs.failover().leader(12_000, "node1").leader(12_500, "node2");
-    run.add(new Event.FastFailoverSample(8_000_000_000L, "node2", Optional.of("an obstacle")))
-        .add(new Event.FastFailoverSample(15_000_000_000L, "node2", Optional.empty()));
+    run.add(
+            new Event.FastFailoverSample(
+                8_000_000_000L, "node2", Optional.of("an obstacle"), Optional.of(0.4)))
+        .add(available(15_000, Optional.of(0.4)));
     Runs.fails(ONE, run, "from node1 to node2");
-    Runs.passes(
-        ONE, run.add(new Event.FastFailoverSample(9_000_000_000L, "node2", Optional.empty())));
+    Runs.passes(ONE, run.add(available(9_000, Optional.of(0.4))));
+  }
+
+  @Test
+  void the_pause_is_measured_against_the_timeout_that_an_agent_reports() {
+    var run = Runs.failover().leader(12_000, "node1").leader(12_500, "node2");
+    Runs.cannotSay(ONE, run.add(available(8_000, Optional.empty())), "had paused");
+    Runs.fails(ONE, run.add(available(9_000, Optional.of(20.0))), "node1 could still commit");
+  }
+
+  @Test
+  void a_command_may_have_shortened_the_configured_timeout() {
+    Runs.passes(ONE, takenOverAfterPause(1_000).add(available(9_000, Optional.of(0.4))));
+  }
+
+  private static Event available(long atMs, Optional<Double> timeout) {
+    return new Event.FastFailoverSample(atMs * 1_000_000, "node2", Optional.empty(), timeout);
   }
 
   @Test

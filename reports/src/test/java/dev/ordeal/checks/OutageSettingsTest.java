@@ -70,13 +70,39 @@ class OutageSettingsTest {
   }
 
   @Test
+  void the_ballot_adds_to_the_timeout_of_fast_failover() {
+    assertThat(takenOverAt(10_600))
+        .contains(": the standbys vote after")
+        .doesNotContain("longer than");
+    assertThat(takenOverAt(10_900)).contains("longer than the settings explain (the standbys vote");
+  }
+
+  /** The leader falls silent at 10 s, with a {@code fast_failover_timeout} of 100 ms. */
+  private static String takenOverAt(long atMs) {
+    var timing = new TreeMap<>(Map.of("fast_failover_timeout", 0.1));
+    var run =
+        new EvidenceBuilder()
+            .run(each -> each.withSettings(timing, Optional.empty()))
+            .leader(1, "node1")
+            .fault(10_000, 12_000, 1, "power-off", "node1")
+            .leader(atMs, "node2")
+            .commits("node1", 10_000, 12_000, CommitResult.SILENT, 1)
+            .commits("node2", 11_000, 12_000, CommitResult.COMMITTED, 2)
+            .appends("node1", 0, 10_000, 50, 1)
+            .failing(10_000, 11_000, 50, ClientOutcome.INDEFINITE)
+            .appends("node2", 11_000, 12_000, 50, 2)
+            .ended(12_000);
+    return new WritesOut(Duration.ofMillis(500)).judge(run.build()).words();
+  }
+
+  @Test
   void the_last_report_of_the_leader_says_why_the_lease_decided() {
     var run =
         failover(50)
             .add(agentAnswer(9_000_000_000L))
             .add(
                 new Event.FastFailoverSample(
-                    9_000_000_000L, "node1", Optional.of("node3 runs Patroni")));
+                    9_000_000_000L, "node1", Optional.of("node3 runs Patroni"), Optional.of(0.4)));
     assertThat(explanation(run)).contains("Fast failover was not available: node3 runs Patroni");
     assertThat(explanation(run.add(agentAnswer(9_500_000_000L)))).doesNotContain("Fast failover");
   }

@@ -136,12 +136,18 @@ public interface Probes {
     }
   }
 
-  /** The state of fast failover while it is on; {@code obstacle} is empty if it is available. */
-  record FastFailoverView(Optional<String> obstacle) {
+  /**
+   * The state of fast failover while it is on.
+   *
+   * @param obstacle empty if it is available
+   * @param timeout in seconds
+   */
+  record FastFailoverView(Optional<String> obstacle, Optional<Double> timeout) {
     /** Empty if the agent reports neither that it is available nor a reason. */
-    public static Optional<FastFailoverView> of(boolean available, Optional<String> reason) {
+    public static Optional<FastFailoverView> of(
+        boolean available, Optional<String> reason, Optional<Double> timeout) {
       return available || reason.isPresent()
-          ? Optional.of(new FastFailoverView(reason))
+          ? Optional.of(new FastFailoverView(reason, timeout))
           : Optional.empty();
     }
   }

@@ -57,7 +57,9 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
       return view.fastFailover()
           .map(feature ->
               List.<Event>of(
-                  sample, new Event.FastFailoverSample(at, node.value(), feature.obstacle())))
+                  sample,
+                  new Event.FastFailoverSample(
+                      at, node.value(), feature.obstacle(), feature.timeout())))
           .orElse(List.of(sample));
     };
   }

@@ -209,7 +209,8 @@ final class SimulatedProbes implements Probes {
         status.get("fast_failover") instanceof Map<?, ?> feature
             ? FastFailoverView.of(
                 field(feature, "available", Boolean.class).orElse(false),
-                field(feature, "reason", String.class))
+                field(feature, "reason", String.class),
+                field(feature, "timeout", Double.class))
             : Optional.empty());
   }
 

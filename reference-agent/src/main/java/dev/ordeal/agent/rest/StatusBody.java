@@ -8,6 +8,7 @@ import dev.ordeal.agent.cycle.Timestamps;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +35,12 @@ final class StatusBody {
     addFlag(body, "pause", snapshot.settings().paused());
     addFlag(body, "cluster_unlocked", node.isUnlocked());
     addFlag(body, "failsafe_mode_is_active", snapshot.leadership().failsafeActive());
-    if (snapshot.settings().failover().fastTimeout().isPresent()) {
-      body.put("fast_failover", fastFailover(snapshot.leadership().withoutFastFailover()));
-    }
+    Optional<String> obstacle = snapshot.leadership().withoutFastFailover();
+    snapshot
+        .settings()
+        .failover()
+        .fastTimeout()
+        .ifPresent(timeout -> body.put("fast_failover", fastFailover(timeout, obstacle)));
     body.put("dcs_last_seen", snapshot.storeRead().wallClock().getEpochSecond());
     Map<String, Object> tags = TagRules.published(snapshot.tags());
     if (!tags.isEmpty()) {
@@ -65,9 +69,10 @@ final class StatusBody {
     return body;
   }
 
-  private static Map<String, Object> fastFailover(Optional<String> obstacle) {
+  private static Map<String, Object> fastFailover(Duration timeout, Optional<String> obstacle) {
     Map<String, Object> state = new LinkedHashMap<>();
     state.put("available", obstacle.isEmpty());
+    state.put("timeout", timeout.toMillis() / 1000.0);
     obstacle.ifPresent(reason -> state.put("reason", reason));
     return state;
   }

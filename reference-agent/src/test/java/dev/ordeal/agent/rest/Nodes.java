@@ -57,6 +57,7 @@ final class Nodes {
     boolean failsafeActive;
     boolean watchdogFailed;
     boolean diskFull;
+    Optional<String> withoutFastFailover = Optional.empty();
     Moment cycleEnded = NOW;
     Map<String, Map<String, String>> pendingRestart = new TreeMap<>();
     Optional<Job> job = Optional.empty();
@@ -84,7 +85,8 @@ final class Nodes {
                   Optional.of(LEADER_AT)),
               new Server.Replication(Optional.empty(), streaming, List.of(), "")),
           role,
-          new NodeSnapshot.Leadership(leadsUntil, failsafeActive, watchdogFailed, Optional.empty()),
+          new NodeSnapshot.Leadership(
+              leadsUntil, failsafeActive, watchdogFailed, withoutFastFailover),
           job,
           new NodeSnapshot.Restarts(pendingRestart, scheduledRestart),
           new NodeSnapshot.LastCycle(cycleEnded, "follow", "following a leader"));

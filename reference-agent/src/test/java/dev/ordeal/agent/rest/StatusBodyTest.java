@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.json.Json;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SyncState;
@@ -87,6 +88,33 @@ class StatusBodyTest {
                 + "\"scheduled_restart\":{\"schedule\":\"2026-11-25T03:00:00+00:00\","
                 + "\"restart_pending\":true},\"watchdog_failed\":true,\"disk_full\":true,"
                 + "\"patroni\":{\"version\":\"4.1.5\",\"scope\":\"demo\",\"name\":\"node1\"}}");
+  }
+
+  @Test
+  void fast_failover_with_its_timeout_and_its_obstacle() {
+    Nodes.Node node = Nodes.replica();
+    node.settings = withFastFailover(Duration.ofMillis(250));
+    assertThat(body(node, Optional.empty()))
+        .contains("\"fast_failover\":{\"available\":true,\"timeout\":0.25}");
+    node.withoutFastFailover = Optional.of("node3 runs Patroni");
+    assertThat(body(node, Optional.empty()))
+        .contains("{\"available\":false,\"timeout\":0.25,\"reason\":\"node3 runs Patroni\"}");
+  }
+
+  private static DynamicSettings withFastFailover(Duration timeout) {
+    DynamicSettings base = DynamicSettings.DEFAULTS;
+    return new DynamicSettings(
+        base.timing(),
+        new DynamicSettings.Failover(
+            0, false, Duration.ZERO, Optional.empty(), Optional.of(timeout)),
+        base.synchronous(),
+        false,
+        false,
+        base.slots(),
+        base.rewind(),
+        base.maximumTimelinesHistory(),
+        base.postgresql(),
+        Optional.empty());
   }
 
   @Test

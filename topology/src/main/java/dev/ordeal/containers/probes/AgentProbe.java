@@ -73,7 +73,10 @@ final class AgentProbe {
                           && feature.path("available").asBoolean(),
                       Optional.ofNullable(feature.get("reason"))
                           .filter(JsonNode::isString)
-                          .map(JsonNode::asString))));
+                          .map(JsonNode::asString),
+                      Optional.ofNullable(feature.get("timeout"))
+                          .filter(JsonNode::isNumber)
+                          .map(JsonNode::asDouble))));
     } catch (JacksonException e) {
       return new AgentView(Reach.FAILED, Optional.of(primary), Optional.of(replica));
     }
