@@ -1,6 +1,7 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.engine.Inspections;
+import dev.ordeal.environment.SynchronousCommit;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -73,7 +74,9 @@ final class UnsimulatedFeatures {
         used(
                 plan.security().tls().isPresent() ? "`security`" : "",
                 plan.images().versions().equals(Versions.USUAL) ? "" : "`versions`",
-                plan.commitsSkipStandbys() ? "`synchronous_commit`, which can lose writes" : "",
+                SynchronousCommit.in(plan.parameters()) == SynchronousCommit.OFF
+                    ? "that `synchronous_commit: off` loses more writes than `local`"
+                    : "",
                 hasOptions ? "the proxy's threads, isolation, limits and filters" : "")
             .collect(Collectors.joining(", "));
     return Optional.of("the simulation ignores " + ignored).filter(_ -> !ignored.isEmpty());

@@ -57,7 +57,7 @@ class UnsimulatedFeaturesTest {
   }
 
   @Test
-  void commits_that_do_not_wait_are_noted() {
+  void commits_that_do_not_wait_for_the_flush_are_noted() {
     assertThat(
             takes(
                 "postgresql: { parameters: { synchronous_commit: off } }",
@@ -65,7 +65,8 @@ class UnsimulatedFeaturesTest {
                 "leaders-at-once: { at-most: 1 }"))
         .isTrue();
     assertThat(problems.notes())
-        .containsExactly("the simulation ignores `synchronous_commit`, which can lose writes");
+        .containsExactly(
+            "the simulation ignores that `synchronous_commit: off` loses more writes than `local`");
   }
 
   @Test

@@ -42,7 +42,8 @@ public final class FastFailoverSetting {
 
   /** Why the lease would decide although {@code plan} starts with the setting on. */
   public static Optional<String> obstacle(EnvironmentPlan plan) {
-    if (timeout(plan.agent().configuration()).isEmpty()) {
+    Optional<Duration> timeout = timeout(plan.agent().configuration());
+    if (timeout.isEmpty()) {
       return Optional.empty();
     }
     if (plan.nodes().stream()
@@ -52,7 +53,13 @@ public final class FastFailoverSetting {
     if (plan.store().kind() != StoreKind.ETCD) {
       return Optional.of("it needs etcd");
     }
-    if (plan.commitsSkipStandbys()) {
+    if (timeout.get().compareTo(plan.agent().timeToLive()) >= 0) {
+      return Optional.of("it needs a `" + TIMEOUT + "` below `ttl`");
+    }
+    if (plan.nodes().stream().filter(plan.agent()::canBePromoted).count() < 2) {
+      return Optional.of("it needs a standby that may be promoted");
+    }
+    if (!SynchronousCommit.in(plan.parameters()).waitsForStandbys()) {
       return Optional.of("it needs a `synchronous_commit` that waits for standbys");
     }
     return plan.replication().mode() == Replication.Mode.ASYNCHRONOUS

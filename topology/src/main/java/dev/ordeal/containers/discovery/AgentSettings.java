@@ -1,5 +1,6 @@
 package dev.ordeal.containers.discovery;
 
+import dev.ordeal.environment.SynchronousCommit;
 import dev.ordeal.environment.configuration.PatroniTimes;
 import dev.ordeal.environment.observed.ObservedProject.Agent;
 import dev.ordeal.environment.observed.ObservedProject.Timing;
@@ -125,7 +126,7 @@ final class AgentSettings {
     SeenServer.Facts primary = cluster.primary().facts().orElseThrow();
     Replication configured = ofPatroni().orElseGet(() -> ofServer(primary.standbyNames()));
     if (configured.mode() != Mode.ASYNCHRONOUS
-        && List.of("off", "local").contains(primary.synchronousCommit())) {
+        && !SynchronousCommit.of(primary.synchronousCommit()).waitsForStandbys()) {
       notes.add(
           "synchronous standbys are configured, but with synchronous_commit = %s commits do not wait for them"
               .formatted(primary.synchronousCommit()));

@@ -86,6 +86,14 @@ public record AgentPlan(
         && !"0".equals(tagsOf(node).get("sync_priority"));
   }
 
+  /** Whether a failover may choose {@code node}; {@code nofailover} overrides the priority. */
+  public boolean canBePromoted(NodeName node) {
+    SortedMap<String, String> own = tagsOf(node);
+    return own.containsKey("nofailover")
+        ? !"true".equals(own.get("nofailover"))
+        : !own.getOrDefault("failover_priority", "1").matches("0|-[0-9]+");
+  }
+
   /** An agent of {@code kind} with its default timing and no further configuration. */
   public static AgentPlan usual(Kind kind) {
     return new AgentPlan(

@@ -118,13 +118,6 @@ public record EnvironmentPlan(
     return parameters.getOrDefault("archive_command", "").startsWith("wal-archive ");
   }
 
-  /** Whether {@code synchronous_commit} keeps commits from waiting for any standby. */
-  public boolean commitsSkipStandbys() {
-    return parameters
-        .getOrDefault("synchronous_commit", "on")
-        .matches("(?i)'?(off|local|false|no|0)'?");
-  }
-
   /** The names of the route's proxies. */
   public List<NodeName> proxyNames() {
     return route.proxies().stream().map(ProxyPlan::name).toList();

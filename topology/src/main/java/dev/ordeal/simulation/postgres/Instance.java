@@ -121,7 +121,7 @@ final class Instance implements Host.Listener {
 
   private void becomePrimary() {
     phase = ServerPhase.PRIMARY;
-    synchronous.readNames();
+    synchronous.readSettings();
     archiver.archiveHistory();
     if (data.recordConnections(maxConnections)) {
       wal.flush();
@@ -311,7 +311,7 @@ final class Instance implements Host.Listener {
         postmaster.sample(Delays::reload),
         () -> {
           loadedAt = postmaster.now();
-          synchronous.readNames();
+          synchronous.readSettings();
           if (phase == ServerPhase.REPLICA && !promoting) {
             configureRecovery();
           }

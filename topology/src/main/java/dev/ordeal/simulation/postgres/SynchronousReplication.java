@@ -1,8 +1,13 @@
 package dev.ordeal.simulation.postgres;
 
+import dev.ordeal.environment.SynchronousCommit;
 import java.util.List;
 
-/** Releases commits according to {@code synchronous_standby_names} as the server last read it. */
+/**
+ * Releases commits according to {@code synchronous_standby_names} and {@code synchronous_commit} as
+ * the server last read them. Commits always wait for the local flush, so {@code off} acts as {@code
+ * local}; {@code remote_write} and {@code remote_apply} act as {@code on}.
+ */
 final class SynchronousReplication {
   private final SimulatedDataDirectory data;
   private final Commits commits;
@@ -10,6 +15,7 @@ final class SynchronousReplication {
   private final boolean acknowledgesEarly;
   private String names = "";
   private SynchronousWait wait = SynchronousWait.NONE;
+  private SynchronousCommit level = SynchronousCommit.REMOTE;
 
   /**
    * @param acknowledgesEarly a planted mistake: commits do not wait for standbys
@@ -22,8 +28,9 @@ final class SynchronousReplication {
     this.acknowledgesEarly = acknowledgesEarly;
   }
 
-  /** Rereads the names from the configuration. */
-  void readNames() {
+  /** Rereads the settings from the configuration. */
+  void readSettings() {
+    level = SynchronousCommit.in(data.files().parameters());
     names = data.files().synchronousNames();
     wait = SynchronousWait.parse(names);
   }
@@ -35,7 +42,7 @@ final class SynchronousReplication {
 
   /** Whether commits wait for standbys. */
   boolean waits() {
-    return wait.waits() && !acknowledgesEarly;
+    return wait.waits() && level.waitsForStandbys() && !acknowledgesEarly;
   }
 
   /** Completes the commits that are flushed here and on enough standbys. */

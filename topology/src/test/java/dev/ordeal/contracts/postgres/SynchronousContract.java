@@ -39,6 +39,20 @@ public interface SynchronousContract extends ServerFixture {
   }
 
   @Test
+  default void a_local_commit_waits_for_no_standby() {
+    at(place -> {
+      Node one = place.one();
+      var local = new TreeMap<>(Map.of("synchronous_commit", "local"));
+      one.postgres().configure(Settings.with(place.settings(), local, SynchronousMode.ON));
+      one.postgres().startAsPrimary(LIMIT, () -> true);
+      one.createTable();
+      names(place, one, "two");
+      assertThat(writing(place, one, 1).take(LIMIT)).contains(Commit.ACKNOWLEDGED);
+      assertThat(one.rows()).containsExactly(1L);
+    });
+  }
+
+  @Test
   default void names_take_effect_while_the_server_runs() {
     at(place -> {
       Node one = synchronous(place, "");

@@ -97,6 +97,8 @@ class ProductionKeysTest {
           agent: { kind: patroni }            | the reference agent on every node
           store: { kind: consul }             | etcd
           replication: { mode: asynchronous } | synchronous or quorum replication
+          agent: { configuration: { fast_failover: true, fast_failover_timeout: 30 } } | a `fast_failover_timeout` below `ttl`
+          agent: { tags: { node2: { nofailover: true }, node3: { failover_priority: 0 } } } | a standby that may be promoted
           postgresql: { parameters: { synchronous_commit: local } } | a `synchronous_commit` that waits for standbys
           """)
   void fast_failover_that_cannot_apply_is_noted(String change, String need) {
