@@ -20,13 +20,16 @@ public final class Takeovers {
   /** The pause must lie within this time before the change, or within a longer timeout. */
   private static final long BALLOT_NS = 5_000_000_000L;
 
+  /** The agent accepts no shorter {@code fast_failover_timeout}. */
+  private static final double LEAST_TIMEOUT_SECONDS = 0.1;
+
   /** Why the leader key passed from one node to another without being free. */
   public enum Kind {
     FAST_FAILOVER,
     STOLEN,
     /**
      * No commit was seen for long enough, but no test write was seen to fail or wait either; or the
-     * timeout is unknown.
+     * timeout is unknown, or shorter than configured by the agents' report.
      */
     UNKNOWN
   }
@@ -45,25 +48,24 @@ public final class Takeovers {
     if (commits.stream().anyMatch(commit -> commit.sentNs() > lostNs && commit.atNs() <= until)) {
       return Kind.STOLEN;
     }
-    Optional<Double> timeout = shortestTimeout(run, lostNs);
-    if (timeout.isEmpty()) {
-      return Kind.UNKNOWN;
-    }
     List<WriteSpan.Commit> before =
         commits.stream().filter(commit -> commit.atNs() <= lostNs).toList();
-    long timeoutNs = Math.round(timeout.get() * 1e9);
-    long fromNs = lostNs - Math.max(BALLOT_NS, timeoutNs);
-    if (!before.isEmpty()) {
-      // Before its first commit the node was a standby, which is no sign of a failure.
-      fromNs = Math.max(fromNs, before.getFirst().sentNs());
+    Optional<Double> configured = configuredTimeout(run);
+    Optional<Double> reported =
+        availability(run, lostNs).flatMap(sample -> sample.timeout().stream()).min(Double::compare);
+    // A command may have shortened the timeout, but an agent's word for it does not prove that.
+    boolean hasPaused =
+        configured.or(() -> reported).stream()
+            .flatMap(timeout -> pauses(before, former, lostNs, timeout).stream())
+            .anyMatch(pause -> isObserved(run, pause));
+    if (hasPaused) {
+      return Kind.FAST_FAILOVER;
     }
-    List<Span> pauses = pauses(before, new Span(former, fromNs, lostNs), timeoutNs / 2);
-    if (pauses.isEmpty()) {
-      return Kind.STOLEN;
-    }
-    return pauses.stream().anyMatch(pause -> isObserved(run, pause))
-        ? Kind.FAST_FAILOVER
-        : Kind.UNKNOWN;
+    double shortest =
+        Stream.concat(configured.stream(), reported.stream())
+            .min(Double::compare)
+            .orElse(LEAST_TIMEOUT_SECONDS);
+    return pauses(before, former, lostNs, shortest).isEmpty() ? Kind.STOLEN : Kind.UNKNOWN;
   }
 
   /** How the leader lost its key in {@code outage}; empty unless another node overwrote it. */
@@ -89,14 +91,7 @@ public final class Takeovers {
     return configuredTimeout(run).isPresent() || availability(run, atNs).findAny().isPresent();
   }
 
-  /** In seconds. A command may have changed it, which only the agents' reports show. */
-  private static Optional<Double> shortestTimeout(Run run, long atNs) {
-    return Stream.concat(
-            configuredTimeout(run).stream(),
-            availability(run, atNs).flatMap(sample -> sample.timeout().stream()))
-        .min(Double::compare);
-  }
-
+  /** In seconds. */
   private static Optional<Double> configuredTimeout(Run run) {
     return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"));
   }
@@ -138,6 +133,18 @@ public final class Takeovers {
         .filter(commit ->
             timeline.isEmpty() || commit.timeline().isEmpty() || commit.timeline().equals(timeline))
         .toList();
+  }
+
+  /** The pauses of {@code former} that would justify a ballot with this timeout in seconds. */
+  private static List<Span> pauses(
+      List<WriteSpan.Commit> commits, String former, long lostNs, double timeout) {
+    long timeoutNs = Math.round(timeout * 1e9);
+    long fromNs = lostNs - Math.max(BALLOT_NS, timeoutNs);
+    if (!commits.isEmpty()) {
+      // Before its first commit the node was a standby, which is no sign of a failure.
+      fromNs = Math.max(fromNs, commits.getFirst().sentNs());
+    }
+    return pauses(commits, new Span(former, fromNs, lostNs), timeoutNs / 2);
   }
 
   /** The parts of {@code window} without a commit that last at least {@code leastNs}. */

@@ -170,7 +170,10 @@ public record LeadersAtOnce(int atMost) implements Check {
       case FAST_FAILOVER -> {}
       case UNKNOWN ->
           findings.gap(
-              passed + ", and it is unknown whether the commits of " + former + " had paused");
+              passed
+                  + ", and it is unknown whether the commits of "
+                  + former
+                  + " had paused for long enough");
       case STOLEN ->
           findings.violation(
               Takeovers.arePossible(run, term.toNs())

@@ -89,8 +89,25 @@ class LeadersAtOnceTest {
   }
 
   @Test
-  void a_command_may_have_shortened_the_configured_timeout() {
-    Runs.passes(ONE, takenOverAfterPause(1_000).add(available(9_000, Optional.of(0.4))));
+  void a_pause_that_suffices_only_for_a_shorter_reported_timeout_is_inconclusive() {
+    Event report = available(9_000, Optional.of(0.4));
+    Runs.cannotSay(ONE, takenOverAfterPause(1_000).add(report), "had paused for long enough");
+    Runs.passes(ONE, takenOverAfterPause(10_500).add(report));
+  }
+
+  @Test
+  void without_any_pause_a_key_is_stolen_whatever_the_timeout() {
+    var run = Runs.failover().leader(20_000, "node3").add(available(8_000, Optional.empty()));
+    for (long sentMs = 12_000; sentMs < 19_990; sentMs += 20) {
+      run.add(
+          new Event.CommitProbe(
+              (sentMs + 2) * 1_000_000,
+              sentMs * 1_000_000,
+              "node2",
+              CommitResult.COMMITTED,
+              Optional.of(2)));
+    }
+    Runs.fails(ONE, run, "node2 could still commit");
   }
 
   private static Event available(long atMs, Optional<Double> timeout) {
