@@ -95,10 +95,12 @@ final class RunDescriptions {
   /** Fast failover also counts if a step turns it on. */
   private static AgentTimes plannedTimes(Scenario scenario, AgentPlan agent) {
     AgentTimes times = AgentTimes.of(agent);
+    SortedMap<String, String> configuration = new TreeMap<>(agent.configuration());
     for (Step step : scenario.steps()) {
       if (step.action() instanceof StepAction.Reconfigure(var keys)
           && agent.kind() == AgentPlan.Kind.REFERENCE) {
-        times = times.with(keys);
+        configuration.putAll(keys);
+        times = times.with(configuration);
       }
     }
     return times;
