@@ -15,7 +15,6 @@ final class SynchronousReplication {
   private final boolean acknowledgesEarly;
   private String names = "";
   private SynchronousWait wait = SynchronousWait.NONE;
-  private SynchronousCommit level = SynchronousCommit.REMOTE;
 
   /**
    * @param acknowledgesEarly a planted mistake: commits do not wait for standbys
@@ -30,7 +29,7 @@ final class SynchronousReplication {
 
   /** Rereads the settings from the configuration. */
   void readSettings() {
-    level = SynchronousCommit.in(data.files().parameters());
+    commits.setLevel(SynchronousCommit.in(data.files().parameters()));
     names = data.files().synchronousNames();
     wait = SynchronousWait.parse(names);
   }
@@ -40,9 +39,9 @@ final class SynchronousReplication {
     return names;
   }
 
-  /** Whether commits wait for standbys. */
+  /** Whether commits wait for standbys, unless they are local. */
   boolean waits() {
-    return wait.waits() && level.waitsForStandbys() && !acknowledgesEarly;
+    return wait.waits() && !acknowledgesEarly;
   }
 
   /** Completes the commits that are flushed here and on enough standbys. */

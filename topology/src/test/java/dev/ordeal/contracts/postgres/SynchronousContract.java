@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Synchronous replication: commits that wait for standbys. */
@@ -49,6 +50,25 @@ public interface SynchronousContract extends ServerFixture {
       names(place, one, "two");
       assertThat(writing(place, one, 1).take(LIMIT)).contains(Commit.ACKNOWLEDGED);
       assertThat(one.rows()).containsExactly(1L);
+    });
+  }
+
+  @Test
+  default void a_waiting_commit_goes_on_waiting_when_commits_become_local() {
+    at(place -> {
+      Node one = synchronous(place, "two");
+      Mailbox<Commit> waiting = writing(place, one, 1);
+      assertThat(waiting.take(NO_WAIT_LIMIT)).isEmpty();
+      var local = new TreeMap<>(Map.of("synchronous_commit", "local"));
+      one.postgres().configure(Settings.with(place.settings(), local, SynchronousMode.ON));
+      var number = new AtomicLong(1);
+      place.until(() ->
+          writing(place, one, number.incrementAndGet())
+              .take(NO_WAIT_LIMIT)
+              .equals(Optional.of(Commit.ACKNOWLEDGED)));
+      assertThat(waiting.take(NO_WAIT_LIMIT)).isEmpty();
+      Cluster.replica(place, place.two(), one);
+      assertThat(waiting.take(LIMIT)).contains(Commit.ACKNOWLEDGED);
     });
   }
 
