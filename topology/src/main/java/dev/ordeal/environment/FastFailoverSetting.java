@@ -59,6 +59,9 @@ public final class FastFailoverSetting {
     if (plan.nodes().stream().filter(plan.agent()::canBePromoted).count() < 2) {
       return Optional.of("it needs a standby that may be promoted");
     }
+    if (plan.nodes().stream().noneMatch(plan.agent()::canBeSynchronous)) {
+      return Optional.of("it needs a standby that may be synchronous");
+    }
     if (!SynchronousCommit.in(plan.parameters()).waitsForStandbys()) {
       return Optional.of("it needs a `synchronous_commit` that waits for standbys");
     }

@@ -77,21 +77,31 @@ public record AgentPlan(
 
   /** Whether {@code node} serves reads while it is a replica. */
   public boolean takesReads(NodeName node) {
-    return !"true".equals(tagsOf(node).get("noloadbalance"));
+    return !isTrue(tagsOf(node).getOrDefault("noloadbalance", ""));
   }
 
   /** Whether commits may wait for {@code node}. */
   public boolean canBeSynchronous(NodeName node) {
-    return !"true".equals(tagsOf(node).get("nosync"))
-        && !"0".equals(tagsOf(node).get("sync_priority"));
+    return isEligible(node, "nosync", "sync_priority");
   }
 
-  /** Whether a failover may choose {@code node}; {@code nofailover} overrides the priority. */
+  /** Whether a failover may choose {@code node}. */
   public boolean canBePromoted(NodeName node) {
+    return isEligible(node, "nofailover", "failover_priority");
+  }
+
+  /** The tag that excludes a node overrides its priority. */
+  private boolean isEligible(NodeName node, String exclusion, String priority) {
     SortedMap<String, String> own = tagsOf(node);
-    return own.containsKey("nofailover")
-        ? !"true".equals(own.get("nofailover"))
-        : !own.getOrDefault("failover_priority", "1").matches("0|-[0-9]+");
+    String excluded = own.get(exclusion);
+    return excluded != null
+        ? !isTrue(excluded)
+        : !own.getOrDefault(priority, "1").matches("0|-[0-9]+");
+  }
+
+  /** Agents take any text as true that is not empty, null or a spelling of false. */
+  private static boolean isTrue(String tag) {
+    return !tag.strip().matches("(?i)false|off|no|0|null|~|");
   }
 
   /** An agent of {@code kind} with its default timing and no further configuration. */

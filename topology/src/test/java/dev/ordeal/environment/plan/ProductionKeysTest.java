@@ -99,6 +99,8 @@ class ProductionKeysTest {
           replication: { mode: asynchronous } | synchronous or quorum replication
           agent: { configuration: { fast_failover: true, fast_failover_timeout: 30 } } | a `fast_failover_timeout` below `ttl`
           agent: { tags: { node2: { nofailover: true }, node3: { failover_priority: 0 } } } | a standby that may be promoted
+          agent: { tags: { node2: { nofailover: yes }, node3: { nofailover: 1 } } } | a standby that may be promoted
+          agent: { tags: { node1: { nosync: on }, node2: { nosync: true }, node3: { sync_priority: -1 } } } | a standby that may be synchronous
           postgresql: { parameters: { synchronous_commit: local } } | a `synchronous_commit` that waits for standbys
           """)
   void fast_failover_that_cannot_apply_is_noted(String change, String need) {
