@@ -7,16 +7,20 @@ incident: https://github.com/patroni/patroni/issues/1117
 environment:
   based-on: three-nodes
   agent: { kind: patroni }
-  # What reference-agent/MOVING.md advises: HAProxy's inter 3s fall 3.
-  proxy: { check-interval: 3s, interval-while-changing: 3s, fall: 3 }
+  # What reference-agent/MOVING.md advises: HAProxy's inter 3s fall 5.
+  proxy: { check-interval: 3s, interval-while-changing: 3s, fall: 5 }
 workload: { writes: 100/s, reads: 50/s, long-sessions: 4 }
 steps:
   - maintenance: on
   - replace-agent: { on: every-node, by: reference }
+  - expect: { streaming: 2 }
+    within: 5s
   - maintenance: off
   - wait: 5s
   - maintenance: on
   - replace-agent: { on: every-node, by: patroni }
+  - expect: { streaming: 2 }
+    within: 5s
   - maintenance: off
   - wait: 5s
 promises:

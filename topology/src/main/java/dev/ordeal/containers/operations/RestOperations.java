@@ -25,7 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Operations through Patroni's REST API with Basic authentication, at the containers' addresses.
@@ -77,11 +76,22 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
     return client.build();
   }
 
-  /** Replaces the agent and waits until the new one answers. */
+  /**
+   * Replaces the agent and waits until the new one answers. Like {@code patronictl pause --wait} it
+   * first lets the old agent enter maintenance mode, or that one would stop its server.
+   */
   @Override
   protected Answer replace(Operation.ReplaceAgent replacement, Duration limit) {
     Moment deadline = world.monotonic().plus(limit);
     try {
+      while (agentReplacing.isMaintenanceConfigured()
+          && !isPaused(replacement.node(), PROBE_LIMIT).equals(Optional.of(true))) {
+        if (world.monotonic().isAfter(deadline)) {
+          return new Answer(
+              0, "timed out waiting for " + replacement.node() + " to enter maintenance mode");
+        }
+        world.sleep(POLL_INTERVAL);
+      }
       agentReplacing.replace(replacement.node(), replacement.by());
     } catch (IOException | FaultUnavailable e) {
       return new Answer(0, String.valueOf(e.getMessage()));
@@ -100,7 +110,7 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
     Answer answer = send(new Request("GET", node, "/patroni", ""), limit);
     return answer.status() == 0
         ? Optional.empty()
-        : Optional.of(JsonMapper.shared().readTree(answer.text()).path("pause").asBoolean(false));
+        : Optional.of(AgentReplacing.hasPause(answer.text()));
   }
 
   @Override
