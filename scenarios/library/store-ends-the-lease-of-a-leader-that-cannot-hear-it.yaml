@@ -32,3 +32,7 @@ expected:
     because: >-
       The same, but the old leader may have given up on ZooKeeper and stepped down before the
       promotion.
+  patroni-on-consul:
+    may-break: leaders-at-once
+    because: >-
+      The same, but the old leader may have given up on Consul and stepped down before the promotion.
