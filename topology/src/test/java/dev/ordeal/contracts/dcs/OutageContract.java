@@ -26,6 +26,7 @@ public interface OutageContract extends StoreFixture {
         place.freeze(away);
         callsAreAnswered(place);
         place.thaw(away);
+        place.awaitRejoin(away);
       }
     });
   }

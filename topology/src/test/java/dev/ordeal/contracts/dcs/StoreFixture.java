@@ -63,7 +63,7 @@ public interface StoreFixture {
     /** Starts it again after a {@link #kill}. */
     void start(NodeName member);
 
-    /** Waits until a started member counts towards the majority, unless {@link #start} does. */
+    /** Waits until a started or thawed member counts towards the majority. */
     default void awaitRejoin(NodeName member) {}
 
     /** SIGSTOP; its port does not respond. */

@@ -68,6 +68,7 @@ public interface WatchContract extends StoreFixture {
         place.another().writeMember(name, Map.of(), lease);
         awaitChange(place, changes, "members/" + name);
         place.thaw(away);
+        place.awaitRejoin(away);
       }
     });
   }

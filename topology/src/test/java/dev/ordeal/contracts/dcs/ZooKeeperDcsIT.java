@@ -56,9 +56,9 @@ final class ZooKeeperDcsIT implements DcsContract {
   public void at(TestBody body) {
     TaskGroup tasks = WORLD.group("agents");
     String scope = "story" + TEST_NUMBER.incrementAndGet() + ".";
-    try (KeyValueDcs dcs = connect(tasks, scope);
-        KeyValueDcs another = connect(tasks, scope);
-        KeyValueDcs otherCluster = connect(tasks, scope + "2")) {
+    try (KeyValueDcs dcs = connect(tasks, scope, PLAN.members());
+        KeyValueDcs another = connect(tasks, scope, PLAN.members());
+        KeyValueDcs otherCluster = connect(tasks, scope + "2", PLAN.members())) {
       Place place = new RealPlace(dcs, another, otherCluster, new HashSet<>());
       place.until(
           START,
@@ -76,10 +76,10 @@ final class ZooKeeperDcsIT implements DcsContract {
     }
   }
 
-  private static KeyValueDcs connect(TaskGroup tasks, String scope) {
+  private static KeyValueDcs connect(TaskGroup tasks, String scope, List<NodeName> members) {
     var section =
         ZooKeeperSection.only(
-            PLAN.members().stream()
+            members.stream()
                 .map(store::endpoint)
                 .map(endpoint -> new HostAndPort(endpoint.getHost(), endpoint.getPort()))
                 .toList());
@@ -139,6 +139,17 @@ final class ZooKeeperDcsIT implements DcsContract {
       killed.remove(member);
       String expected = killed.isEmpty() ? SERVING : "\n";
       until(START, () -> status(member).contains(expected));
+    }
+
+    /**
+     * A thawed member still reports its old mode, but creates a session only with a majority. If
+     * its leader froze while it was joining, it would not vote for twice {@code initLimit}.
+     */
+    @Override
+    public void awaitRejoin(NodeName member) {
+      try (KeyValueDcs alone = connect(WORLD.group("rejoin"), "rejoin", List.of(member))) {
+        until(START, () -> OutageContract.answers(alone));
+      }
     }
 
     @Override
