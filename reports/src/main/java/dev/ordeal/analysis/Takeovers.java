@@ -50,21 +50,22 @@ public final class Takeovers {
     }
     List<WriteSpan.Commit> before =
         commits.stream().filter(commit -> commit.atNs() <= lostNs).toList();
-    Optional<Double> configured = configuredTimeout(run);
-    Optional<Double> reported =
-        availability(run, lostNs).flatMap(sample -> sample.timeout().stream()).min(Double::compare);
-    // A command may have shortened the timeout, but an agent's word for it does not prove that.
+    Optional<Double> known =
+        configuredTimeout(run).or(() -> shortestTimeout(availability(run, lostNs)));
     boolean hasPaused =
-        configured.or(() -> reported).stream()
+        known.stream()
             .flatMap(timeout -> pauses(before, former, lostNs, timeout).stream())
             .anyMatch(pause -> isObserved(run, pause));
     if (hasPaused) {
       return Kind.FAST_FAILOVER;
     }
+    // A command may have shortened the timeout, even after the last sample before the change. An
+    // agent's report does not prove that, so it makes the case unknown at best.
     double shortest =
-        Stream.concat(configured.stream(), reported.stream())
-            .min(Double::compare)
-            .orElse(LEAST_TIMEOUT_SECONDS);
+        Math.min(
+            known.orElse(LEAST_TIMEOUT_SECONDS),
+            shortestTimeout(run.evidence().of(Event.FastFailoverSample.class))
+                .orElse(Double.MAX_VALUE));
     return pauses(before, former, lostNs, shortest).isEmpty() ? Kind.STOLEN : Kind.UNKNOWN;
   }
 
@@ -94,6 +95,14 @@ public final class Takeovers {
   /** In seconds. */
   private static Optional<Double> configuredTimeout(Run run) {
     return Optional.ofNullable(run.evidence().run().agentTiming().get("fast_failover_timeout"));
+  }
+
+  /** In seconds, and never less than an agent may use. */
+  private static Optional<Double> shortestTimeout(Stream<Event.FastFailoverSample> samples) {
+    return samples
+        .flatMap(sample -> sample.timeout().stream())
+        .min(Double::compare)
+        .map(timeout -> Math.max(timeout, LEAST_TIMEOUT_SECONDS));
   }
 
   private static Stream<Event.FastFailoverSample> availability(Run run, long untilNs) {

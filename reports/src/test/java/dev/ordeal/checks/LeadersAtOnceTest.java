@@ -96,6 +96,12 @@ class LeadersAtOnceTest {
   }
 
   @Test
+  void a_shorter_timeout_that_is_first_reported_after_the_takeover_is_inconclusive() {
+    var run = takenOverAfterPause(1_000).add(available(11_300, Optional.of(0.4)));
+    Runs.cannotSay(ONE, run, "had paused for long enough");
+  }
+
+  @Test
   void without_any_pause_a_key_is_stolen_whatever_the_timeout() {
     var run = Runs.failover().leader(20_000, "node3").add(available(8_000, Optional.empty()));
     for (long sentMs = 12_000; sentMs < 19_990; sentMs += 20) {
@@ -108,6 +114,7 @@ class LeadersAtOnceTest {
               Optional.of(2)));
     }
     Runs.fails(ONE, run, "node2 could still commit");
+    Runs.fails(ONE, run.add(available(9_000, Optional.of(0.0))), "node2 could still commit");
   }
 
   private static Event available(long atMs, Optional<Double> timeout) {
