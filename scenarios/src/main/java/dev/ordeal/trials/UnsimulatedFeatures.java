@@ -1,6 +1,7 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.engine.Inspections;
+import dev.ordeal.environment.DynamicConfiguration;
 import dev.ordeal.environment.SynchronousCommit;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyOptions;
@@ -39,7 +40,7 @@ final class UnsimulatedFeatures {
     if (decisive.isPresent()) {
       return refuse(scenario.position(), decisive.get(), problems);
     }
-    note(scenario.plan()).ifPresent(problems::note);
+    note(scenario).ifPresent(problems::note);
     return true;
   }
 
@@ -66,7 +67,8 @@ final class UnsimulatedFeatures {
         .findFirst();
   }
 
-  private static Optional<String> note(EnvironmentPlan plan) {
+  private static Optional<String> note(Scenario scenario) {
+    EnvironmentPlan plan = scenario.plan();
     boolean hasOptions =
         plan.route().proxies().stream()
             .anyMatch(proxy -> !proxy.options().equals(ProxyOptions.USUAL));
@@ -74,12 +76,24 @@ final class UnsimulatedFeatures {
         used(
                 plan.security().tls().isPresent() ? "`security`" : "",
                 plan.images().versions().equals(Versions.USUAL) ? "" : "`versions`",
-                SynchronousCommit.in(plan.parameters()) == SynchronousCommit.OFF
+                commitLevels(scenario).anyMatch(SynchronousCommit.OFF::equals)
                     ? "that `synchronous_commit: off` loses more writes than `local`"
                     : "",
                 hasOptions ? "the proxy's threads, isolation, limits and filters" : "")
             .collect(Collectors.joining(", "));
     return Optional.of("the simulation ignores " + ignored).filter(_ -> !ignored.isEmpty());
+  }
+
+  /** The {@code synchronous_commit} of the environment, and each that a step sets. */
+  private static Stream<SynchronousCommit> commitLevels(Scenario scenario) {
+    Stream<SynchronousCommit> changes =
+        scenario.steps().stream()
+            .flatMap(step ->
+                step.action() instanceof StepAction.Reconfigure(var keys)
+                    ? Stream.ofNullable(keys.get("postgresql.parameters.synchronous_commit"))
+                    : Stream.<String>empty())
+            .map(value -> SynchronousCommit.of(DynamicConfiguration.scalar(value).toString()));
+    return Stream.concat(Stream.of(SynchronousCommit.in(scenario.plan().parameters())), changes);
   }
 
   private static Stream<String> used(String... features) {

@@ -70,6 +70,17 @@ class UnsimulatedFeaturesTest {
   }
 
   @Test
+  void a_step_that_turns_synchronous_commit_off_is_noted() {
+    assertThat(
+            takes(
+                "archive: on",
+                "reconfigure: { postgresql.parameters.synchronous_commit: off }",
+                "leaders-at-once: { at-most: 1 }"))
+        .isTrue();
+    assertThat(problems.notes()).singleElement().asString().contains("`synchronous_commit: off`");
+  }
+
+  @Test
   void disturbed_calls_are_refused_only_in_containers() {
     Scenario scenario =
         scenario(
