@@ -11,12 +11,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
 
 /**
- * A persistent connection to the local server. One task uses it at a time; an error closes it and
- * the next use reconnects.
+ * A persistent connection to the local server. One task uses it at a time; if it breaks, the next
+ * use reconnects. It outlasts a failed statement, since a lock on a catalog or a lack of free
+ * connections may prevent another login.
  */
 public final class LocalSession implements AutoCloseable {
+  /** These override what users set for the server, the database or the role. */
+  private static final String OPTIONS =
+      "-c synchronous_commit=local -c search_path=pg_catalog -c role=none -c jit=off"
+          + " -c exit_on_error=off -c default_transaction_read_only=off"
+          // A standby refuses serializable transactions.
+          + " -c default_transaction_isolation=read\\ committed";
+
   private final ServerSettings settings;
   private final LocalAddress address;
   private final String applicationName;
@@ -63,7 +72,9 @@ public final class LocalSession implements AutoCloseable {
     try {
       return work.on(used);
     } catch (SQLException e) {
-      close();
+      if (!(e instanceof PSQLException error && error.getServerErrorMessage() != null)) {
+        close();
+      }
       throw e;
     }
   }
@@ -131,8 +142,27 @@ public final class LocalSession implements AutoCloseable {
     if (kept == null || kept.isClosed()) {
       kept = DriverManager.getConnection(address.url(database), properties());
       connection = kept;
+      try {
+        removeNewerTimeouts(kept);
+      } catch (SQLException e) {
+        close();
+        throw e;
+      }
     }
     return kept;
+  }
+
+  /** As options of the login, older servers would reject these. */
+  private static void removeNewerTimeouts(Connection connection) throws SQLException {
+    int version = connection.getMetaData().getDatabaseMajorVersion();
+    try (Statement statement = connection.createStatement()) {
+      if (version >= 17) {
+        statement.execute("SET transaction_timeout = 0");
+      }
+      if (version >= 14) {
+        statement.execute("SET idle_session_timeout = 0");
+      }
+    }
   }
 
   private Properties properties() {
@@ -143,9 +173,10 @@ public final class LocalSession implements AutoCloseable {
     properties.setProperty("socketTimeout", unlimited ? "0" : "5");
     properties.setProperty(
         "options",
-        "-c statement_timeout="
-            + (unlimited ? 0 : 2000)
-            + " -c synchronous_commit=local -c search_path=pg_catalog");
+        OPTIONS
+            + (unlimited
+                ? " -c statement_timeout=0 -c lock_timeout=0"
+                : " -c statement_timeout=2s -c lock_timeout=250ms"));
     return properties;
   }
 

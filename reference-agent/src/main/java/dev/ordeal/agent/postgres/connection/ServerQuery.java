@@ -12,6 +12,10 @@ import java.util.Optional;
 /**
  * Queries a running server's status in one statement as one JSON object. The replayed position is
  * read after the received one and after the wait event, so that it is at least as new as they are.
+ *
+ * <p>It calls functions only. Views such as {@code pg_stat_activity} and {@code
+ * pg_stat_replication} join catalogs, and a standby keeps a replayed lock on those until it is
+ * promoted.
  */
 public final class ServerQuery {
   public static final String SQL =
@@ -24,28 +28,29 @@ public final class ServerQuery {
         'received', r.received::text,
         'waits', CASE WHEN r.recovery AND r.received IS NULL THEN
           (SELECT bool_or(wait_event = 'RecoveryRetrieveRetryInterval')
-            FROM pg_stat_activity WHERE backend_type = 'startup') END,
+            FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup') END,
         'sizes', CASE WHEN r.recovery AND r.received IS NULL THEN (SELECT json_build_object(
           'segment', bytes_per_wal_segment, 'page', wal_block_size) FROM pg_control_init()) END,
         'replayed', pg_last_wal_replay_lsn()::text,
         'replayed_at', pg_last_xact_replay_timestamp()::text,
         'replay_paused', CASE WHEN r.recovery THEN pg_is_wal_replay_paused() ELSE false END,
-        'received_timeline', (SELECT nullif(received_tli, 0) FROM pg_stat_wal_receiver),
+        'received_timeline', (SELECT nullif(received_tli, 0) FROM pg_stat_get_wal_receiver()),
         'recorded_timeline', CASE
           WHEN r.recovery THEN greatest(
             (SELECT min_recovery_end_timeline FROM pg_control_recovery()),
             (SELECT timeline_id FROM pg_control_checkpoint()))
           ELSE ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int END,
-        'receiver', (SELECT status FROM pg_stat_wal_receiver),
-        'latest_end', (SELECT latest_end_lsn::text FROM pg_stat_wal_receiver),
+        'receiver', (SELECT status FROM pg_stat_get_wal_receiver()),
+        'latest_end', (SELECT latest_end_lsn::text FROM pg_stat_get_wal_receiver()),
         'archive', current_setting('restore_command', true),
         'names', current_setting('synchronous_standby_names'),
         'system', (SELECT system_identifier::text FROM pg_control_system()),
         'standbys', (SELECT coalesce(json_agg(json_build_object(
-            'user', usename, 'name', application_name, 'address', client_addr, 'state', state,
+            'user', pg_get_userbyid(usesysid), 'name', application_name,
+            'address', client_addr, 'state', w.state,
             'sync_state', sync_state, 'priority', sync_priority, 'written', write_lsn::text,
             'flushed', flush_lsn::text, 'replayed', replay_lsn::text) ORDER BY application_name), '[]')
-          FROM pg_stat_replication))
+          FROM pg_stat_get_wal_senders() AS w, pg_stat_get_activity(w.pid) AS a))
       FROM (SELECT pg_is_in_recovery() AS recovery, pg_last_wal_receive_lsn() AS received) AS r\
       """;
 

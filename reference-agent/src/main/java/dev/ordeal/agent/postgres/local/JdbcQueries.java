@@ -21,15 +21,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The statements for the local server. */
+/** The statements for the local server. Like {@link ServerQuery}, they avoid views. */
 record JdbcQueries(
     World world, ServerSettings server, LocalAddress address, ServerSessions sessions)
     implements LocalQueries {
   private static final String RECEIVERS =
-      "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'walreceiver'";
+      "SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'walreceiver'";
 
   private static final String SLEEPS_WITHOUT_UPSTREAM =
-      "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'startup'"
+      "SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup'"
           + " AND wait_event = 'RecoveryRetrieveRetryInterval'"
           + " AND current_setting('primary_conninfo') = ''";
   private static final String SENDER_ACTIVITY =
@@ -38,10 +38,11 @@ record JdbcQueries(
           + " coalesce(a.state_change, clock_timestamp()))"
           + " FROM pg_stat_get_wal_senders() AS w, pg_stat_get_activity(w.pid) AS a";
   private static final String LOGICAL_SENDERS =
-      "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walsender' AND datid IS NOT NULL";
+      "SELECT pid FROM pg_stat_get_activity(NULL) WHERE backend_type = 'walsender'"
+          + " AND datid IS NOT NULL";
 
   private static final String CANCEL_CHECKPOINT =
-      "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE state = 'active'"
+      "SELECT pg_cancel_backend(pid) FROM pg_stat_get_activity(NULL) WHERE state = 'active'"
           + " AND application_name = 'Patroni heartbeat' AND query = 'CHECKPOINT'";
 
   private static final String HISTORY =
