@@ -98,9 +98,7 @@ public final class RecoveryParameters {
   public static SortedMap<String, String> ofBootstrap(SortedMap<String, String> written) {
     SortedMap<String, String> parameters = new TreeMap<>(written);
     parameters.keySet().retainAll(NAMES);
-    if (!parameters.isEmpty()) {
-      parameters.putIfAbsent("recovery_target_action", "promote");
-    }
+    parameters.putIfAbsent("recovery_target_action", "promote");
     return parameters;
   }
 

@@ -79,11 +79,17 @@ public final class ConfigurationFiles implements ConfigurationWriter {
     try {
       preserveOriginal();
       SortedMap<String, String> values = wanted(dynamic, synchronousNames);
-      if (!method.keepExistingRecoveryConf()) {
+      boolean configured = !method.recoveryConf().isEmpty();
+      boolean keep = method.keepExistingRecoveryConf();
+      if (configured || keep) {
         values.putAll(RecoveryParameters.ofBootstrap(method.recoveryConf()));
+      }
+      if (configured || !keep) {
         DataDirectory data = new DataDirectory(directory);
         data.writeStandbySignal(false);
-        data.writeRecoverySignal(!method.recoveryConf().isEmpty());
+        data.writeRecoverySignal(configured);
+      }
+      if (!keep) {
         removeRecoveryFromAutoConf();
       }
       writeMain(values);

@@ -112,9 +112,16 @@ public record DataDirectory(Path path) {
     return Files.exists(path.resolve(STANDBY));
   }
 
-  /** Selects whether the next start is as a standby. */
+  /**
+   * Selects whether the next start is as a standby. Removes a {@code recovery.signal} that a backup
+   * tool has left: PostgreSQL ignores it on a standby, keeps it at the promotion, and would begin
+   * archive recovery at the primary's next start.
+   */
   public void writeStandbySignal(boolean wanted) {
     writeSignal(STANDBY, wanted);
+    if (wanted || !Files.exists(path.resolve("backup_label"))) {
+      writeRecoverySignal(false);
+    }
   }
 
   /** Selects whether the next start recovers from an archive and then accepts writes. */

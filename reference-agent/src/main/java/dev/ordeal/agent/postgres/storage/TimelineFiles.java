@@ -72,7 +72,7 @@ public record TimelineFiles(WalFolder folder) {
    * that did not happen: a replica does not fetch a history file that it already has.
    */
   public void removeReservedTimelines(int ownTimeline) {
-    remove(ownTimeline, RESERVED::equals);
+    remove(ownTimeline, TimelineFiles::isReservation);
   }
 
   /**
@@ -84,7 +84,12 @@ public record TimelineFiles(WalFolder folder) {
    * @param end end of the consistent WAL on this member
    */
   public void removeForkedTimelines(int ownTimeline, Lsn end) {
-    remove(ownTimeline, file -> file.equals(RESERVED) || forksBefore(file, ownTimeline, end));
+    remove(ownTimeline, file -> isReservation(file) || forksBefore(file, ownTimeline, end));
+  }
+
+  /** A power loss may have emptied the file. A real history has at least one entry. */
+  private static boolean isReservation(String history) {
+    return TimelineFork.parse(history).isEmpty();
   }
 
   private void remove(int ownTimeline, Predicate<String> obsolete) {

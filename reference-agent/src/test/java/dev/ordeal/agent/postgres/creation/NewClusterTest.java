@@ -116,10 +116,19 @@ final class NewClusterTest {
   @Test
   void keep_existing_recovery_conf_preserves_the_methods_recovery_settings() throws IOException {
     Files.createFile(data("recovery.signal"));
-    writeForRecovery(Servers.by("true", true, Map.of("restore_command", "other")));
+    writeForRecovery(Servers.by("true", true, Map.of()));
     assertThat(data("recovery.signal")).exists();
     assertThat(Files.readString(data("postgresql.auto.conf"))).contains("host=old");
-    assertThat(Files.readString(data("postgresql.conf"))).doesNotContain("restore_command");
+    assertThat(Files.readString(data("postgresql.conf")))
+        .contains("recovery_target_action = 'promote'");
+  }
+
+  @Test
+  void keep_existing_recovery_conf_does_not_drop_the_configured_target() throws IOException {
+    writeForRecovery(Servers.by("true", true, Map.of("recovery_target_name", "good")));
+    assertThat(data("postgresql.conf")).content().contains("recovery_target_name = 'good'");
+    assertThat(data("postgresql.auto.conf")).content().contains("host=old");
+    assertThat(data("recovery.signal")).exists();
   }
 
   @Test

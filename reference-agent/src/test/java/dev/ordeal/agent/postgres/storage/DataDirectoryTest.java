@@ -66,6 +66,31 @@ class DataDirectoryTest {
     assertThat(directory.isInProduction()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, true, false", "false, false, false", "false, true, true"})
+  void a_recovery_signal_stays_only_where_a_restored_backup_depends_on_it(
+      boolean standby, boolean restored, boolean stays) throws IOException {
+    Path signal = Files.createFile(folder.resolve("recovery.signal"));
+    if (restored) {
+      Files.createFile(folder.resolve("backup_label"));
+    }
+    directory.writeStandbySignal(standby);
+    assertThat(Files.exists(signal)).isEqualTo(stays);
+  }
+
+  /** A reservation is written without fsync. */
+  @ParameterizedTest
+  @CsvSource({"0", "48"})
+  void a_reservation_that_a_power_loss_has_emptied_is_removed(int zeros) throws IOException {
+    Path reserved = folder.resolve("pg_wal/00000005.history");
+    Files.write(reserved, new byte[zeros]);
+    directory.timelineFiles().removeReservedTimelines(4);
+    assertThat(histories()).isEmpty();
+    Files.write(reserved, new byte[zeros]);
+    directory.timelineFiles().removeForkedTimelines(4, new Lsn(1));
+    assertThat(histories()).isEmpty();
+  }
+
   @Test
   void the_next_timeline_needs_no_reservation() throws IOException {
     directory.timelineFiles().reserveTimelines(4, 5);
