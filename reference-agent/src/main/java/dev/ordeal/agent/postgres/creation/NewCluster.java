@@ -29,7 +29,6 @@ import java.util.TreeMap;
  * the server accepts writes.
  */
 final class NewCluster {
-  private static final Duration LONG = Duration.ofHours(12);
   private static final Duration SHORT = Duration.ofMinutes(10);
   private static final String SUPERUSER = "SUPERUSER";
   private static final String INSUFFICIENT_PRIVILEGE = "42501";
@@ -58,12 +57,13 @@ final class NewCluster {
   void create() {
     directory.unfinished().end();
     if (custom().isPresent()) {
-      PostgresTool.runOrFail(
-          custom()
-              .get()
-              .commandLine(List.of("--scope=" + settings.scope(), "--datadir=" + directory.path())),
-          Map.of(),
-          LONG);
+      PostgresTool.work(
+              custom()
+                  .get()
+                  .commandLine(
+                      List.of("--scope=" + settings.scope(), "--datadir=" + directory.path())),
+              Map.of())
+          .runOrFail();
     } else {
       initialize();
     }
@@ -82,7 +82,7 @@ final class NewCluster {
         if (settings.logins().superuser().password().isPresent()) {
           command.add("--pwfile=" + password);
         }
-        PostgresTool.runOrFail(command, Map.of(), SHORT);
+        PostgresTool.work(command, Map.of()).idleLimit(SHORT).runOrFail();
       } finally {
         Files.deleteIfExists(password);
       }
@@ -185,7 +185,7 @@ final class NewCluster {
     Map<String, String> variables = new TreeMap<>();
     variables.put("PGPASSFILE", settings.logins().pgpass().toString());
     variables.put("PGOPTIONS", "-c synchronous_commit=local -c statement_timeout=0");
-    PostgresTool.runOrFail(command, variables, LONG);
+    PostgresTool.work(command, variables).runOrFail();
   }
 
   private SequencedMap<String, String> connection() {

@@ -1,17 +1,12 @@
 package dev.ordeal.agent.postgres.process;
 
-import dev.ordeal.agent.configuration.ConfigurationReader;
+import dev.ordeal.agent.cycle.Cancellation;
 import dev.ordeal.agent.cycle.PortFailure;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs PostgreSQL's tools and user commands without the agent's environment variables. */
 public final class PostgresTool {
@@ -27,16 +22,26 @@ public final class PostgresTool {
   /** Builds a process without the agent's variables. */
   static ProcessBuilder builder(List<String> command) {
     var builder = new ProcessBuilder(command);
-    Map<String, String> environment = builder.environment();
-    environment.keySet().removeIf(ConfigurationReader::isAgentVariable);
-    environment.put("LC_ALL", "C.UTF-8");
-    environment.put("PGAPPNAME", "Patroni");
+    ChildEnvironment.ofUser(builder.environment());
     return builder;
   }
 
   /**
-   * Runs a command and returns its combined output and errors. Throws {@link
-   * PortFailure.Unavailable} when it exceeds the limit.
+   * Prepares a program that may take long, such as a copy or a user's script. It runs in the user's
+   * locale, its output is logged as it arrives, and it ends when its job is canceled.
+   */
+  public static ChildProgram work(List<String> command, Map<String, String> variables) {
+    return new ChildProgram(command, variables);
+  }
+
+  /** Throws {@link PortFailure.Unavailable} if the calling job has been canceled. */
+  public static void requireNotCanceled() {
+    Cancellation.current().check();
+  }
+
+  /**
+   * Runs a short command and returns its untranslated output and errors, which are not logged.
+   * Throws {@link PortFailure.Unavailable} after {@code limit} without progress.
    */
   public static Result run(List<String> command, Map<String, String> variables, Duration limit) {
     return run(command, variables, limit, "");
@@ -49,62 +54,17 @@ public final class PostgresTool {
    */
   public static Result run(
       List<String> command, Map<String, String> variables, Duration limit, String input) {
-    return run(command, variables, limit, input, _ -> {});
-  }
-
-  /**
-   * As {@link #run(List, Map, Duration, String)}.
-   *
-   * @param onStart receives the process, so that another task can {@link #kill} it
-   */
-  static Result run(
-      List<String> command,
-      Map<String, String> variables,
-      Duration limit,
-      String input,
-      Consumer<Process> onStart) {
-    ProcessBuilder builder = builder(command).redirectErrorStream(true);
-    builder.environment().putAll(variables);
-    Path output = null;
-    try {
-      // A file instead of a pipe: a surviving grandchild would keep the pipe open.
-      output = Files.createTempFile("ordeal-agent", ".out");
-      builder.redirectOutput(output.toFile());
-      Process process = builder.start();
-      onStart.accept(process);
-      try (OutputStream standardInput = process.getOutputStream()) {
-        standardInput.write(input.getBytes(StandardCharsets.UTF_8));
-      } catch (IOException e) {
-        // The process ended without reading its input; its exit code says why.
-      }
-      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-        kill(process);
-        throw new PortFailure.Unavailable(
-            command.getFirst()
-                + " timed out after "
-                + limit.toSeconds()
-                + " s; check the load of the disk and the network");
-      }
-      return new Result(
-          process.exitValue(), Files.readString(output, StandardCharsets.UTF_8).strip());
-    } catch (IOException e) {
-      throw new PortFailure.Refused(
-          "could not run " + command.getFirst() + ": " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new PortFailure.Unavailable(command.getFirst() + " was interrupted", e);
-    } finally {
-      delete(output);
-    }
+    return new ChildProgram(command, variables).idleLimit(limit).input(input).query();
   }
 
   /** Kills a command with its descendants. */
   static void kill(Process process) {
-    // Collect the descendants first: a shell that outlives its current command would run the next
-    // one.
-    List<ProcessHandle> descendants = process.descendants().toList();
-    process.destroyForcibly();
-    descendants.forEach(ProcessHandle::destroyForcibly);
+    withDescendants(process.toHandle()).forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /** Parents first: a shell that outlives its current command would run the next one. */
+  static List<ProcessHandle> withDescendants(ProcessHandle process) {
+    return Stream.concat(Stream.of(process), process.descendants()).toList();
   }
 
   /** As {@link #run}, but throws {@link PortFailure.Refused} when the command fails. */
@@ -117,7 +77,11 @@ public final class PostgresTool {
   public static String requireSuccess(List<String> command, Result result) {
     if (!result.ok()) {
       throw new PortFailure.Refused(
-          Path.of(command.getFirst()).getFileName() + " failed: " + reason(result.output()));
+          Path.of(command.getFirst()).getFileName()
+              + " failed: "
+              + (result.output().isEmpty()
+                  ? "exit code " + result.code()
+                  : reason(result.output())));
     }
     return result.output();
   }
@@ -126,18 +90,9 @@ public final class PostgresTool {
   private static String reason(String output) {
     return output
         .lines()
-        .filter(line -> line.contains("FATAL") || line.contains("error:"))
+        .filter(
+            line -> line.contains("FATAL") || line.contains("error:") || line.contains("ERROR:"))
         .reduce((first, second) -> second)
         .orElse(output.substring(output.lastIndexOf('\n') + 1));
-  }
-
-  private static void delete(@org.jspecify.annotations.Nullable Path file) {
-    if (file != null) {
-      try {
-        Files.deleteIfExists(file);
-      } catch (IOException e) {
-        // A remaining temporary file has no effect.
-      }
-    }
   }
 }

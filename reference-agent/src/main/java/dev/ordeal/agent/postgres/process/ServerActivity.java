@@ -49,6 +49,15 @@ public record ServerActivity(Path proc) {
     }
   }
 
+  /** A number that changes while any of these processes works; empty if unknown. */
+  Optional<Long> ofAll(List<ProcessHandle> processes) {
+    try {
+      return Optional.of(processes.stream().mapToLong(this::work).sum());
+    } catch (UncheckedIOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
   private long measure(ProcessHandle postmaster, boolean stopping) {
     List<ProcessHandle> children = postmaster.children().toList();
     List<ProcessHandle> startup = ofType(children, "startup").toList();

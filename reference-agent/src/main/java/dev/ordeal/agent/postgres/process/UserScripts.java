@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class UserScripts {
   private static final Logger LOG = LoggerFactory.getLogger(UserScripts.class);
-  private static final Duration LONG = Duration.ofHours(12);
 
   private final Supplier<ServerSettings.Commands> commands;
   private volatile Optional<Process> last = Optional.empty();
@@ -34,7 +33,7 @@ public final class UserScripts {
   public void prePromote() {
     Optional<String> prePromote = commands.get().prePromote().filter(line -> !line.isBlank());
     if (prePromote.isPresent()) {
-      PostgresTool.Result result = run(ShellWords.of(prePromote.get()), LONG);
+      PostgresTool.Result result = script(ShellWords.of(prePromote.get())).run();
       if (!result.ok()) {
         throw new PortFailure.Refused("pre_promote failed with exit code " + result.code());
       }
@@ -53,7 +52,7 @@ public final class UserScripts {
         if (mode == StopMode.IMMEDIATE) {
           PostgresTool.builder(command).inheritIO().start();
         } else {
-          PostgresTool.Result result = run(command, limit.dividedBy(2));
+          PostgresTool.Result result = script(command).totalLimit(limit.dividedBy(2)).run();
           if (!result.ok()) {
             LOG.warn("before_stop failed with exit code {}", result.code());
           }
@@ -76,7 +75,7 @@ public final class UserScripts {
     return running.isPresent();
   }
 
-  private PostgresTool.Result run(List<String> command, Duration limit) {
-    return PostgresTool.run(command, Map.of(), limit, "", process -> last = Optional.of(process));
+  private ChildProgram script(List<String> command) {
+    return PostgresTool.work(command, Map.of()).onStart(process -> last = Optional.of(process));
   }
 }

@@ -21,7 +21,9 @@ public final class ArchiveCommand {
    */
   public static void run(String command, Path directory, String segment) {
     String inDirectory = "cd \"$0\" || exit 1\n" + expand(command, segment);
-    PostgresTool.runOrFail(List.of("sh", "-c", inDirectory, directory.toString()), Map.of(), LIMIT);
+    PostgresTool.work(List.of("sh", "-c", inDirectory, directory.toString()), Map.of())
+        .idleLimit(LIMIT)
+        .runOrFail();
   }
 
   /** Replaces {@code %p}, {@code %f} and {@code %%} as PostgreSQL does. */

@@ -1,0 +1,55 @@
+package dev.ordeal.agent.cycle;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/**
+ * A request to end the programs of one job. Unlike an interrupt it does not affect the job's file
+ * operations and queries, so the job can still clean up.
+ */
+public final class Cancellation {
+  private static final ScopedValue<Cancellation> CURRENT = ScopedValue.newInstance();
+
+  private final AtomicInteger programs = new AtomicInteger();
+  private volatile boolean requested;
+
+  /** That of the calling job; outside a job, one that is never requested. */
+  public static Cancellation current() {
+    return CURRENT.orElse(new Cancellation());
+  }
+
+  /** Runs {@code job} with this as its {@link #current} cancellation. */
+  public void applyTo(Runnable job) {
+    ScopedValue.where(CURRENT, this).run(job);
+  }
+
+  public void request() {
+    requested = true;
+  }
+
+  public boolean isRequested() {
+    return requested;
+  }
+
+  /** Throws {@link PortFailure.Unavailable} once it is requested. */
+  public void check() {
+    if (requested) {
+      throw new PortFailure.Unavailable("the operation was canceled");
+    }
+  }
+
+  /** Runs a program that ends on request, unless the request has been made already. */
+  public <T> T runProgram(Supplier<T> program) {
+    programs.incrementAndGet();
+    try {
+      check();
+      return program.get();
+    } finally {
+      programs.decrementAndGet();
+    }
+  }
+
+  boolean hasProgram() {
+    return programs.get() > 0;
+  }
+}

@@ -1,0 +1,81 @@
+package dev.ordeal.agent.processes;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A live process, from {@code /proc/PID/stat}. Unlike {@code cmdline} and {@code maps}, that file
+ * can be read while the process waits for a disk.
+ *
+ * @param started clock ticks since boot; tells the process from a later one with its number
+ * @param name the first 15 bytes of the name by which its program was started
+ */
+public record ProcessStatus(long pid, long started, long parent, String name) {
+  private static final Path PROC = Path.of("/proc");
+
+  /** Fields, counted from the one after the name. */
+  private static final int STATE = 0;
+
+  private static final int PARENT = 1;
+  private static final int STARTED = 19;
+
+  /**
+   * Empty if the process has ended, is a zombie, or is hidden from this user.
+   *
+   * @throws UncheckedIOException if that is unknown, as without a free file descriptor
+   */
+  public static Optional<ProcessStatus> of(long pid) {
+    Path file = PROC.resolve(Long.toString(pid), "stat");
+    String stat;
+    try {
+      stat = Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      if (Files.isReadable(file)) {
+        throw new UncheckedIOException(e);
+      }
+      return Optional.empty();
+    }
+    int end = stat.lastIndexOf(')');
+    String[] fields = stat.substring(end + 2).split(" ", STARTED + 2);
+    return fields[STATE].equals("Z") || fields[STATE].equals("X")
+        ? Optional.empty()
+        : Optional.of(
+            new ProcessStatus(
+                pid,
+                Long.parseLong(fields[STARTED]),
+                Long.parseLong(fields[PARENT]),
+                stat.substring(stat.indexOf('(') + 1, end)));
+  }
+
+  static List<ProcessStatus> all() {
+    List<ProcessStatus> all = new ArrayList<>();
+    try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
+      for (Path process : processes) {
+        of(Long.parseLong(process.getFileName().toString())).ifPresent(all::add);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return all;
+  }
+
+  public boolean isAlive() {
+    return of(pid).filter(now -> now.started == started).isPresent();
+  }
+
+  /** A handle that never signals a later process with this number; empty if this one has ended. */
+  public Optional<ProcessHandle> handle() {
+    return ProcessHandle.of(pid).filter(_ -> isAlive());
+  }
+
+  Path file(String entry) {
+    return PROC.resolve(Long.toString(pid), entry);
+  }
+}
