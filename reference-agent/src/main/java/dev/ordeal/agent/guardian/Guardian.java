@@ -1,6 +1,8 @@
 package dev.ordeal.agent.guardian;
 
+import dev.ordeal.agent.processes.ServerIdentity;
 import dev.ordeal.agent.processes.ServerProcesses;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -51,25 +53,48 @@ public final class Guardian {
   private static void watch(LeaseFile lease, ServerProcesses server, long agent)
       throws InterruptedException {
     // Load the classes now instead of after the deadline.
-    server.isRunning();
+    server.isRunning(lease.server());
+    Optional<ServerIdentity> killed = Optional.empty();
     while (true) {
       long now = System.nanoTime();
       lease.recordCheck(now);
       Optional<Long> guarded = lease.remaining(now, SuspendedTime.nanos());
       long left = guarded.map(TimeUnit.NANOSECONDS::toMillis).orElse(Long.MAX_VALUE);
       if (left <= 0) {
-        if (server.killAll()) {
-          System.out.println(
-              "guardian: killed postgres because the lease was about to expire and the agent had"
-                  + " not stopped it");
+        Optional<ServerIdentity> known = lease.server();
+        if (kill(server, known.equals(killed) ? Optional.empty() : known)) {
+          killed = known;
+          if (!isAlive(agent)) {
+            return;
+          }
         }
-        if (!isAlive(agent)) {
-          return;
-        }
-      } else if (!isAlive(agent) && (guarded.isEmpty() || !server.isRunning())) {
+      } else if (!isAlive(agent) && (guarded.isEmpty() || isDown(lease, server))) {
         return;
       }
       TimeUnit.MILLISECONDS.sleep(left <= 0 ? CHECK_MILLIS : Math.min(left, LONGEST_SLEEP_MILLIS));
+    }
+  }
+
+  /** Returns whether every process is known to be killed. */
+  private static boolean kill(ServerProcesses server, Optional<ServerIdentity> known) {
+    try {
+      if (server.killAll(known)) {
+        System.out.println(
+            "guardian: killed postgres because the lease was about to expire and the agent had"
+                + " not stopped it");
+      }
+      return true;
+    } catch (UncheckedIOException e) {
+      System.out.println("guardian: could not kill postgres, trying again: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private static boolean isDown(LeaseFile lease, ServerProcesses server) {
+    try {
+      return !server.isRunning(lease.server());
+    } catch (UncheckedIOException unknown) {
+      return false;
     }
   }
 

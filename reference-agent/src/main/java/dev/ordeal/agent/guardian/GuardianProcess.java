@@ -1,6 +1,7 @@
 package dev.ordeal.agent.guardian;
 
 import dev.ordeal.agent.cycle.GuardianControl;
+import dev.ordeal.agent.processes.ServerIdentity;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,11 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
     this.java = List.copyOf(java);
     this.lease = LeaseFile.open(file);
     this.started = world.monotonic();
+  }
+
+  /** Tells the guardian which server runs, so that it need not rely on the directory's path. */
+  public void watch(Optional<ServerIdentity> server) {
+    lease.recordServer(server);
   }
 
   @Override

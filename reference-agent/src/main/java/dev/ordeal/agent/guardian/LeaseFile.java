@@ -1,5 +1,7 @@
 package dev.ordeal.agent.guardian;
 
+import dev.ordeal.agent.processes.ServerIdentity;
+import dev.ordeal.agent.processes.ServerIdentity.Inode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.invoke.VarHandle;
@@ -14,16 +16,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three numbers that agent and guardian share through a memory-mapped file, so that neither waits
- * for the other or for a disk. Two are times of the monotonic clock, which all processes on the
- * machine share. That clock stops while the machine is suspended, so the third is the total
- * suspended time when the deadline was written.
+ * Numbers that agent and guardian share through a memory-mapped file, so that neither waits for the
+ * other or for a disk. Two are times of the monotonic clock, which all processes on the machine
+ * share. That clock stops while the machine is suspended, so the third is the total suspended time
+ * when the deadline was written. The others identify the server.
  */
 final class LeaseFile implements AutoCloseable {
-  private static final int SIZE = 24;
+  private static final int SIZE = 56;
   private static final int DEADLINE = 0;
   private static final int LAST_CHECK = 8;
   private static final int SUSPENDED = 16;
+  private static final int PID = 24;
+  private static final int STARTED = 32;
+  private static final int DEVICE = 40;
+  private static final int INODE = 48;
 
   private final FileChannel channel;
   private final MappedByteBuffer memory;
@@ -67,6 +73,25 @@ final class LeaseFile implements AutoCloseable {
 
   void release() {
     write(DEADLINE, 0);
+  }
+
+  void recordServer(Optional<ServerIdentity> server) {
+    write(PID, 0);
+    server.ifPresent(known -> {
+      write(STARTED, known.started());
+      write(DEVICE, known.directory().map(Inode::device).orElse(0L));
+      write(INODE, known.directory().map(Inode::number).orElse(0L));
+      write(PID, known.pid());
+    });
+  }
+
+  /** Empty if no server runs, while the record changes, and with an agent of an earlier version. */
+  Optional<ServerIdentity> server() {
+    long pid = read(PID);
+    Optional<Inode> directory =
+        Optional.of(new Inode(read(DEVICE), read(INODE))).filter(inode -> inode.number() != 0);
+    return Optional.of(new ServerIdentity(pid, read(STARTED), directory))
+        .filter(_ -> pid != 0 && pid == read(PID));
   }
 
   /** Time of the guardian's last check; 0 if there was none. */

@@ -19,6 +19,8 @@ final class GuardianJava {
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-Xshare:auto",
+        // The JVM writes these counters to a mapped file, and would wait for its disk.
+        "-XX:-UsePerfData",
         "-Xms4m",
         "-Xmx8m",
         "-Xss256k",

@@ -21,6 +21,7 @@ import dev.ordeal.agent.peers.RestPeers;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.policy.rules.NameInUse;
 import dev.ordeal.agent.postgres.PostgresServer;
+import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.agent.postgres.process.InstalledServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.rest.RestServer;
@@ -121,7 +122,8 @@ public final class Program {
         Wiring.server(configuration, EffectivePostgresql.section(Map.of(), configuration));
     var store = connect(world, configuration, group, log);
     var dcs = new KeyValueDcs(world, store.store());
-    var postgres = new PostgresServer(world, settings);
+    var local = LocalServer.of(world, settings);
+    var postgres = new PostgresServer(local.parts(), local::tools);
     var installed = new InstalledServer(settings);
     var effective =
         new EffectiveSettings(
@@ -145,6 +147,7 @@ public final class Program {
                 settings.dataDirectory()),
             settings.dataDirectory(),
             GuardianJava.command());
+    local.postmaster().reportTo(guard::watch);
     var watchdog = new DeviceWatchdog(world, configuration.watchdog(), log);
     var addresses = new PublishedAddresses(configuration);
     var ended = new CountDownLatch(1);

@@ -1,72 +1,130 @@
 package dev.ordeal.agent.processes;
 
+import dev.ordeal.agent.processes.ServerIdentity.Inode;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Finds and kills the processes of one server. They are identified by their program and by the data
- * directory as working directory, so that even a new backend is found.
+ * Finds and kills the processes of one server: the known postmaster, its children, and every
+ * PostgreSQL process whose working directory is the data directory. A name or a number in {@code
+ * postmaster.pid} alone proves nothing.
+ *
+ * <p>The methods throw {@link UncheckedIOException} if {@code /proc} cannot be read.
+ *
+ * @param program file name of the server's program, which {@code bin_name} may change
  */
-public record ServerProcesses(Path dataDirectory) {
-  private static final Path PROC = Path.of("/proc");
+public record ServerProcesses(Path dataDirectory, String program) {
+  private static final int LONGEST_NAME = 15;
 
-  /** Whether {@code pid} is a live PostgreSQL process; the system reuses process IDs. */
-  public static boolean isServer(long pid) {
-    return isServer(PROC.resolve(Long.toString(pid)));
+  public ServerProcesses(Path dataDirectory) {
+    this(dataDirectory, "postgres");
   }
 
-  private static boolean isServer(Path process) {
-    try {
-      String stat = Files.readString(process.resolve("stat"));
-      int end = stat.lastIndexOf(')');
-      // Some vendors prefix the program name.
-      return stat.substring(0, end + 1).endsWith("postgres)") && stat.charAt(end + 2) != 'Z';
-    } catch (IOException e) {
-      return false;
-    }
+  /** Whether it is a PostgreSQL process of any data directory. Some vendors prefix the name. */
+  public boolean isPostgres(ProcessStatus process) {
+    String name = process.name();
+    return name.endsWith("postgres")
+        || name.endsWith("postmaster")
+        || name.equals(program.substring(0, Math.min(program.length(), LONGEST_NAME)));
   }
 
-  public boolean isRunning() {
-    return !find().isEmpty();
+  /** Whether it is a PostgreSQL process that works in the data directory. */
+  public boolean contains(ProcessStatus process) {
+    return hasPath(process) || hasInode(process, Optional.empty());
   }
 
-  /** Kills processes until none is left; returns whether there was one. */
-  public boolean killAll() {
-    List<ProcessHandle> found = find();
-    boolean any = !found.isEmpty();
-    for (int round = 0; round < 50 && !found.isEmpty(); round++) {
-      // Oldest first, so that the postmaster starts no new ones.
-      found.forEach(ProcessHandle::destroyForcibly);
-      found = find();
-    }
-    return any;
+  /** Linux hides the working directory of a process with another group or with capabilities. */
+  public boolean isOpaque(ProcessStatus process) {
+    return isPostgres(process) && link(process.file("cwd")).isEmpty();
   }
 
-  private List<ProcessHandle> find() {
-    List<ProcessHandle> found = new ArrayList<>();
-    try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
-      for (Path process : processes) {
-        if (isServer(process) && usesDataDirectory(process)) {
-          ProcessHandle.of(Long.parseLong(process.getFileName().toString())).ifPresent(found::add);
-        }
+  /** Finds the postmaster without its lock file, as the parent of other server processes. */
+  public Optional<ProcessStatus> postmaster() {
+    List<ProcessStatus> all = ProcessStatus.all().stream().filter(this::contains).toList();
+    return all.stream()
+        .filter(parent -> all.stream().anyMatch(child -> child.parent() == parent.pid()))
+        .min(Comparator.comparingLong(ProcessStatus::started));
+  }
+
+  /** Asks a file system, which might hang, only if it finds no process otherwise. */
+  public boolean isRunning(Optional<ServerIdentity> known) {
+    return !find(ProcessStatus.all(), known).isEmpty();
+  }
+
+  /**
+   * Sends SIGKILL until no process without one is found; returns whether there was any. It does not
+   * wait: a killed process may stay in the kernel on a hung disk, but runs none of its code again.
+   *
+   * @throws UncheckedIOException also if a signal was refused
+   */
+  public boolean killAll(Optional<ServerIdentity> known) {
+    Set<Long> tried = new HashSet<>();
+    boolean refused = false;
+    while (true) {
+      List<ProcessStatus> rest =
+          ProcessStatus.all().stream().filter(each -> !tried.contains(each.pid())).toList();
+      boolean more = false;
+      for (ProcessStatus process : find(rest, known)) {
+        tried.add(process.pid());
+        boolean ends = kill(process);
+        more |= ends;
+        refused |= !ends;
       }
-    } catch (IOException e) {
-      return found;
+      if (!more && refused) {
+        throw new UncheckedIOException(new IOException("no permission to send SIGKILL"));
+      } else if (!more) {
+        return !tried.isEmpty();
+      }
     }
-    found.sort(Comparator.comparingLong(ProcessHandle::pid));
-    return found;
   }
 
-  private boolean usesDataDirectory(Path process) {
+  private static boolean kill(ProcessStatus process) {
+    return process.handle().filter(ProcessHandle::destroyForcibly).isPresent()
+        || !process.isAlive();
+  }
+
+  private List<ProcessStatus> find(List<ProcessStatus> all, Optional<ServerIdentity> known) {
+    List<ProcessStatus> found = findInMemory(all, known);
+    Optional<Inode> directory = known.flatMap(ServerIdentity::directory);
+    return found.isEmpty()
+        ? all.stream().filter(each -> hasInode(each, directory)).toList()
+        : found;
+  }
+
+  /** Oldest first, so that the postmaster starts no new ones. */
+  private List<ProcessStatus> findInMemory(
+      List<ProcessStatus> all, Optional<ServerIdentity> known) {
+    long postmaster = known.flatMap(ServerIdentity::postmaster).map(ProcessStatus::pid).orElse(-1L);
+    return all.stream()
+        .filter(each -> each.pid() == postmaster || each.parent() == postmaster || hasPath(each))
+        .sorted(Comparator.comparingLong(ProcessStatus::started))
+        .toList();
+  }
+
+  /** In another container, the same path is another directory. */
+  private boolean hasPath(ProcessStatus process) {
+    return isPostgres(process)
+        && link(process.file("cwd")).equals(Optional.of(dataDirectory.toAbsolutePath()))
+        && link(process.file("ns/mnt")).equals(link(Path.of("/proc/self/ns/mnt")));
+  }
+
+  private boolean hasInode(ProcessStatus process, Optional<Inode> known) {
+    Optional<Inode> used = isPostgres(process) ? Inode.of(process.file("cwd")) : Optional.empty();
+    return used.isPresent() && (used.equals(known) || used.equals(Inode.of(dataDirectory)));
+  }
+
+  private static Optional<Path> link(Path link) {
     try {
-      return Files.readSymbolicLink(process.resolve("cwd")).equals(dataDirectory.toRealPath());
+      return Optional.of(Files.readSymbolicLink(link));
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 }

@@ -1,16 +1,19 @@
 package dev.ordeal.agent.postgres.process;
 
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.processes.ProcessStatus;
+import dev.ordeal.agent.processes.ServerIdentity;
 import dev.ordeal.agent.processes.ServerProcesses;
 import dev.ordeal.world.World;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,15 +27,17 @@ public final class Postmaster implements ServerProcess {
 
   private final ServerSettings settings;
   private final Path pidFile;
-  private final ServerProcesses processes;
   private final World world;
-  private volatile @Nullable ProcessHandle handle;
+
+  /** Present until the postmaster has ended and its remaining processes have been killed. */
+  private volatile Optional<ServerIdentity> server = Optional.empty();
+
+  private volatile Consumer<Optional<ServerIdentity>> onChange = _ -> {};
   private volatile Runnable onEnd = () -> {};
 
   public Postmaster(ServerSettings settings, World world) {
     this.settings = settings;
     this.pidFile = settings.dataDirectory().resolve("postmaster.pid");
-    this.processes = new ServerProcesses(settings.dataDirectory());
     this.world = world;
   }
 
@@ -41,33 +46,58 @@ public final class Postmaster implements ServerProcess {
     onEnd = action;
   }
 
+  /** Tells {@code listener} which server runs, now and after each change. */
+  public synchronized void reportTo(Consumer<Optional<ServerIdentity>> listener) {
+    onChange = listener;
+    listener.accept(server);
+  }
+
+  private synchronized void remember(Optional<ServerIdentity> running) {
+    server = running;
+    onChange.accept(running);
+  }
+
+  private ServerProcesses processes() {
+    String program = settings.command("postgres").getFirst();
+    return new ServerProcesses(
+        settings.dataDirectory(), program.substring(program.lastIndexOf('/') + 1));
+  }
+
   /**
    * PostgreSQL refuses to start while any process has the recorded number, which another process
    * may have after a reboot.
    */
   @Override
   public void cleanUpAfterCrash(List<Path> sockets) {
-    if (deleteIfStale(pidFile)) {
-      processes.killAll();
+    if (isStale(LockFile.read(pidFile), true)) {
+      killAll();
+      delete(pidFile);
     }
-    sockets.forEach(Postmaster::deleteIfStale);
-  }
-
-  private static boolean deleteIfStale(Path file) {
-    boolean alive =
-        lines(file)
-            .map(List::getFirst)
-            .flatMap(Postmaster::parsePid)
-            .filter(ServerProcesses::isServer)
-            .isPresent();
-    if (!alive) {
-      try {
-        Files.deleteIfExists(file);
-      } catch (IOException e) {
-        throw FileFailure.of("remove " + file, e);
+    for (Path socket : sockets) {
+      LockFile lock = LockFile.read(socket);
+      if (isStale(lock, lock.isOf(settings.dataDirectory()))) {
+        delete(socket);
       }
     }
-    return !alive;
+  }
+
+  /**
+   * @param ours whether a server of this data directory wrote it
+   */
+  private boolean isStale(LockFile lock, boolean ours) {
+    ServerProcesses processes = processes();
+    return lock.process()
+        .filter(processes::isPostgres)
+        .filter(holder -> !ours || processes.contains(holder) || processes.isOpaque(holder))
+        .isEmpty();
+  }
+
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw FileFailure.of("remove " + file, e);
+    }
   }
 
   @Override
@@ -79,15 +109,31 @@ public final class Postmaster implements ServerProcess {
 
   /** Starts the server as a child process with the agent's output streams. */
   public synchronized void run(List<String> command) {
+    ProcessBuilder builder = PostgresTool.builder(command);
+    ChildEnvironment.ofServer(builder.environment());
+    Optional<ServerIdentity.Inode> directory = ServerIdentity.Inode.of(settings.dataDirectory());
     try {
       Process process =
-          PostgresTool.builder(command)
+          builder
               .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
               .redirectOutput(ProcessBuilder.Redirect.INHERIT)
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
-      handle = process.toHandle();
-      process.onExit().thenRun(() -> ended(process.toHandle()));
+      try {
+        remember(
+            ProcessStatus.of(process.pid())
+                .map(child -> new ServerIdentity(child.pid(), child.started(), directory)));
+      } catch (UncheckedIOException e) {
+        process.destroyForcibly();
+        throw new IOException(e);
+      }
+      Optional<ServerIdentity> started = server;
+      process
+          .onExit()
+          .thenRun(() -> {
+            started.ifPresent(this::isAlive);
+            onEnd.run();
+          });
     } catch (IOException e) {
       throw new PortFailure.Refused("could not start PostgreSQL: " + e.getMessage(), e);
     }
@@ -98,66 +144,90 @@ public final class Postmaster implements ServerProcess {
     if (isAlive()) {
       return;
     }
-    lines()
-        .map(List::getFirst)
-        .flatMap(Postmaster::parsePid)
-        .filter(ServerProcesses::isServer)
-        .flatMap(ProcessHandle::of)
-        .ifPresent(found -> {
-          handle = found;
-          world.group("postmaster").spawn("wait for the postmaster to exit", () -> await(found));
-        });
+    LockFile lock = LockFile.read(pidFile);
+    Optional<ServerIdentity> found =
+        lock.process()
+            .filter(holder -> isOurs(holder, lock))
+            .or(processes()::postmaster)
+            .map(ServerIdentity::of);
+    if (found.isPresent()) {
+      remember(found);
+      world.group("postmaster").spawn("wait for the postmaster to exit", () -> await(found.get()));
+    } else if (lock.pid().isPresent()) {
+      // The postmaster died while no agent ran; its backends may still commit.
+      killAll();
+    }
+  }
+
+  private boolean isOurs(ProcessStatus holder, LockFile lock) {
+    return processes().isOpaque(holder)
+        ? lock.isOf(settings.dataDirectory()) && lock.hasStartOf(holder)
+        : processes().contains(holder);
   }
 
   /**
    * Polls for the end of an adopted process: the JDK checks non-child processes at growing
    * intervals.
    */
-  private void await(ProcessHandle adopted) {
-    while (ServerProcesses.isServer(adopted.pid())) {
+  private void await(ServerIdentity adopted) {
+    while (isAlive(adopted)) {
       world.sleep(ADOPTED_POLL_INTERVAL);
     }
-    ended(adopted);
-  }
-
-  private void ended(ProcessHandle postmaster) {
-    killRemaining(postmaster);
     onEnd.run();
-  }
-
-  /**
-   * Kills the remaining server processes after the postmaster has ended, since they could write
-   * beside the next leader; not if another server was started meanwhile.
-   */
-  private synchronized void killRemaining(ProcessHandle ended) {
-    if (ended.equals(handle)) {
-      processes.killAll();
-    }
   }
 
   @Override
   public Optional<Long> pid() {
-    ProcessHandle kept = handle;
-    return kept == null || !isAlive() ? Optional.empty() : Optional.of(kept.pid());
+    return server.filter(this::isAlive).map(ServerIdentity::pid);
   }
 
   @Override
   public boolean isAlive() {
-    ProcessHandle kept = handle;
-    return kept != null && kept.isAlive() && ServerProcesses.isServer(kept.pid());
+    return pid().isPresent();
+  }
+
+  /**
+   * A busy backend outlives its postmaster and could commit beside the next leader. So a server is
+   * down only after its remaining processes have been killed, and alive while that is unknown.
+   */
+  private boolean isAlive(ServerIdentity known) {
+    try {
+      if (known.postmaster().isPresent()) {
+        return true;
+      }
+      killRemaining(known);
+      return false;
+    } catch (UncheckedIOException unknown) {
+      return true;
+    }
+  }
+
+  /** Does nothing if another server was started meanwhile. */
+  private synchronized void killRemaining(ServerIdentity ended) {
+    if (server.equals(Optional.of(ended))) {
+      processes().killAll(server);
+      remember(Optional.empty());
+    }
+  }
+
+  /** Empty once the postmaster has ended, and while that is unknown. */
+  private Optional<ProcessHandle> handle() {
+    try {
+      return server.flatMap(ServerIdentity::postmaster).flatMap(ProcessStatus::handle);
+    } catch (UncheckedIOException unknown) {
+      return Optional.empty();
+    }
   }
 
   /** The status in {@code postmaster.pid}: starting, ready, standby or stopping. */
   Optional<String> status() {
-    return lines()
-        .filter(lines -> lines.size() >= 8)
-        .filter(lines -> parsePid(lines.getFirst()).equals(pid()))
-        .map(lines -> lines.get(7).strip());
+    LockFile lock = LockFile.read(pidFile);
+    return lock.status().filter(_ -> lock.pid().equals(pid()));
   }
 
   /** The folder of the first socket as configured; empty if there is none. */
   public Optional<String> socketDirectory() {
-    return lines().filter(lines -> lines.size() >= 5).map(lines -> lines.get(4).strip());
+    return LockFile.read(pidFile).socketDirectory();
   }
 
   @Override
@@ -169,7 +239,7 @@ public final class Postmaster implements ServerProcess {
 
   @Override
   public boolean signal(Signal signal) {
-    return pid().filter(pid -> send(signal, pid)).isPresent();
+    return handle().filter(postmaster -> send(signal, postmaster.pid())).isPresent();
   }
 
   private boolean send(Signal signal, long pid) {
@@ -184,34 +254,23 @@ public final class Postmaster implements ServerProcess {
 
   @Override
   public void killAll() {
-    processes.killAll();
+    try {
+      processes().killAll(server);
+    } catch (UncheckedIOException e) {
+      throw new PortFailure.Unavailable(
+          "could not kill the processes of PostgreSQL: " + e.getMessage(), e);
+    }
   }
 
   @Override
   public Optional<Child> child(long pid) {
-    return ProcessHandle.of(pid).map(found -> () -> found.isAlive() && found.destroy());
+    return ProcessHandle.of(pid)
+        .filter(found -> found.parent().isPresent() && found.parent().equals(handle()))
+        .map(found -> () -> found.isAlive() && found.destroy());
   }
 
   @Override
   public Optional<Long> activity(boolean stopping) {
-    return ServerActivity.LOCAL.of(pid().flatMap(ProcessHandle::of), stopping);
-  }
-
-  private Optional<List<String>> lines() {
-    return lines(pidFile);
-  }
-
-  private static Optional<List<String>> lines(Path file) {
-    try {
-      return Optional.of(Files.readAllLines(file)).filter(lines -> !lines.isEmpty());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<Long> parsePid(String text) {
-    return text.strip().matches("[0-9]{1,10}")
-        ? Optional.of(Long.valueOf(text.strip()))
-        : Optional.empty();
+    return ServerActivity.LOCAL.of(handle(), stopping);
   }
 }
