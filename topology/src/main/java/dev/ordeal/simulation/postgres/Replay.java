@@ -18,6 +18,7 @@ final class Replay {
   private final List<Runnable> deferred = new ArrayList<>();
   private final int maxConnections;
   private boolean frozen;
+  private boolean inConflict;
   private int archiveRequests;
   private long delayNanos;
 
@@ -45,7 +46,7 @@ final class Replay {
 
   /** Applies what is flushed and due. */
   void advance() {
-    if (frozen) {
+    if (isHeld()) {
       return;
     }
     data.tables.applyTo(data.wal, delayNanos == 0 ? data.flushed : dueUntil(), maxConnections);
@@ -88,7 +89,7 @@ final class Replay {
    * PostgreSQL start or restart its WAL receiver.
    */
   void whenOutOfWal(Runnable action) {
-    if (!frozen && isOutOfWal()) {
+    if (!isHeld() && isOutOfWal()) {
       action.run();
     } else {
       waiters.add(new Waiter(data.flushed, action));
@@ -101,13 +102,14 @@ final class Replay {
 
   /** Recovery ends, by a promotion, a crash or a shutdown. */
   void end() {
+    inConflict = false;
     waiters.clear();
     wakesAt = 0;
   }
 
-  /** Runs {@code work} now, or when the process is thawed. */
+  /** Runs {@code work} now, or when the process goes on. */
   void run(Runnable work) {
-    if (frozen) {
+    if (isHeld()) {
       deferred.add(work);
     } else {
       work.run();
@@ -143,11 +145,34 @@ final class Replay {
   void thaw() {
     if (frozen) {
       frozen = false;
-      advance();
-      List<Runnable> missed = List.copyOf(deferred);
-      deferred.clear();
-      missed.forEach(Runnable::run);
+      resume();
     }
+  }
+
+  /** It waits for a session, and meanwhile acts neither on a reload nor on a promotion. */
+  void beginConflict() {
+    inConflict = true;
+  }
+
+  /** Returns whether there was a conflict. */
+  boolean endConflict() {
+    if (!inConflict) {
+      return false;
+    }
+    inConflict = false;
+    resume();
+    return true;
+  }
+
+  private boolean isHeld() {
+    return frozen || inConflict;
+  }
+
+  private void resume() {
+    advance();
+    List<Runnable> missed = List.copyOf(deferred);
+    deferred.clear();
+    missed.forEach(this::run);
   }
 
   /** Whether the primary has more connections: the server must restart, and exits if promoted. */
@@ -159,9 +184,9 @@ final class Replay {
     return frozen;
   }
 
-  /** Whether it uses no CPU time, since it is frozen or paused, or waits for the archive. */
+  /** Whether it uses no CPU time, since it is frozen or paused, or waits. */
   boolean isIdle() {
-    return frozen || archiveRequests > 0 || isPaused();
+    return isHeld() || archiveRequests > 0 || isPaused();
   }
 
   /** The process is killed and replaced. */

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Not simulated: SQL beyond the statements of {@link Query}; pages, buffers and vacuum; timed
  * checkpoints; segments in the archive; WAL or a checkpoint that cannot be written because the disk
  * is full (PANIC), even once the agent's reserve is used up; several databases and roles; cancelled
- * statements; queries on standbys that conflict with replay; memory; the files of an interrupted
- * rewind or copy, which is never started.
+ * statements; locks on catalogs; the causes and the time limit of a conflict with recovery; memory;
+ * the files of an interrupted rewind or copy, which is never started.
  */
 public final class SimulatedServer {
   private final SimulatedWorld world;
@@ -174,6 +174,16 @@ public final class SimulatedServer {
 
   public void thawReplay() {
     signal(now -> now.replay().thaw());
+  }
+
+  /** A session of a standby holds up replay until it is terminated. */
+  public void beginRecoveryConflict() {
+    Optional.ofNullable(instance).ifPresent(now -> now.replay().beginConflict());
+  }
+
+  /** Terminates that session; false if there is none. */
+  public boolean endRecoveryConflict() {
+    return instance != null && instance.replay().endConflict();
   }
 
   public boolean isReplayFrozen() {

@@ -6,6 +6,7 @@ import dev.ordeal.agent.postgres.PostgresServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.contracts.postgres.ServerFixture.Commit;
 import dev.ordeal.contracts.postgres.ServerFixture.Node;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -40,6 +41,7 @@ final class RealNode implements Node {
   private final Map<String, String> passwords;
   private final List<PostgresServer> agents = new ArrayList<>();
   private final List<Socket> idleSockets = new ArrayList<>();
+  private final List<Connection> keptSessions = new ArrayList<>();
   private List<String> baseBackupOptions = List.of("--checkpoint=fast");
   private BootstrapSection bootstrap =
       new BootstrapSection(
@@ -100,6 +102,38 @@ final class RealNode implements Node {
     } catch (SQLException e) {
       throw new AssertionError(name + " refuses", e);
     }
+  }
+
+  /** Runs {@code sql} in a session that stays open until the end of the test. */
+  Connection keepsSession(String sql) {
+    try {
+      Connection session = open(ServerFixture.LIMIT);
+      keptSessions.add(session);
+      try (Statement statement = session.createStatement()) {
+        statement.execute(sql);
+      }
+      return session;
+    } catch (SQLException e) {
+      throw new AssertionError(name + " refuses", e);
+    }
+  }
+
+  /** Creates the table {@code report}, and uses it here in a transaction that never times out. */
+  void readsReport(RealNode primary, String sql) {
+    run("ALTER SYSTEM SET max_standby_streaming_delay = -1", "SELECT pg_reload_conf()");
+    primary.run("CREATE TABLE report AS SELECT generate_series(1, 10) AS n");
+    Lsn end = primary.postgres().inspect().wal().position().orElseThrow();
+    ServerFixture.until(
+        world,
+        POLL_INTERVAL,
+        () -> postgres().inspect().wal().replayed().orElseThrow().compareTo(end) >= 0);
+    keepsSession("BEGIN; " + sql);
+  }
+
+  @Override
+  public void holdUpReplay(Node primary) {
+    readsReport((RealNode) primary, "TABLE report");
+    ((RealNode) primary).run("DROP TABLE report");
   }
 
   private ServerSettings settings() {
@@ -338,6 +372,13 @@ final class RealNode implements Node {
 
   void closeSessions() {
     agents.forEach(PostgresServer::close);
+    for (Connection session : keptSessions) {
+      try {
+        session.close();
+      } catch (SQLException e) {
+        throw new AssertionError(e);
+      }
+    }
     for (Socket socket : idleSockets) {
       try {
         socket.close();

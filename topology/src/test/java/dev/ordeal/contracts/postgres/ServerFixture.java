@@ -128,6 +128,9 @@ public interface ServerFixture {
     /** Freezes one process; returns the action that resumes it. */
     Runnable freeze(ServerProcess process);
 
+    /** Opens a session on this standby that the next WAL of {@code primary} conflicts with. */
+    void holdUpReplay(Node primary);
+
     /** Whether the server has the history of {@code timeline}. */
     boolean hasHistoryOf(int timeline);
 

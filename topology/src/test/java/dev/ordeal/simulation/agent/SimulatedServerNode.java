@@ -96,6 +96,11 @@ record SimulatedServerNode(
   }
 
   @Override
+  public void holdUpReplay(Node primary) {
+    server.beginRecoveryConflict();
+  }
+
+  @Override
   public boolean hasHistoryOf(int timeline) {
     return server.data().walFolder().hasHistory(timeline);
   }
