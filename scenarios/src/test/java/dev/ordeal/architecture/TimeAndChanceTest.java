@@ -52,7 +52,9 @@ class TimeAndChanceTest {
   private static final Set<String> THREADS_OF_A_LIBRARY =
       Set.of(
           // jetcd calls back on the given executor; EtcdMember waits for the answer.
-          "dev.ordeal.agent.etcd.EtcdAccess");
+          "dev.ordeal.agent.etcd.EtcdAccess",
+          // The JDK cannot unmount a virtual thread that hangs in a file operation.
+          "dev.ordeal.agent.postgres.storage.WalDiskProbe");
 
   private static GivenClassesConjunction everythingAboveThePorts() {
     return noClasses().that(DescribedPredicate.not(AN_EDGE).as("are no edge"));

@@ -73,6 +73,7 @@ final class SimulatedLibraryTest {
             // out.
             .filter(file -> SimulatedRun.read(file).plan().agent().later().isEmpty())
             .filter(file -> !file.startsWith("library/production") || isSimulated(file))
+            .filter(file -> !file.startsWith("library/health") || isSimulated(file))
             .filter(file -> !file.startsWith("library/commands"))
             .filter(file -> !file.endsWith("canaries/unprotected.yaml"))
             .forEach(files::add);
@@ -81,7 +82,7 @@ final class SimulatedLibraryTest {
     return files;
   }
 
-  /** Most features of that folder need containers. */
+  /** Many scenarios of these folders need containers. */
   private static boolean isSimulated(Path file) {
     return Simulation.takes(SimulatedRun.read(file), new Problems());
   }

@@ -31,6 +31,7 @@ public final class DynamicReader {
   private static final DynamicSettings DEFAULTS = DynamicSettings.DEFAULTS;
   private static final Duration FAST_TIMEOUT = Duration.ofMillis(400);
   private static final Duration LEAST_FAST_TIMEOUT = Duration.ofMillis(100);
+  private static final Duration LEAST_HEALTH_TIMEOUT = Duration.ofSeconds(5);
   private static final List<String> RECOVERY_OF_STANDBY_CLUSTER =
       List.of("restore_command", "archive_cleanup_command", "recovery_min_apply_delay");
   private static final List<String> OWN_RECOVERY_PARAMETERS =
@@ -200,7 +201,21 @@ public final class DynamicReader {
         seconds("primary_start_timeout", "master_start_timeout")
             .orElse(defaults.primaryStartTimeout()),
         seconds("primary_stop_timeout", "master_stop_timeout").filter(Duration::isPositive),
-        fastTimeout());
+        fastTimeout(),
+        healthTimeout());
+  }
+
+  /** A value such as 0 may be meant as "never", so it does not become the minimum. */
+  private Optional<Duration> healthTimeout() {
+    Optional<Duration> timeout = root.seconds("primary_health_timeout");
+    if (timeout.isPresent() && timeout.get().compareTo(LEAST_HEALTH_TIMEOUT) < 0) {
+      warnings.add(
+          "primary_health_timeout is below its minimum of "
+              + LEAST_HEALTH_TIMEOUT.toSeconds()
+              + "s; using the default");
+      return Optional.empty();
+    }
+    return timeout;
   }
 
   private Optional<Duration> fastTimeout() {

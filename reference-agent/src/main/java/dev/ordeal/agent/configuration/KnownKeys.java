@@ -38,7 +38,7 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
               + " max_timelines_history check_timeline primary_start_timeout master_start_timeout"
               + " primary_stop_timeout master_stop_timeout synchronous_mode synchronous_mode_strict"
               + " synchronous_node_count failsafe_mode pause member_slots_ttl ignore_slots"
-              + " fast_failover fast_failover_timeout")
+              + " fast_failover fast_failover_timeout primary_health_timeout")
           .with("postgresql", POSTGRESQL.open())
           .with(List.of("slots", "permanent_slots", "permanent_replication_slots"), FREE)
           .with(

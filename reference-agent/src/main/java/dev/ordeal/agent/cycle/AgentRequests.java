@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
@@ -178,6 +179,11 @@ final class AgentRequests implements Requests {
   @Override
   public Optional<ServerStatus> currentServerStatus() {
     return statusQuery.current(STATUS_LIMIT).flatMap(each -> each);
+  }
+
+  @Override
+  public Optional<Impairment> impairment() {
+    return parts.postgres().impairment();
   }
 
   @Override

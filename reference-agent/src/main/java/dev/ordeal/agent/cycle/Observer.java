@@ -5,6 +5,7 @@ import static dev.ordeal.agent.policy.model.Comparables.min;
 
 import dev.ordeal.agent.policy.PeersToAsk;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderContact;
 import dev.ordeal.agent.policy.model.LeaseId;
@@ -137,15 +138,14 @@ final class Observer {
     Moment before = serverAsked;
     serverAsked = parts.world().monotonic();
     Inspection inspection = serverQuery.latest(SERVER_LIMIT).orElseGet(this::inspect);
-    Duration unanswered = parts.postgres().unansweredConnections();
+    Optional<Impairment> impairment = parts.postgres().impairment();
+    reportChange(impairment.map(Impairment::reason), inspection.server());
     silentSince =
         new SilentSince(
             inspection.answeredSince(before)
                 ? Optional.empty()
                 : silentSince.queries().or(() -> Optional.of(before)),
-            Optional.of(unanswered)
-                .filter(Duration::isPositive)
-                .map(parts.world().monotonic()::minus));
+            impairment);
     demotionsBefore = inspection.demotions();
     serverAsOf = inspection.asOf();
     hasNewAnswer =
@@ -153,6 +153,17 @@ final class Observer {
             || !lastAnswer.equals(Optional.of(inspection.ended()));
     lastAnswer = Optional.of(inspection.ended());
     return inspection;
+  }
+
+  private void reportChange(Optional<String> reason, Server server) {
+    if (reason.equals(silentSince.impairment().map(Impairment::reason))) {
+      return;
+    }
+    if (reason.isPresent()) {
+      parts.log().warning(reason.get());
+    } else if (server.isRunning() && jobs.current().isEmpty()) {
+      parts.log().info("postgres passes the health checks again");
+    }
   }
 
   /**

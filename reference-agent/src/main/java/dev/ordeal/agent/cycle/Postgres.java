@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Progress;
@@ -39,12 +40,9 @@ public interface Postgres {
     return Optional.empty();
   }
 
-  /**
-   * For how long the server has answered no new connection, though it may answer in open sessions;
-   * zero while it answers. Returns at once.
-   */
-  default Duration unansweredConnections() {
-    return Duration.ZERO;
+  /** What is wrong with the server, though it may answer in open sessions. Returns at once. */
+  default Optional<Impairment> impairment() {
+    return Optional.empty();
   }
 
   /** The server's values for the status body; empty if it does not answer. */

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import java.time.Duration;
@@ -33,6 +34,9 @@ public interface Requests {
    * this: an earlier WAL position may lack commits that the server has confirmed since.
    */
   Optional<ServerStatus> currentServerStatus();
+
+  /** What is wrong with the server now; a replica's snapshot may be {@code loop_wait} old. */
+  Optional<Impairment> impairment();
 
   /** Starts the next cycle at once. */
   void wake();

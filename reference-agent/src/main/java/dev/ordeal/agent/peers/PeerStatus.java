@@ -45,6 +45,7 @@ final class PeerStatus {
         new Tags(Coercion.map(status.get("tags"))),
         Coercion.truth(status.get("watchdog_failed"), false),
         Coercion.truth(status.get("disk_full"), false),
+        Coercion.truth(Coercion.map(status.get("impairment")).get("prevents_service"), false),
         streamed(status, wal));
   }
 

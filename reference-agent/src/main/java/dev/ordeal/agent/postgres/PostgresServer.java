@@ -7,6 +7,7 @@ import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Progress;
@@ -100,8 +101,8 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
-  public Duration unansweredConnections() {
-    return parts.probe().unansweredFor();
+  public Optional<Impairment> impairment() {
+    return parts.health().impairment();
   }
 
   @Override
@@ -354,6 +355,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void close() {
+    parts.health().close();
     parts.queries().close();
   }
 }

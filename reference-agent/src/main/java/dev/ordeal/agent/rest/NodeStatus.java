@@ -2,6 +2,7 @@ package dev.ordeal.agent.rest;
 
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
@@ -21,6 +22,7 @@ record NodeStatus(
     NodeSnapshot snapshot,
     boolean queried,
     Optional<ServerStatus> answer,
+    Optional<Impairment> impairment,
     Moment now) {
 
   /**
@@ -47,6 +49,11 @@ record NodeStatus(
   /** Whether the server runs and, if queried, answered. */
   boolean isRunning() {
     return snapshot.server().isRunning() && !(queried && answer.isEmpty());
+  }
+
+  /** Whether the server has been unable to serve for {@code primary_health_timeout}. */
+  boolean cannotServe() {
+    return impairment.filter(it -> it.isOverdue(snapshot.settings())).isPresent();
   }
 
   /** The value of {@code state}: {@code unknown} for a running server that does not answer. */

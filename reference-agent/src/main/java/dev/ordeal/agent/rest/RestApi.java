@@ -144,7 +144,12 @@ public final class RestApi {
         HealthChecks.needsServer(request.path(), request.query())
             ? queriedNode()
             : new NodeStatus(
-                identity.name(), requests.snapshot(), false, Optional.empty(), world.monotonic());
+                identity.name(),
+                requests.snapshot(),
+                false,
+                Optional.empty(),
+                requests.impairment(),
+                world.monotonic());
     return HealthChecks.code(request.path(), request.query(), node);
   }
 
@@ -156,7 +161,8 @@ public final class RestApi {
     NodeSnapshot snapshot = requests.snapshot();
     Optional<ServerStatus> answer =
         NodeStatus.mayAnswer(snapshot.server().state()) ? query.get() : Optional.empty();
-    return new NodeStatus(identity.name(), snapshot, true, answer, world.monotonic());
+    return new NodeStatus(
+        identity.name(), snapshot, true, answer, requests.impairment(), world.monotonic());
   }
 
   /**

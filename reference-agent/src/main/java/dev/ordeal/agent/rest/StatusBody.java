@@ -5,6 +5,7 @@ import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.cycle.Timestamps;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
@@ -61,6 +62,7 @@ final class StatusBody {
         .ifPresent(restart -> body.put("scheduled_restart", scheduledRestart(restart)));
     addFlag(body, "watchdog_failed", snapshot.leadership().watchdogFailed());
     addFlag(body, "disk_full", snapshot.server().data().diskFull());
+    node.impairment().ifPresent(found -> body.put("impairment", impairment(found)));
     Map<String, Object> patroni = new LinkedHashMap<>();
     patroni.put("version", identity.version());
     patroni.put("scope", identity.scope());
@@ -74,6 +76,13 @@ final class StatusBody {
     state.put("available", obstacle.isEmpty());
     state.put("timeout", timeout.toMillis() / 1000.0);
     obstacle.ifPresent(reason -> state.put("reason", reason));
+    return state;
+  }
+
+  private static Map<String, Object> impairment(Impairment found) {
+    Map<String, Object> state = new LinkedHashMap<>();
+    state.put("reason", found.reason());
+    state.put("prevents_service", found.preventsService());
     return state;
   }
 

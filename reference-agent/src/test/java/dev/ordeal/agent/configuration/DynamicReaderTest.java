@@ -3,6 +3,7 @@ package dev.ordeal.agent.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
 import java.util.Collections;
@@ -278,5 +279,17 @@ class DynamicReaderTest {
     assertThat(timeout.apply(tooShort)).contains(Duration.ofMillis(100));
     assertThat(read(tooShort).warnings())
         .containsExactly("fast_failover_timeout is below its minimum; using 100ms");
+  }
+
+  @Test
+  void the_health_timeout_follows_ttl_unless_it_is_set() {
+    Function<Map<String, Object>, Duration> timeout =
+        config -> Impairment.timeout(read(config).settings());
+    assertThat(timeout.apply(Map.of("ttl", 40))).hasSeconds(40);
+    assertThat(timeout.apply(Map.of("ttl", 5))).hasSeconds(10);
+    assertThat(timeout.apply(Map.of("primary_health_timeout", "2min"))).hasMinutes(2);
+    assertThat(timeout.apply(Map.of("primary_health_timeout", 0))).hasSeconds(30);
+    assertThat(read(Map.of("primary_health_timeout", 0)).warnings())
+        .containsExactly("primary_health_timeout is below its minimum of 5s; using the default");
   }
 }

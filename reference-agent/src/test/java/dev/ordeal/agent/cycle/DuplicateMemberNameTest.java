@@ -228,6 +228,7 @@ class DuplicateMemberNameTest {
                 Tags.NONE,
                 false,
                 false,
+                false,
                 PeerAnswer.Streamed.UNKNOWN)));
   }
 
@@ -298,7 +299,7 @@ class DuplicateMemberNameTest {
           "compareWal",
           "isLeftBehind" ->
           Optional.empty();
-      case "unansweredConnections" -> Duration.ZERO;
+      case "impairment" -> Optional.empty();
       case "repeatedInspection" -> Optional.empty();
       case "pendingRestart" -> Map.of();
       case "keepSlots" -> new TreeMap<String, Lsn>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderContact;
 import dev.ordeal.agent.policy.model.LeaderKey;
@@ -374,7 +375,8 @@ class ObserverTest {
                 new Class<?>[] {Postgres.class},
                 (_, method, _) ->
                     switch (method.getName()) {
-                      case "unansweredConnections" -> Duration.ofSeconds(12);
+                      case "impairment" ->
+                          Optional.of(new Impairment(Impairment.Kind.FAULT, "hangs"));
                       case "copiesWithoutLeader" -> false;
                       case "repeatedInspection" -> Optional.empty();
                       default -> Blank.server(ServerState.RUNNING);
@@ -385,8 +387,9 @@ class ObserverTest {
         world -> {
           Observation seen = new Node(world, () -> StoreView.EMPTY, unanswering).observes();
           assertThat(seen.fromServer().silentSince().queries()).isEmpty();
-          assertThat(seen.fromServer().silentSince().connections())
-              .contains(seen.now().minus(Duration.ofSeconds(12)));
+          assertThat(seen.fromServer().silentSince().impairment())
+              .map(Impairment::reason)
+              .contains("hangs");
           assertThat(
                   new Node(world, () -> StoreView.EMPTY, RUNNING)
                       .observes()

@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LastStoreRead;
 import dev.ordeal.agent.policy.model.LeaderContact;
@@ -96,6 +97,7 @@ public final class Seen {
   private boolean replayNeedsRestart;
   private boolean watchdogFailed;
   private boolean diskFull;
+  private boolean peersImpaired;
   private boolean peersFull;
   private PeerAnswer.Streamed streamed = PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED;
   private boolean positionKnown = true;
@@ -596,19 +598,32 @@ public final class Seen {
             with,
             false,
             peersFull,
+            peersImpaired,
             streamed));
     return this;
   }
 
   /** The server has not answered for this time. */
   public Seen serverSilentFor(Duration duration) {
-    silentSince = new SilentSince(Optional.of(now.minus(duration)), silentSince.connections());
+    silentSince = new SilentSince(Optional.of(now.minus(duration)), silentSince.impairment());
     return this;
   }
 
   /** The server has answered no new connection for this time, but queries in open sessions. */
   public Seen takesNoConnectionsFor(Duration duration) {
-    silentSince = new SilentSince(silentSince.queries(), Optional.of(now.minus(duration)));
+    return impaired(
+        new Impairment(
+            Impairment.Kind.FAULT, "postgres does not accept new connections", duration));
+  }
+
+  /** The peers that answer from now on cannot serve either. */
+  public Seen peersImpaired() {
+    peersImpaired = true;
+    return this;
+  }
+
+  public Seen impaired(Impairment impairment) {
+    silentSince = new SilentSince(silentSince.queries(), Optional.of(impairment));
     return this;
   }
 
@@ -623,6 +638,7 @@ public final class Seen {
             Optional.empty(),
             Optional.empty(),
             Tags.NONE,
+            false,
             false,
             false,
             PeerAnswer.Streamed.UNKNOWN));

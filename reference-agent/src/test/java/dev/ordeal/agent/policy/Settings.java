@@ -104,6 +104,7 @@ public final class Settings {
             false,
             Duration.ZERO,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return settings.made();
   }
@@ -122,7 +123,8 @@ public final class Settings {
             false,
             defaults.primaryStartTimeout(),
             Optional.empty(),
-            Optional.of(Duration.ofMillis(400)));
+            Optional.of(Duration.ofMillis(400)),
+            Optional.empty());
     return settings.made();
   }
 
@@ -145,6 +147,7 @@ public final class Settings {
             defaults.maximumLag(),
             true,
             defaults.primaryStartTimeout(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
     return settings.made();

@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.Requests;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Tags;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** An agent that answers as configured and records its calls. */
 final class FakeRequests implements Requests {
+  volatile Optional<Impairment> impairment = Optional.empty();
   volatile NodeSnapshot snapshot = Nodes.leader().snapshot();
   volatile Optional<ServerStatus> server = Optional.of(Nodes.primaryStatus());
   volatile Map<String, Map<String, Object>> memberValues = Map.of();
@@ -46,6 +48,7 @@ final class FakeRequests implements Requests {
         Optional.of(Nodes.LEADER_AT),
         Optional.of(3),
         Tags.NONE,
+        false,
         false,
         false,
         PeerAnswer.Streamed.UNKNOWN);
@@ -81,6 +84,11 @@ final class FakeRequests implements Requests {
   public Optional<ServerStatus> currentServerStatus() {
     currentQueries.incrementAndGet();
     return serverStatus();
+  }
+
+  @Override
+  public Optional<Impairment> impairment() {
+    return impairment;
   }
 
   @Override

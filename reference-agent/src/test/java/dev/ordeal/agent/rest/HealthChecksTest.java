@@ -44,8 +44,9 @@ class HealthChecksTest {
         request.path(),
         request.query(),
         server.isPresent() || HealthChecks.needsServer(request.path(), request.query())
-            ? new NodeStatus("node2", node.snapshot(), true, server, Nodes.NOW)
-            : new NodeStatus("node2", node.snapshot(), false, Optional.empty(), Nodes.NOW));
+            ? new NodeStatus("node2", node.snapshot(), true, server, Optional.empty(), Nodes.NOW)
+            : new NodeStatus(
+                "node2", node.snapshot(), false, Optional.empty(), Optional.empty(), Nodes.NOW));
   }
 
   /** The paths that answer 200. */
@@ -176,11 +177,23 @@ class HealthChecksTest {
   @Test
   void a_server_that_does_not_answer_its_query() {
     var replica =
-        new NodeStatus("node2", Nodes.replica().snapshot(), true, Optional.empty(), Nodes.NOW);
+        new NodeStatus(
+            "node2",
+            Nodes.replica().snapshot(),
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            Nodes.NOW);
     assertThat(PATHS.stream().filter(path -> HealthChecks.code(path, Map.of(), replica) == 200))
         .containsExactly("/liveness");
     var leader =
-        new NodeStatus("node1", Nodes.leader().snapshot(), true, Optional.empty(), Nodes.NOW);
+        new NodeStatus(
+            "node1",
+            Nodes.leader().snapshot(),
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            Nodes.NOW);
     assertThat(HealthChecks.code("/primary", Map.of(), leader)).isEqualTo(200);
     assertThat(HealthChecks.code("/health", Map.of(), leader)).isEqualTo(503);
   }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class MetricsBodyTest {
   private static String metrics(Nodes.Node node, Optional<ServerStatus> server) {
     return MetricsBody.of(
-        Nodes.NODE1, new NodeStatus("node1", node.snapshot(), true, server, Nodes.NOW));
+        Nodes.NODE1,
+        new NodeStatus("node1", node.snapshot(), true, server, Optional.empty(), Nodes.NOW));
   }
 
   /** The lines with values, without their labels. */
@@ -33,7 +34,8 @@ class MetricsBodyTest {
     assertThat(
             MetricsBody.of(
                 new MemberIdentity("a\\b", "node \"1\"", "4.1.5"),
-                new NodeStatus("node1", node.snapshot(), true, Optional.empty(), Nodes.NOW)))
+                new NodeStatus(
+                    "node1", node.snapshot(), true, Optional.empty(), Optional.empty(), Nodes.NOW)))
         .contains("patroni_version{scope=\"a\\\\b\",name=\"node \\\"1\\\"\"} 040105\n");
   }
 

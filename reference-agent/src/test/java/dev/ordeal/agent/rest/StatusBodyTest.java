@@ -27,7 +27,8 @@ class StatusBodyTest {
   private static String body(Nodes.Node node, Optional<ServerStatus> server) {
     return Json.text(
         StatusBody.of(
-            Nodes.NODE1, new NodeStatus("node1", node.snapshot(), true, server, Nodes.NOW)));
+            Nodes.NODE1,
+            new NodeStatus("node1", node.snapshot(), true, server, Optional.empty(), Nodes.NOW)));
   }
 
   @Test
@@ -106,7 +107,7 @@ class StatusBodyTest {
     return new DynamicSettings(
         base.timing(),
         new DynamicSettings.Failover(
-            0, false, Duration.ZERO, Optional.empty(), Optional.of(timeout)),
+            0, false, Duration.ZERO, Optional.empty(), Optional.of(timeout), Optional.empty()),
         base.synchronous(),
         false,
         false,

@@ -2,9 +2,11 @@ package dev.ordeal.agent.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,5 +151,18 @@ class StatusTest {
             .with(node -> node.settings = Nodes.settings(false, SynchronousMode.OFF, true, false))
             .snapshot();
     assertThat(rest.get("/failsafe")).extracting(Wire::code, Wire::body).containsExactly(200, "{}");
+  }
+
+  @Test
+  void a_primary_that_cannot_serve_says_why_and_fails_its_checks_after_the_timeout()
+      throws IOException {
+    var fault = new Impairment(Impairment.Kind.FAULT, "why");
+    rest.requests.impairment = Optional.of(fault);
+    assertThat(rest.get("/patroni").body())
+        .contains("\"impairment\":{\"reason\":\"why\",\"prevents_service\":true}");
+    assertThat(rest.get("/primary").code()).isEqualTo(200);
+    rest.requests.impairment = Optional.of(fault.lasting(Duration.ofSeconds(30)));
+    assertThat(rest.get("/primary").code()).isEqualTo(503);
+    assertThat(rest.get("/leader").code()).isEqualTo(503);
   }
 }

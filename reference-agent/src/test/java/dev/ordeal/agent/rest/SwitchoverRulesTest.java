@@ -194,6 +194,7 @@ class SwitchoverRulesTest {
             new Tags(Map.of("nofailover", true)),
             false,
             false,
+            false,
             PeerAnswer.Streamed.UNKNOWN);
     PeerAnswer unwatched =
         new PeerAnswer(
@@ -204,6 +205,7 @@ class SwitchoverRulesTest {
             eligible.timeline(),
             Tags.NONE,
             true,
+            false,
             false,
             PeerAnswer.Streamed.UNKNOWN);
     PeerAnswer full =
@@ -216,6 +218,7 @@ class SwitchoverRulesTest {
             Tags.NONE,
             false,
             true,
+            false,
             PeerAnswer.Streamed.UNKNOWN);
     String noCandidate = "switchover is not possible: no good candidates have been found";
     assertThat(SwitchoverRules.refusal(request, List.of(forbidden, eligible))).isEmpty();

@@ -23,14 +23,17 @@ final class DiskSlowing {
   private static final String STORE_CONTROL = "/var/lib/ordeal/fsync-delay-ms";
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
-  /** Times one synced write through the library that the server has loaded too. */
+  /**
+   * Times one synced write through the library that the server has loaded too. It is ended after a
+   * second, since the disk may be meant to hang.
+   */
   private static final String CHECK =
       """
       set -e
       grep -q libslowfsync "/proc/$(server-pid)/maps"
       before=$(date +%s%N)
       LD_PRELOAD=/usr/lib/ordeal/libslowfsync.so \
-        dd if=/dev/zero of=/run/ordeal/probe bs=512 count=1 conv=fsync status=none
+        timeout 1 dd if=/dev/zero of=/run/ordeal/probe bs=512 count=1 conv=fsync status=none || [ $? = 124 ]
       after=$(date +%s%N)
       rm -f /run/ordeal/probe
       echo $(( (after - before) / 1000000 ))
@@ -77,7 +80,7 @@ final class DiskSlowing {
   private static Optional<String> check(NodeProcesses processes, long minimum) {
     String answer = processes.run("bash", "-c", CHECK).output().strip();
     return effectIf(
-        !answer.isEmpty() && Long.parseLong(answer) >= minimum,
-        "a synced write took " + answer + " ms");
+        !answer.isEmpty() && Long.parseLong(answer) >= Math.min(minimum, 1000),
+        "a synced write took " + (minimum < 1000 ? "" : "at least ") + answer + " ms");
   }
 }

@@ -31,6 +31,7 @@ final class PatroniKeys {
           "failsafe_mode",
           "fast_failover",
           "fast_failover_timeout",
+          "primary_health_timeout",
           "check_timeline",
           "primary_start_timeout",
           "master_start_timeout",

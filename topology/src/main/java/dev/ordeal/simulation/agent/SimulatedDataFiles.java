@@ -42,6 +42,11 @@ record SimulatedDataFiles(
   public void installSlotCopies() {}
 
   @Override
+  public void probeWalDisk() {
+    world.sleep(Duration.ofNanos(server.disk().slowerFsyncNanos()));
+  }
+
+  @Override
   public boolean isDiskFull() {
     return server.disk().isFull();
   }

@@ -32,6 +32,11 @@ final class SimulatedLocalSession {
   /** Returns at the instant at which the server executes a statement. */
   SimulatedServer reach() throws SQLException {
     world.sleep(Duration.ofNanos(delays.nanos(Delays::local) * 2 + delays.nanos(Delays::query)));
+    return connect();
+  }
+
+  /** Logs in, unless the session is open. */
+  SimulatedServer connect() throws SQLException {
     Moment end = world.monotonic().plus(LIMIT);
     while (server.isAlive() && !answers()) {
       if (!world.monotonic().isBefore(end)) {

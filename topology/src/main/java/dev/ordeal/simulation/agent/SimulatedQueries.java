@@ -25,6 +25,7 @@ final class SimulatedQueries implements LocalQueries {
   private final SimulatedLocalSession work;
   private final SimulatedLocalSession rest;
   private final SimulatedLocalSession checkpoints;
+  private final SimulatedLocalSession logins;
   private long cancellations;
 
   SimulatedQueries(SimulatedWorld world, SimulatedServer server, DelaySampler delays) {
@@ -33,6 +34,7 @@ final class SimulatedQueries implements LocalQueries {
     heartbeat = new SimulatedLocalSession(world, server, delays);
     work = new SimulatedLocalSession(world, server, delays);
     rest = new SimulatedLocalSession(world, server, delays);
+    logins = new SimulatedLocalSession(world, server, delays);
     checkpoints = new SimulatedLocalSession(world, server, delays);
   }
 
@@ -66,6 +68,12 @@ final class SimulatedQueries implements LocalQueries {
       world.sleep(SimulatedLocalSession.POLL_INTERVAL);
     }
     return true;
+  }
+
+  @Override
+  public void logIn() throws SQLException {
+    logins.close();
+    logins.connect();
   }
 
   @Override

@@ -139,6 +139,7 @@ final class MistakenObservation {
                 answer.tags(),
                 answer.watchdogFailed(),
                 answer.diskFull(),
+                answer.impaired(),
                 answer.streamed())));
     return answers;
   }

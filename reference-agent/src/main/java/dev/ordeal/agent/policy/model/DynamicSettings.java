@@ -46,13 +46,15 @@ public record DynamicSettings(
    *     over at once
    * @param primaryStopTimeout in synchronous mode, limit of a stop before SIGKILL
    * @param fastTimeout {@code fast_failover_timeout}; empty while {@code fast_failover} is off
+   * @param healthTimeout {@code primary_health_timeout}, if set; see {@link Impairment#timeout}
    */
   public record Failover(
       long maximumLag,
       boolean checkTimeline,
       Duration primaryStartTimeout,
       Optional<Duration> primaryStopTimeout,
-      Optional<Duration> fastTimeout) {}
+      Optional<Duration> fastTimeout,
+      Optional<Duration> healthTimeout) {}
 
   /**
    * Synchronous replication.
@@ -134,7 +136,12 @@ public record DynamicSettings(
       new DynamicSettings(
           new Timing(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10)),
           new Failover(
-              1_048_576, false, Duration.ofSeconds(300), Optional.empty(), Optional.empty()),
+              1_048_576,
+              false,
+              Duration.ofSeconds(300),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()),
           new SynchronousReplication(SynchronousMode.OFF, false, 1, -1),
           false,
           false,

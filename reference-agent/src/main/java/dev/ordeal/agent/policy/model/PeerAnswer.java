@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param primary whether its server is, or very recently was, a primary
  * @param position the greater of received and replayed position; empty if unknown
  * @param watchdogFailed whether it cannot lead because its watchdog does not work
+ * @param impaired whether it reports an {@link Impairment} that prevents service
  */
 public record PeerAnswer(
     String name,
@@ -20,6 +21,7 @@ public record PeerAnswer(
     Tags tags,
     boolean watchdogFailed,
     boolean diskFull,
+    boolean impaired,
     Streamed streamed) {
 
   /** What shows that a standby has streamed since its start, and so has no older WAL to replay. */
@@ -52,6 +54,7 @@ public record PeerAnswer(
         tags,
         watchdogFailed,
         diskFull,
+        impaired,
         streamed);
   }
 
@@ -73,6 +76,7 @@ public record PeerAnswer(
         Optional.empty(),
         Optional.empty(),
         Tags.NONE,
+        false,
         false,
         false,
         Streamed.UNKNOWN);

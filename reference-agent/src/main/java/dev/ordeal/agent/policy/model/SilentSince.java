@@ -4,12 +4,11 @@ import dev.ordeal.world.Moment;
 import java.util.Optional;
 
 /**
- * Since when the server has not answered.
+ * Since when the server has not served.
  *
  * @param queries when the first unanswered query was sent; empty while queries are answered
- * @param connections the same of new connections, which a postmaster that hangs does not answer
- *     although open sessions go on; an error such as too many clients is an answer
+ * @param impairment what is wrong with it although open sessions may go on, and for how long
  */
-public record SilentSince(Optional<Moment> queries, Optional<Moment> connections) {
+public record SilentSince(Optional<Moment> queries, Optional<Impairment> impairment) {
   public static final SilentSince NOT = new SilentSince(Optional.empty(), Optional.empty());
 }

@@ -5,6 +5,7 @@ import static dev.ordeal.agent.policy.model.Comparables.max;
 import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StopMode;
@@ -15,33 +16,35 @@ import java.util.Optional;
 /**
  * Patroni does not renew the key while its server answers no query. So here too such a leader is
  * replaced after a time to live, like a dead one; a server that answers again earlier keeps its
- * role. Unlike Patroni, the same goes for a server that answers in open sessions but takes no new
- * connection, since only its postmaster hangs.
+ * role. Unlike Patroni, the same goes for a server that answers in open sessions but cannot serve
+ * clients; see {@link Impairment}.
  */
 public final class ServerSilent extends Rule {
   /** With busy disks and CPUs a healthy server may take seconds to answer. */
   private static final Duration QUERIES = Duration.ofSeconds(5);
 
-  /** For a new connection a busy server has to start a process first, and clients try again. */
-  private static final Duration CONNECTIONS = Duration.ofSeconds(10);
-
   ServerSilent() {
     super(
         "server-silent",
-        "If the leader's PostgreSQL answers no query for ttl (at least 5 s) or accepts no new"
-            + " connection for ttl (at least 10 s), and another node is eligible, stop it and"
-            + " release the leader key.");
+        "If the leader's PostgreSQL answers no query, accepts no login or cannot flush WAL for"
+            + " primary_health_timeout, and a healthy node is eligible, stop it and release the"
+            + " leader key. Restart a primary whose smart shutdown takes that long.");
   }
 
   @Override
   public Optional<Decision> evaluate(Observation seen) {
+    if (!concerns(seen)) {
+      return Optional.empty();
+    }
+    Optional<Impairment> overdue = overdue(seen);
+    String why = overdue.map(Impairment::reason).orElse("postgres does not respond to queries");
+    boolean shutsDown = overdue.filter(it -> it.kind() == Impairment.Kind.SHUTDOWN).isPresent();
+    if (shutsDown && seen.server().isPrimary() && seen.job().isEmpty()) {
+      return decide("restarting because " + why, new Action.Restart(true, Optional.empty()));
+    }
     // During a handover the candidates have been found eligible already and are not asked again.
-    return concerns(seen) && (seen.job().isPresent() || Eligibility.anotherCouldLead(seen))
-        ? decide(
-            isSilent(seen, seen.fromServer().silentSince().queries(), QUERIES)
-                ? "demoting self because postgres does not respond to queries"
-                : "demoting self because postgres does not accept new connections",
-            new Action.Demote(StopMode.IMMEDIATE, true))
+    return seen.job().isPresent() || anotherCouldServe(seen)
+        ? decide("demoting self because " + why, new Action.Demote(StopMode.IMMEDIATE, true))
         : Optional.empty();
   }
 
@@ -50,12 +53,25 @@ public final class ServerSilent extends Rule {
     return seen.leads()
         && HandoverInProgress.leadsByServer(seen)
         && !seen.settings().paused()
-        && (isSilent(seen, seen.fromServer().silentSince().queries(), QUERIES)
-            || isSilent(seen, seen.fromServer().silentSince().connections(), CONNECTIONS));
+        && (answersNoQuery(seen) || overdue(seen).isPresent());
   }
 
-  private static boolean isSilent(Observation seen, Optional<Moment> since, Duration least) {
-    Duration timeout = max(seen.settings().timing().timeToLive(), least);
+  private static boolean anotherCouldServe(Observation seen) {
+    return seen.answers().stream()
+        .anyMatch(answer -> !answer.impaired() && Eligibility.isEligible(seen, answer));
+  }
+
+  private static Optional<Impairment> overdue(Observation seen) {
+    return seen.fromServer().silentSince().impairment().filter(it -> it.isOverdue(seen.settings()));
+  }
+
+  private static boolean answersNoQuery(Observation seen) {
+    Duration timeout =
+        seen.settings()
+            .failover()
+            .healthTimeout()
+            .orElse(max(seen.settings().timing().timeToLive(), QUERIES));
+    Optional<Moment> since = seen.fromServer().silentSince().queries();
     return since.filter(begun -> !seen.now().isBefore(begun.plus(timeout))).isPresent();
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.names.Lsn;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,6 +14,9 @@ public interface DataFiles {
 
   /** Whether the disk has no room for another WAL segment. */
   boolean isDiskFull();
+
+  /** Writes and flushes a block beside the WAL; blocks for as long as the disk does. */
+  void probeWalDisk() throws IOException;
 
   /** Reserves more space for a full disk, if there is ample space now. */
   void growReserve();

@@ -35,6 +35,9 @@ public interface LocalQueries {
   /** Whether a new connection gets any answer within {@code limit}, even a refusal. */
   boolean answersNewConnection(Duration limit);
 
+  /** Opens a new session and ends it; may take minutes. */
+  void logIn() throws SQLException;
+
   /** When the configuration was last loaded, in any form. */
   String loadedAt() throws SQLException;
 

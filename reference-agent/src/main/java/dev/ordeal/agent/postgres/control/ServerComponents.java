@@ -1,7 +1,6 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.postgres.configuration.ServerConfiguration;
-import dev.ordeal.agent.postgres.connection.ConnectionProbe;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.connection.StandbyPosition;
 import dev.ordeal.agent.postgres.process.Callbacks;
@@ -29,7 +28,7 @@ public record ServerComponents(
     ServerConfiguration configuration,
     LocalQueries queries,
     UpstreamQueries upstream,
-    ConnectionProbe probe,
+    ServerHealth health,
     ServerStateTracker state,
     WrittenTimeline written,
     StandbyPosition standbyPosition,
@@ -65,7 +64,7 @@ public record ServerComponents(
         ports.configuration,
         ports.queries,
         ports.upstream,
-        new ConnectionProbe(world, group, ports.queries::answersNewConnection, state),
+        new ServerHealth(world, group, ports, state),
         state,
         new WrittenTimeline(),
         new StandbyPosition(ports.directory.timelineFiles(), ports.queries::replayedTimeline),

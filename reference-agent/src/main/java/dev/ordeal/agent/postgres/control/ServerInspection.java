@@ -72,7 +72,7 @@ public final class ServerInspection {
     try {
       ServerAnswer answer = parts.query(LocalQueries.Session.HEARTBEAT);
       parts.state().answered();
-      parts.probe().connectIfDue();
+      parts.health().queryAnswered(answer.role(), answer.position());
       parts.configuration().adoptSynchronousNames(answer.names());
       systemIdentifier = answer.instance().systemIdentifier();
       replayPaused = answer.replayPaused();
@@ -96,6 +96,7 @@ public final class ServerInspection {
                   answer.names()));
       return Optional.of(parts.written().in(seen));
     } catch (SQLException e) {
+      parts.health().queryFailed(e);
       if (LocalQueries.CANNOT_CONNECT_NOW.equals(e.getSQLState())) {
         parts.state().rejected(parts.world().monotonic());
       }

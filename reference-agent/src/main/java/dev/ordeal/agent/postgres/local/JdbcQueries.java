@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.postgres.configuration.StandbyParameters;
 import dev.ordeal.agent.postgres.connection.LocalAddress;
 import dev.ordeal.agent.postgres.connection.LocalSession;
+import dev.ordeal.agent.postgres.connection.NewLogin;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.connection.ServerQuery;
 import dev.ordeal.agent.postgres.connection.ServerSessions;
@@ -68,6 +69,11 @@ record JdbcQueries(
   @Override
   public boolean answersNewConnection(Duration limit) {
     return new StartupRequest(world, address).isAnswered(limit);
+  }
+
+  @Override
+  public void logIn() throws SQLException {
+    new NewLogin(server, address).attempt();
   }
 
   @Override

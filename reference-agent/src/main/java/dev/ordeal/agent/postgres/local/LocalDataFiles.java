@@ -10,7 +10,9 @@ import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.agent.postgres.storage.DiskReserve;
 import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
+import dev.ordeal.agent.postgres.storage.WalDiskProbe;
 import dev.ordeal.names.Lsn;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,6 +28,11 @@ record LocalDataFiles(
   @Override
   public boolean isDiskFull() {
     return directory.isDiskFull();
+  }
+
+  @Override
+  public void probeWalDisk() throws IOException {
+    new WalDiskProbe(directory.path()).flush();
   }
 
   @Override

@@ -48,7 +48,7 @@ public record LocalServer(
         postmaster,
         ServerComponents.of(
             world,
-            world.group("new connections"),
+            world.group("server health"),
             settings.scope(),
             settings.name(),
             settings::commands,

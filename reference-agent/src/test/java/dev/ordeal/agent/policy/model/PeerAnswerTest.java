@@ -20,6 +20,7 @@ class PeerAnswerTest {
             Tags.NONE,
             false,
             false,
+            false,
             PeerAnswer.Streamed.UNKNOWN)
         .hasAll(END, Optional.of(3));
   }
@@ -45,6 +46,7 @@ class PeerAnswerTest {
             Optional.of(Lsn.parse("0/6000000")),
             Optional.empty(),
             Tags.NONE,
+            false,
             false,
             false,
             PeerAnswer.Streamed.UNKNOWN);

@@ -8,9 +8,11 @@ import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.Settings;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ServerSilentTest {
@@ -82,5 +84,31 @@ final class ServerSilentTest {
   @Test
   void in_maintenance_mode_it_keeps_leading() {
     assertThat(silentFor(LEASE).settings(Settings.paused()).decision().rule()).isEqualTo("leading");
+  }
+
+  private static Seen impaired(Impairment.Kind kind) {
+    return Seen.leader().impaired(new Impairment(kind, "why", LEASE));
+  }
+
+  @Test
+  void a_fault_that_every_candidate_shares_causes_no_failover() {
+    Seen shared = impaired(Impairment.Kind.FAULT).peersImpaired().answers("node2", false, 1000);
+    assertThat(shared.decision().rule()).isEqualTo("leading");
+    Seen oneIsHealthy = impaired(Impairment.Kind.FAULT).answers("node3", false, 1000);
+    decides(oneIsHealthy.peersImpaired().answers("node2", false, 1000), "server-silent", GIVE_UP);
+  }
+
+  @Test
+  void a_warning_causes_no_failover() {
+    assertThat(impaired(Impairment.Kind.WARNING).answers("node2", false, 1000).decision().rule())
+        .isEqualTo("leading");
+  }
+
+  @Test
+  void a_smart_shutdown_ends_in_a_restart_which_needs_no_candidate() {
+    decides(
+        impaired(Impairment.Kind.SHUTDOWN),
+        "server-silent",
+        new Action.Restart(true, Optional.empty()));
   }
 }

@@ -2,10 +2,8 @@ package dev.ordeal.agent.postgres.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.postgres.Servers;
 import dev.ordeal.agent.postgres.process.ServerSettings;
-import dev.ordeal.agent.postgres.process.ServerStateTracker;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -23,26 +21,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The socket of a hanging postmaster still takes connections, but no process serves them. */
-final class ConnectionProbeTest {
+final class StartupRequestTest {
   private static final Duration LIMIT = Duration.ofMillis(150);
 
   @TempDir Path folder;
-  private final ServerStateTracker state = new ServerStateTracker();
   private ServerSocketChannel server;
-  private ConnectionProbe probe;
+  private StartupRequest request;
 
   @BeforeEach
   void listen() throws IOException {
     server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     server.bind(UnixDomainSocketAddress.of(folder.resolve(".s.PGSQL.5432")));
-    probe = withLimit(LIMIT);
-  }
-
-  private ConnectionProbe withLimit(Duration limit) {
     ServerSettings settings = Servers.onSocket(folder, Servers.by("true", false, Map.of()));
     var world = RealWorld.of(1);
-    var request = new StartupRequest(world, new LocalAddress(settings, () -> folder));
-    return new ConnectionProbe(world, world.group("probe"), request::isAnswered, state, limit);
+    request = new StartupRequest(world, new LocalAddress(settings, () -> folder));
   }
 
   @AfterEach
@@ -51,18 +43,10 @@ final class ConnectionProbeTest {
   }
 
   @Test
-  void the_waits_of_unanswered_connections_add_up_until_one_is_answered() throws Exception {
-    assertThat(probe.unansweredFor()).isZero();
-    probe.connect();
-    assertThat(probe.unansweredFor()).isEqualTo(LIMIT);
-    probe.connect();
-    assertThat(probe.unansweredFor()).isEqualTo(LIMIT.multipliedBy(2));
+  void a_connection_is_answered_only_if_a_process_serves_it() throws Exception {
+    assertThat(request.isAnswered(LIMIT)).isFalse();
     Thread postmaster = Thread.ofVirtual().start(this::answerAll);
-    // On a busy machine the answer may be late for the first of them.
-    for (int i = 0; i < 100 && probe.unansweredFor().isPositive(); i++) {
-      probe.connect();
-    }
-    assertThat(probe.unansweredFor()).isZero();
+    assertThat(request.isAnswered(Duration.ofMinutes(1))).isTrue();
     server.close();
     postmaster.join();
   }
@@ -80,31 +64,9 @@ final class ConnectionProbeTest {
 
   @Test
   void a_refused_connection_is_an_answer() throws IOException {
-    probe.connect();
     server.close();
-    probe.connect();
-    assertThat(probe.unansweredFor()).isZero();
+    assertThat(request.isAnswered(Duration.ofMinutes(1))).isTrue();
     Files.delete(folder.resolve(".s.PGSQL.5432"));
-    probe.connect();
-    assertThat(probe.unansweredFor()).isZero();
-  }
-
-  /** Otherwise a leader would be demoted for the postmaster that it has replaced. */
-  @Test
-  void a_server_started_since_is_not_held_responsible() {
-    probe.connect();
-    state.starting(ServerState.STARTING);
-    assertThat(probe.unansweredFor()).isZero();
-    probe.connect();
-    assertThat(probe.unansweredFor()).isEqualTo(LIMIT);
-  }
-
-  /** Otherwise this test would take an hour. */
-  @Test
-  void the_agent_does_not_wait_for_the_answer() {
-    ConnectionProbe patient = withLimit(Duration.ofHours(1));
-    patient.connectIfDue();
-    patient.connectIfDue();
-    assertThat(patient.unansweredFor()).isZero();
+    assertThat(request.isAnswered(Duration.ofMinutes(1))).isTrue();
   }
 }
