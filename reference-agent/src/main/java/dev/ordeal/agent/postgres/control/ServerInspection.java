@@ -36,6 +36,10 @@ public final class ServerInspection {
   }
 
   public Server inspect() {
+    // A user's method may run a server of its own while it creates the data directory.
+    if (!parts.state().isBeingCreated() && parts.postmaster().adoptNew()) {
+      parts.state().starting(ServerState.STARTING);
+    }
     long starts = parts.state().starts();
     Moment begun = parts.world().monotonic();
     boolean requestedBefore = promotionRequested.isPresent();

@@ -145,18 +145,36 @@ public final class Postmaster implements ServerProcess {
       return;
     }
     LockFile lock = LockFile.read(pidFile);
-    Optional<ServerIdentity> found =
-        lock.process()
-            .filter(holder -> isOurs(holder, lock))
-            .or(processes()::postmaster)
-            .map(ServerIdentity::of);
+    Optional<ProcessStatus> found = holderOf(lock).or(processes()::postmaster);
     if (found.isPresent()) {
-      remember(found);
-      world.group("postmaster").spawn("wait for the postmaster to exit", () -> await(found.get()));
+      follow(ServerIdentity.of(found.get()));
     } else if (lock.pid().isPresent()) {
       // The postmaster died while no agent ran; its backends may still commit.
       killAll();
     }
+  }
+
+  @Override
+  public boolean adoptNew() {
+    return !isAlive()
+        && holderOf(LockFile.read(pidFile))
+            .map(ServerIdentity::of)
+            .filter(this::follow)
+            .isPresent();
+  }
+
+  /** False if this agent has started a server meanwhile. */
+  private synchronized boolean follow(ServerIdentity found) {
+    if (server.isPresent()) {
+      return false;
+    }
+    remember(Optional.of(found));
+    world.group("postmaster").spawn("wait for the postmaster to exit", () -> await(found));
+    return true;
+  }
+
+  private Optional<ProcessStatus> holderOf(LockFile lock) {
+    return lock.process().filter(holder -> isOurs(holder, lock));
   }
 
   private boolean isOurs(ProcessStatus holder, LockFile lock) {

@@ -19,6 +19,11 @@ public interface ServerProcess {
   /** Adopts a server that is already running. */
   void adopt();
 
+  /** Adopts a server that someone else has started since; returns whether there is one. */
+  default boolean adoptNew() {
+    return false;
+  }
+
   /** Replaces the action that runs whenever the postmaster has ended. */
   void whenItEnds(Runnable action);
 

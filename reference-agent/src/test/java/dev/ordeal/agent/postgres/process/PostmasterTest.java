@@ -104,6 +104,16 @@ class PostmasterTest {
   }
 
   @Test
+  void a_server_started_after_the_agent_is_adopted_once() throws Exception {
+    assertThat(postmaster.adoptNew()).isFalse();
+    Process server = start("postgres", data);
+    Files.writeString(data.resolve("postmaster.pid"), server.pid() + "\n");
+    assertThat(postmaster.adoptNew()).isTrue();
+    assertThat(postmaster.adoptNew()).isFalse();
+    assertThat(postmaster.pid()).contains(server.pid());
+  }
+
+  @Test
   void a_server_without_a_readable_lock_file_is_adopted() throws Exception {
     Process server = start("postgres", data, "(echo; read line); exit 0");
     postmaster.adopt();
