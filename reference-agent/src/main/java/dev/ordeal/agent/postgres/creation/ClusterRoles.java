@@ -5,6 +5,15 @@ import java.util.List;
 
 /** SQL for the roles that the agent creates in a new cluster. Pure. */
 final class ClusterRoles {
+  /** Keeps the session's later statements, even failed ones, out of the log and the statistics. */
+  static final String HIDE_STATEMENTS =
+      "SET log_statement = none; SET log_min_duration_statement = -1;"
+          + " SET log_min_duration_sample = -1; SET log_transaction_sample_rate = 0;"
+          + " SET log_min_error_statement = panic; SET debug_print_parse = off;"
+          + " SET debug_print_rewritten = off; SET debug_print_plan = off;"
+          + " SET log_min_messages = warning; SET track_activities = off;"
+          + " SET pg_stat_statements.track_utility = off; SET pgaudit.log = none";
+
   private ClusterRoles() {}
 
   static String create(ServerSettings.User user, String attributes) {

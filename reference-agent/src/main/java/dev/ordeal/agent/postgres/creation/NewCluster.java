@@ -117,7 +117,7 @@ final class NewCluster {
    * does not show whether the restored cluster has it.
    */
   void updateSuperuser(LocalSession session) throws SQLException {
-    session.execute(ClusterRoles.alter(settings.logins().superuser(), SUPERUSER));
+    executeHidden(session, ClusterRoles.alter(settings.logins().superuser(), SUPERUSER));
   }
 
   /**
@@ -141,7 +141,9 @@ final class NewCluster {
     command.add("template1");
     // One of the two statements always fails; the next login shows whether the other succeeded.
     String statements =
-        ClusterRoles.create(settings.logins().superuser(), SUPERUSER)
+        ClusterRoles.HIDE_STATEMENTS
+            + "\n"
+            + ClusterRoles.create(settings.logins().superuser(), SUPERUSER)
             + "\n"
             + ClusterRoles.alter(settings.logins().superuser(), SUPERUSER)
             + "\n";
@@ -172,8 +174,21 @@ final class NewCluster {
       throws SQLException {
     boolean exists =
         !session.text("SELECT 1 FROM pg_roles WHERE rolname = ?", user.name()).isEmpty();
-    session.execute(
+    executeHidden(
+        session,
         exists ? ClusterRoles.alter(user, attributes) : ClusterRoles.create(user, attributes));
+  }
+
+  /** For a statement with a password. The lock keeps other tasks from replacing the connection. */
+  private static void executeHidden(LocalSession session, String statement) throws SQLException {
+    synchronized (session) {
+      try {
+        session.execute(ClusterRoles.HIDE_STATEMENTS);
+        session.execute(statement);
+      } finally {
+        session.close();
+      }
+    }
   }
 
   private void runPostBootstrap(String script) {
