@@ -134,6 +134,7 @@ public final class Agent {
     if (parts.postgres().process().isEmpty()) {
       parts.watchdog().disable();
     }
+    jobs.awaitPrograms();
   }
 
   /** A synchronous standby stops only when no commit waits for it. */
@@ -293,7 +294,7 @@ public final class Agent {
 
   private void log(Decision decision) {
     String reason = decision.reason();
-    if (!reason.equals(lastReason) || !decision.isNothing()) {
+    if (!reason.equals(lastReason) || !decision.isRoutine()) {
       parts.log().info(reason + " [" + decision.rule() + "]");
     }
     lastReason = reason;

@@ -264,6 +264,9 @@ final class AgentRequests implements Requests {
     if (busy.isPresent() && !force) {
       return new Outcome(false, busy.get().what() + " already in progress");
     }
+    if (force) {
+      jobs.cancelCopyOrRewind();
+    }
     pending.reinitialize(Optional.of(fromLeader ? CopyOf.LEADER : CopyOf.ANY_MEMBER));
     wake();
     return new Outcome(true, "reinitialize started");

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.world.Mailbox;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -9,11 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** Runs long work as jobs, one at a time, each in its own task. */
 final class JobRunner {
   private static final Duration BEFORE_ANOTHER = Duration.ofMillis(500);
+  private static final Duration LAST_PROGRAM = Duration.ofSeconds(11);
+  private static final Duration POLL = Duration.ofMillis(10);
 
   private final World world;
   private final TaskGroup group;
@@ -23,6 +27,7 @@ final class JobRunner {
   private volatile Ended ended = new Ended(0, Optional.empty());
   private volatile boolean closed;
   private final List<Task> tasks = new ArrayList<>();
+  private final List<Cancellation> unfinished = new CopyOnWriteArrayList<>();
   private long begun;
 
   JobRunner(World world, TaskGroup group, Mailbox<WakeReason> wakes, AgentMessages log) {
@@ -39,6 +44,7 @@ final class JobRunner {
   /** A running job, as seen by its own work. */
   final class RunningJob {
     private final List<Task> replaced;
+    private final Cancellation cancellation = new Cancellation();
     private volatile Job job;
     private volatile boolean pauseSkipped;
 
@@ -102,6 +108,30 @@ final class JobRunner {
   /** Begins no more jobs: the agent is stopping, and a server that it stops must stay down. */
   void close() {
     closed = true;
+    unfinished.forEach(Cancellation::request);
+  }
+
+  /** After {@link #close}: a copy that outlived the agent would write beside the next agent's. */
+  void awaitPrograms() {
+    Moment end = world.monotonic().plus(LAST_PROGRAM);
+    while (unfinished.stream().anyMatch(Cancellation::hasProgram)) {
+      if (world.monotonic().isAfter(end)) {
+        log.warning("timed out waiting for a canceled program to exit");
+        return;
+      }
+      world.sleep(POLL);
+    }
+  }
+
+  /** Ends the programs of a job that prepares a replica's data; the job then fails. */
+  void cancelCopyOrRewind() {
+    current
+        .filter(each ->
+            switch (each.job.kind()) {
+              case CLONE, REJOIN, RESTART -> true;
+              default -> false;
+            })
+        .ifPresent(each -> each.cancellation.request());
   }
 
   /**
@@ -118,13 +148,17 @@ final class JobRunner {
     var begins = new RunningJob(new Job(kind, what, world.monotonic()), tasks);
     makeCurrent(begins).ifPresent(replaced -> wakes.put(new WakeReason.JobReplaced(replaced)));
     begun++;
+    unfinished.add(begins.cancellation);
+    if (closed) {
+      begins.cancellation.request();
+    }
     Task task =
         group.spawn(
             what,
             () -> {
               Optional<Job.Failure> failure = Optional.empty();
               try {
-                work.accept(begins);
+                begins.cancellation.applyTo(() -> work.accept(begins));
               } catch (PortFailure e) {
                 boolean refused = e instanceof PortFailure.Refused;
                 failure = Optional.of(new Job.Failure(e.getMessage(), refused));
@@ -134,6 +168,7 @@ final class JobRunner {
                 failure = Optional.of(new Job.Failure(e.toString(), false));
                 begins.pause();
               }
+              unfinished.remove(begins.cancellation);
               if (endUnlessReplaced(begins)) {
                 wakes.put(new WakeReason.JobEnded(begins.job, failure));
               }

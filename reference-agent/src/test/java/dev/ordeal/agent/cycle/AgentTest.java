@@ -52,6 +52,25 @@ class AgentTest {
         .doesNotContain("promoted self [leader-race]");
   }
 
+  @Test
+  void an_idle_leader_logs_its_decision_once() {
+    List<Object> lines = new ArrayList<>();
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          Dcs dcs = Ports.port(Dcs.class, method -> store(world, new AtomicInteger(), method));
+          Postgres postgres = Ports.port(Postgres.class, method -> server(world, CYCLE, method));
+          Policy policy = _ -> new Decision("leading", "idle", List.of(new Action.WriteStatus()));
+          AgentMessages log = Ports.portOf(AgentMessages.class, (_, words) -> lines.add(words[0]));
+          TaskGroup group = world.group("agent");
+          new Agent(Ports.logging(Ports.parts(world, policy, dcs, postgres), log), group).start();
+          world.sleep(Duration.ofSeconds(5));
+          group.kill();
+        });
+    assertThat(lines).containsOnlyOnce("idle [leading]");
+  }
+
   private static List<Object> logOfRace(boolean wins) {
     List<Object> lines = new ArrayList<>();
     SimulatedWorld.run(

@@ -18,6 +18,11 @@ public record Decision(String rule, String reason, List<Action> actions) {
     return actions.isEmpty();
   }
 
+  /** Whether it does no more than an idle leader does in every cycle. */
+  public boolean isRoutine() {
+    return actions.stream().allMatch(Action.WriteStatus.class::isInstance);
+  }
+
   public boolean promotes() {
     return actions.stream().anyMatch(Action.Promote.class::isInstance);
   }
