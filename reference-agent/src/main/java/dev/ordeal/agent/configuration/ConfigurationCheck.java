@@ -5,6 +5,7 @@ import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,8 @@ import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /**
  * The result of {@code --validate-config}: everything that keeps the agent from starting, and what
- * it would ignore silently, such as misspelt keys.
+ * it would ignore silently, such as misspelt keys. A key that resembles no known one is only a
+ * warning, since deployment tools keep their own values in the file.
  */
 public final class ConfigurationCheck {
   private static final Set<String> LOCAL_ONLY =
@@ -28,6 +30,10 @@ public final class ConfigurationCheck {
 
   private final ConfigurationLayer document;
   private final Problems problems;
+  private final Problems warnings = new Problems();
+
+  /** One line each; only problems make a configuration invalid. */
+  public record Findings(List<String> problems, List<String> warnings) {}
 
   private ConfigurationCheck(ConfigurationLayer document, Problems problems) {
     this.document = document;
@@ -42,12 +48,23 @@ public final class ConfigurationCheck {
    * @param environment as {@code System.getenv()} returns it
    */
   public static List<String> problems(Optional<Path> path, Map<String, String> environment) {
+    return of(path, environment).problems();
+  }
+
+  /** The {@link #problems} and the warnings. */
+  public static Findings of(Optional<Path> path, Map<String, String> environment) {
     var problems = new Problems();
-    ConfigurationLayer document = ConfigurationReader.documents(path, environment, problems);
+    var check =
+        new ConfigurationCheck(
+            ConfigurationReader.documents(path, environment, problems), problems);
     if (problems.isEmpty()) {
-      new ConfigurationCheck(document, problems).check();
+      check.check();
     }
-    return problems.inOrder().stream().map(Problem::toString).toList();
+    return new Findings(lines(problems), lines(check.warnings));
+  }
+
+  private static List<String> lines(Problems found) {
+    return found.inOrder().stream().map(Problem::toString).toList();
   }
 
   /** The configuration of file and environment together, as YAML, passwords included. */
@@ -73,6 +90,7 @@ public final class ConfigurationCheck {
     local
         .flatMap(LocalConfiguration::dcsWarning)
         .ifPresent(warning -> problems.add(document.keyAt(""), warning, ""));
+    local.ifPresent(this::programs);
     local.ifPresent(this::tags);
     local.ifPresent(this::dynamic);
     local.ifPresent(this::watchdog);
@@ -104,10 +122,12 @@ public final class ConfigurationCheck {
     values.forEach((key, value) -> {
       String inner = ConfigurationLayer.join(path, key);
       if (!known.free() && !known.names().contains(key) && !inner.equals("bootstrap.users")) {
-        problems.add(
-            document.keyAt(inner),
-            "unknown key `" + inner + "`",
-            Suggestion.hint(key, known.names()));
+        String unknown = "unknown key `" + inner + "`";
+        if (Suggestion.nearest(key, known.names()).isPresent()) {
+          problems.add(document.keyAt(inner), unknown, Suggestion.hint(key, known.names()));
+        } else {
+          warnings.add(document.keyAt(inner), "warning: " + unknown + " is ignored", "");
+        }
       }
       known
           .section(key)
@@ -165,6 +185,28 @@ public final class ConfigurationCheck {
             Suggestion.hint(attribute, LogSection.ATTRIBUTES));
       }
     });
+  }
+
+  /** Without {@code bin_dir} nothing is checked: the service may have another {@code PATH}. */
+  private void programs(LocalConfiguration local) {
+    var programs = local.postgresql().programs();
+    programs
+        .directory()
+        .filter(folder -> !folder.toString().isEmpty())
+        .ifPresent(folder -> {
+          List<String> missing =
+              PostgresqlSection.PROGRAMS.stream()
+                  .filter(program -> !program.equals("pg_rewind"))
+                  .map(program -> programs.names().getOrDefault(program, program))
+                  .filter(name -> !Files.isExecutable(folder.resolve(name)))
+                  .toList();
+          if (!missing.isEmpty()) {
+            problems.add(
+                document.valueAt("postgresql.bin_dir"),
+                "`postgresql.bin_dir` does not contain " + String.join(", ", missing),
+                "use the directory that `pg_config --bindir` prints");
+          }
+        });
   }
 
   private void tags(LocalConfiguration local) {

@@ -23,6 +23,22 @@ record ConfigurationLayer(Map<String, Object> values, Map<String, Place> places)
     return new ConfigurationLayer(merged(values, top.values), both);
   }
 
+  /** As {@link #under}, but a key that {@code file} sets to null is removed. */
+  ConfigurationLayer patchedBy(ConfigurationLayer file) {
+    return new ConfigurationLayer(file.withoutNulled("", values, file.values), places).under(file);
+  }
+
+  /** A null has a place but no value. */
+  private Map<String, Object> withoutNulled(String path, Map<?, ?> below, Map<?, ?> own) {
+    Map<String, Object> kept = LenientValues.mapOf(below);
+    kept.keySet().removeIf(key -> !own.containsKey(key) && places.containsKey(join(path, key)));
+    kept.replaceAll((key, value) ->
+        value instanceof Map<?, ?> inner && own.get(key) instanceof Map<?, ?> ownInner
+            ? withoutNulled(join(path, key), inner, ownInner)
+            : value);
+    return kept;
+  }
+
   /** The position of a path's value; that of the enclosing value if unknown. */
   Position valueAt(String path) {
     return at(path).value();

@@ -95,7 +95,7 @@ public final class ConfigurationReader {
     }
     ConfigurationLayer merged = ConfigurationLayer.EMPTY;
     for (Path each : yamlFilesOf(path, problems)) {
-      merged = merged.under(file(each, problems));
+      merged = merged.patchedBy(file(each, problems));
     }
     return merged;
   }

@@ -159,6 +159,10 @@ final class PlainYaml {
         continue;
       }
       String inner = ConfigurationLayer.join(path, key.getValue());
+      if (map.get(key.getValue()) instanceof Map) {
+        // The keys of a replaced mapping would look like nulls.
+        places.keySet().removeIf(place -> place.startsWith(inner + "."));
+      }
       places.put(
           inner, new ConfigurationLayer.Place(position(key), position(tuple.getValueNode())));
       Object value = plain(tuple.getValueNode(), inner, depth + 1);

@@ -50,6 +50,7 @@ public final class Program {
 
   /** Runs the agent until it is stopped. */
   public static void main(String[] args) throws InterruptedException {
+    AddressCache.shorten();
     Arguments arguments;
     try {
       arguments = Arguments.of(args);
@@ -70,7 +71,9 @@ public final class Program {
 
   private static int validate(Arguments arguments) {
     Map<String, String> environment = System.getenv();
-    List<String> problems = ConfigurationCheck.problems(arguments.configuration(), environment);
+    var findings = ConfigurationCheck.of(arguments.configuration(), environment);
+    findings.warnings().forEach(System.err::println);
+    List<String> problems = findings.problems();
     problems.forEach(System.err::println);
     if (problems.isEmpty() && arguments.print()) {
       try {

@@ -46,8 +46,6 @@ class ConfigurationCheckTest {
         "scpoe: a | 12:1: unknown key `scpoe`; did you mean `scope`?",
         "log: {levle: INFO} | 12:7: unknown key `log.levle`; did you mean `level`?",
         "bootstrap: {dcs: {tll: 5}} | 12:19: unknown key `bootstrap.dcs.tll`; did you mean `ttl`?",
-        "watchdog: {xyz: 1} | 12:12: unknown key `watchdog.xyz`;"
-            + " use one of mode, device, safety_margin, driver",
         "watchdog: {driver: ipmi} | 12:20: `watchdog.driver` is `ipmi`;"
             + " expected one of default, testing",
         "bootstrap: {users: {a: {}}} | 12:13: `bootstrap.users` is not supported;"
@@ -76,6 +74,24 @@ class ConfigurationCheckTest {
         .containsExactly(
             "PATRONI_CONFIGURATION:13:1: the watchdog cannot be used:"
                 + " safety_margin (5 s) leaves less than 1 s of ttl (5 s); lower safety_margin");
+  }
+
+  @Test
+  void keys_of_a_deployment_tool_are_only_warnings() {
+    String yaml = Local.MINIMAL + "bootstrap: {dcs: {pg_shard: shop}}\nlog: {dateformat: ''}";
+    assertThat(problems(yaml)).isEmpty();
+    assertThat(ConfigurationCheck.of(Optional.empty(), Local.variable(yaml)).warnings())
+        .singleElement()
+        .asString()
+        .endsWith("warning: unknown key `bootstrap.dcs.pg_shard` is ignored");
+  }
+
+  @Test
+  void bin_dir_must_contain_the_programs() {
+    assertThat(problems(Local.MINIMAL + "  bin_dir: /bin\n  bin_name: {pg_ctl: sh, initdb: nodb}"))
+        .singleElement()
+        .asString()
+        .contains("`postgresql.bin_dir` does not contain nodb");
   }
 
   @Test

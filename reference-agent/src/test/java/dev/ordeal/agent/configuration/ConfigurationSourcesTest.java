@@ -44,6 +44,14 @@ class ConfigurationSourcesTest {
   }
 
   @Test
+  void null_in_a_later_file_removes_a_setting() throws IOException, BadConfiguration {
+    Files.writeString(folder.resolve("1.yml"), "tags: {nofailover: true, zone: a}\nlog: {dir: b}");
+    Files.writeString(folder.resolve("2.yml"), "tags: {nofailover: null}\nlog:\n");
+    assertThat(ConfigurationCheck.merged(Optional.of(folder), Map.of()))
+        .isEqualTo("tags:\n  zone: a\n");
+  }
+
+  @Test
   void a_problem_names_the_file_of_the_directory_that_it_stands_in() throws IOException {
     Files.writeString(folder.resolve("10-base.yml"), Local.MINIMAL);
     Files.writeString(folder.resolve("20-here.yaml"), "log:\n  level: LOUD\n");

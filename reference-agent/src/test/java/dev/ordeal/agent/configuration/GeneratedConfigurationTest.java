@@ -27,6 +27,7 @@ class GeneratedConfigurationTest {
         file,
         text.replace("hosts: '#FIXME'", "hosts: 198.18.0.21:2379")
             .replace("data_dir: '#FIXME'", "data_dir: /var/lib/postgresql/data")
+            .replace("bin_dir: /usr/lib/postgresql/17/bin", "bin_dir: ''")
             .replace("'#FIXME'", "filled-in"));
     return ConfigurationCheck.problems(Optional.of(file), Map.of());
   }
