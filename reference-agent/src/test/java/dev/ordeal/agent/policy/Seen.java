@@ -177,8 +177,7 @@ public final class Seen {
   }
 
   public Seen offersItself(String name) {
-    members.put(name, member(name, new Tags(Map.of("clonefrom", true))));
-    return this;
+    return tagged(name, Map.of("clonefrom", true));
   }
 
   public Seen without(String name) {
@@ -391,6 +390,12 @@ public final class Seen {
 
   public Seen tagged(Map<String, Object> written) {
     tags = new Tags(written);
+    return this;
+  }
+
+  /** The member key of {@code name} has these tags. */
+  public Seen tagged(String name, Map<String, Object> written) {
+    members.put(name, member(name, new Tags(written)));
     return this;
   }
 

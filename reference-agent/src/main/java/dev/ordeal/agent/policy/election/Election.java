@@ -35,7 +35,8 @@ public final class Election {
         .or(() -> position(seen))
         .or(() -> others(seen))
         .or(() -> TakeoverDelay.objection(seen))
-        .or(() -> votes(seen));
+        .or(() -> votes(seen))
+        .or(() -> preferredIsSilent(seen));
   }
 
   /** Why this node cannot lead, whatever the state of the others. */
@@ -196,7 +197,9 @@ public final class Election {
           "not allowed to promote: the end of my WAL is unknown, or recovery follows a timeline"
               + " that my WAL has diverged from");
     }
-    if (!isCandidate(seen) && Eligibility.lagsTooMuch(seen, seen.server().wal().position())) {
+    if (!isCandidate(seen)
+        && !Eligibility.isExemptFromLagLimit(seen, seen.store().sync(), seen.me())
+        && Eligibility.lagsTooMuch(seen, seen.server().wal().position())) {
       return Optional.of("My wal position exceeds maximum replication lag");
     }
     return Eligibility.isBehindInTimeline(seen, seen.server().wal().timeline())
@@ -285,6 +288,30 @@ public final class Election {
     return Eligibility.mayLead(seen, answer.name(), answer.tags())
         && !(seen.settings().isQuorum() && ManualPromotion.isOn(seen, answer.timeline()))
         && !Eligibility.isBehindInTimeline(seen, answer.timeline());
+  }
+
+  /** A member that still has its key may only be slow. It is asked again, and gets a head start. */
+  private static Optional<String> preferredIsSilent(Observation seen) {
+    boolean askedEarly =
+        TakeoverDelay.after(seen)
+            .filter(vacancy -> seen.fromPeers().asked().isBefore(vacancy.until().plus(HEAD_START)))
+            .isPresent();
+    if (!askedEarly || isCandidate(seen)) {
+      return Optional.empty();
+    }
+    return seen.answers().stream()
+        .filter(answer -> answer.position().isEmpty())
+        .flatMap(answer -> seen.store().member(answer.name()).stream())
+        .filter(
+            member -> member.isRunning() && Eligibility.mayLead(seen, member.name(), member.tags()))
+        .filter(member -> member.tags().failoverPriority() > seen.tags().failoverPriority())
+        .map(Member::name)
+        .filter(name -> !lastLeader(seen).equals(Optional.of(name)) && !isHandingOver(seen, name))
+        .findFirst()
+        .map(name ->
+            "delaying the leader race: "
+                + name
+                + " has a higher priority, but has not reported its WAL position");
   }
 
   private static Optional<String> votes(Observation seen) {

@@ -1,8 +1,10 @@
 package dev.ordeal.agent.policy.election;
 
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.SynchronousCommit;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Lsn;
 import java.util.Optional;
@@ -13,7 +15,29 @@ public final class Eligibility {
   private Eligibility() {}
 
   public static boolean anotherCouldLead(Observation seen) {
-    return seen.answers().stream().anyMatch(answer -> isEligible(seen, answer));
+    return seen.answers().stream()
+        .anyMatch(answer ->
+            isEligible(seen, answer) || couldLeadDespiteLag(seen, seen.store().sync(), answer));
+  }
+
+  /** Whether it could be elected by {@code sync} at any lag. Patroni always applies the limit. */
+  public static boolean couldLeadDespiteLag(Observation seen, SyncState sync, PeerAnswer answer) {
+    return answer.isAble()
+        && answer.isReplica()
+        && isExemptFromLagLimit(seen, sync, answer.name())
+        && !isBehindInTimeline(seen, answer.timeline())
+        && Votes.suffice(seen, sync, Votes.Voter.of(answer))
+        && seen.store().member(answer.name()).filter(Member::isReferenceAgent).isPresent();
+  }
+
+  /**
+   * A standby in {@code sync} is elected only with every acknowledged commit. What it lacks of the
+   * leader's published position was never acknowledged, and a bulk load makes that any amount.
+   */
+  static boolean isExemptFromLagLimit(Observation seen, SyncState sync, String name) {
+    return seen.settings().isSynchronous()
+        && SynchronousCommit.of(seen.settings()).waitsForStandbys()
+        && sync.isStandby(name);
   }
 
   /** Reachable, allowed, not too far behind; in synchronous mode a synchronous standby. */

@@ -118,7 +118,9 @@ public final class JobStalled extends Rule {
                 .keyReplaced()
                 .filter(_ -> seen.server().data().standbySignal())
             : Optional.of(seen.store().sync());
-    return Eligibility.couldLead(seen, answer)
+    boolean despiteLag =
+        sync.filter(state -> Eligibility.couldLeadDespiteLag(seen, state, answer)).isPresent();
+    return (despiteLag || Eligibility.couldLead(seen, answer))
         && !Eligibility.isOutOfFailsafe(seen, answer.name())
         && (!seen.settings().isSynchronous()
             || sync.filter(state -> state.names(answer.name()))

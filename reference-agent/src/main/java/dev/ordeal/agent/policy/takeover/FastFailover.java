@@ -9,15 +9,13 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.model.SynchronousCommit;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /** Whether fast failover applies to the cluster. */
 public final class FastFailover {
-  private static final Set<String> WITHOUT_STANDBYS = Set.of("off", "local", "false", "no", "0");
   private static final String DEFAULT_SENDERS = "10";
 
   private FastFailover() {}
@@ -40,15 +38,7 @@ public final class FastFailover {
   /** Whether a node announces the feature: its own file may keep commits from waiting. */
   public static boolean takesPart(DynamicSettings settings) {
     return settings.failover().fastTimeout().isPresent()
-        && !WITHOUT_STANDBYS.contains(synchronousCommit(settings));
-  }
-
-  private static String synchronousCommit(DynamicSettings settings) {
-    return settings
-        .postgresql()
-        .parameters()
-        .getOrDefault("synchronous_commit", "on")
-        .toLowerCase(Locale.ROOT);
+        && SynchronousCommit.of(settings).waitsForStandbys();
   }
 
   /** Whether the standbys could replace the present leader. */
@@ -73,7 +63,7 @@ public final class FastFailover {
           seen.isStandbyCluster() ? "this is a standby cluster" : "synchronous_mode is off");
     }
     if (!takesPart(settings)) {
-      return Optional.of("synchronous_commit is " + synchronousCommit(settings));
+      return Optional.of("synchronous_commit is " + SynchronousCommit.of(settings).level());
     }
     if (settings.failover().fastTimeout().get().compareTo(settings.timing().timeToLive()) >= 0) {
       return Optional.of("fast_failover_timeout is not shorter than ttl");
