@@ -147,6 +147,9 @@ public interface Postgres {
    */
   Server.Wal disconnect(Duration limit);
 
+  /** If replay waits for a session, terminates all users' sessions that are in a transaction. */
+  void endRecoveryConflict();
+
   /** Does not connect yet. */
   ServerProbe probe(Upstream server);
 

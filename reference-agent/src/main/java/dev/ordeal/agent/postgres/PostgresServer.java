@@ -223,6 +223,11 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
+  public void endRecoveryConflict() {
+    streaming.endRecoveryConflict();
+  }
+
+  @Override
   public Server.Wal disconnect(Duration limit) {
     return streaming.disconnect(limit);
   }

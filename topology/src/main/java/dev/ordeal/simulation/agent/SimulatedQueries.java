@@ -160,7 +160,12 @@ final class SimulatedQueries implements LocalQueries {
   }
 
   @Override
-  public Optional<Long> backendInRecovery() throws SQLException {
+  public int endRecoveryConflict() throws SQLException {
+    return work.reach().endRecoveryConflict() ? 1 : 0;
+  }
+
+  @Override
+  public Optional<Long> startupInRecovery() throws SQLException {
     return work.reach().isPrimary() ? Optional.empty() : Optional.of(server.incarnation());
   }
 

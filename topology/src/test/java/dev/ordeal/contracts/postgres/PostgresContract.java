@@ -16,4 +16,5 @@ public interface PostgresContract
         ArchiveContract,
         SynchronousContract,
         VotingContract,
+        RecoveryConflictContract,
         SettingsContract {}

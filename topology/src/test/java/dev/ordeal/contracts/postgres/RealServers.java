@@ -17,7 +17,11 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * directory and port.
  */
 public final class RealServers
-    implements PostgresContract, FilesContract, StallContract, WalPositionContract {
+    implements PostgresContract,
+        FilesContract,
+        StallContract,
+        UserSessionsContract,
+        WalPositionContract {
   private static final World WORLD = RealWorld.of(1);
   private static final int FIRST_PORT = 6001;
   private static final int PORTS = 10;

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.postgres.connection;
 
+import dev.ordeal.agent.postgres.process.ProcessTitles;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -9,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
@@ -19,6 +21,11 @@ import org.postgresql.util.PSQLException;
  * connections may prevent another login.
  */
 public final class LocalSession implements AutoCloseable {
+  /** The SQL state of a statement or a login that has waited too long for a lock. */
+  public static final String LOCK_NOT_AVAILABLE = "55P03";
+
+  private static final String TOO_MANY_CONNECTIONS = "53300";
+
   /** These override what users set for the server, the database or the role. */
   private static final String OPTIONS =
       "-c synchronous_commit=local -c search_path=pg_catalog -c role=none -c jit=off"
@@ -30,6 +37,10 @@ public final class LocalSession implements AutoCloseable {
   private final LocalAddress address;
   private final String applicationName;
   private final String database;
+
+  /** Shows the logins that wait for a lock; empty for a session without timeouts. */
+  private final Optional<ProcessTitles> titles;
+
   private final boolean unlimited;
   private @Nullable Connection connection;
 
@@ -38,8 +49,9 @@ public final class LocalSession implements AutoCloseable {
   }
 
   /** A session with a statement timeout of two seconds. */
-  LocalSession(ServerSettings settings, LocalAddress address, String applicationName) {
-    this(settings, address, applicationName, settings.logins().database(), false);
+  LocalSession(
+      ServerSettings settings, LocalAddress address, String applicationName, ProcessTitles titles) {
+    this(settings, address, applicationName, settings.logins().database(), Optional.of(titles));
   }
 
   /** A session without a statement timeout. */
@@ -51,7 +63,7 @@ public final class LocalSession implements AutoCloseable {
   /** A session without a statement timeout in {@code database}. */
   public static LocalSession withoutTimeout(
       ServerSettings settings, LocalAddress address, String applicationName, String database) {
-    return new LocalSession(settings, address, applicationName, database, true);
+    return new LocalSession(settings, address, applicationName, database, Optional.empty());
   }
 
   private LocalSession(
@@ -59,12 +71,13 @@ public final class LocalSession implements AutoCloseable {
       LocalAddress address,
       String applicationName,
       String database,
-      boolean unlimited) {
+      Optional<ProcessTitles> titles) {
     this.settings = settings;
     this.address = address;
     this.applicationName = applicationName;
     this.database = database;
-    this.unlimited = unlimited;
+    this.titles = titles;
+    this.unlimited = titles.isEmpty();
   }
 
   private synchronized <T> T use(Work<T> work) throws SQLException {
@@ -140,7 +153,7 @@ public final class LocalSession implements AutoCloseable {
   private Connection open() throws SQLException {
     Connection kept = connection;
     if (kept == null || kept.isClosed()) {
-      kept = DriverManager.getConnection(address.url(database), properties());
+      kept = logIn();
       connection = kept;
       try {
         removeNewerTimeouts(kept);
@@ -150,6 +163,29 @@ public final class LocalSession implements AutoCloseable {
       }
     }
     return kept;
+  }
+
+  /**
+   * {@code lock_timeout} does not apply to a login. One that waits keeps its connection slot even
+   * after the client has left, so no second one is attempted.
+   */
+  private Connection logIn() throws SQLException {
+    String user = settings.logins().superuser().name();
+    String locked = "logins wait for a lock on a system catalog";
+    if (titles.filter(all -> all.loginWaitsForLock(user, database)).isPresent()) {
+      throw new SQLException(locked, LOCK_NOT_AVAILABLE);
+    }
+    try {
+      return DriverManager.getConnection(address.url(database), properties());
+    } catch (SQLException e) {
+      boolean full = TOO_MANY_CONNECTIONS.equals(e.getSQLState());
+      if (titles
+          .filter(all -> full ? all.loginWaitsForLock() : all.loginWaitsForLock(user, database))
+          .isPresent()) {
+        throw new SQLException(locked, LOCK_NOT_AVAILABLE, e);
+      }
+      throw e;
+    }
   }
 
   /** As options of the login, older servers would reject these. */

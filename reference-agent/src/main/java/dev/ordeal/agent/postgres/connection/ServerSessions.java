@@ -1,5 +1,6 @@
 package dev.ordeal.agent.postgres.connection;
 
+import dev.ordeal.agent.postgres.process.ProcessTitles;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 
 /**
@@ -12,11 +13,12 @@ import dev.ordeal.agent.postgres.process.ServerSettings;
 public record ServerSessions(LocalSession heartbeat, LocalSession work, LocalSession rest)
     implements AutoCloseable {
 
-  public static ServerSessions to(ServerSettings settings, LocalAddress address) {
+  public static ServerSessions to(
+      ServerSettings settings, LocalAddress address, ProcessTitles titles) {
     return new ServerSessions(
-        new LocalSession(settings, address, "Patroni heartbeat"),
-        new LocalSession(settings, address, "Patroni heartbeat"),
-        new LocalSession(settings, address, "Patroni restapi"));
+        new LocalSession(settings, address, "Patroni heartbeat", titles),
+        new LocalSession(settings, address, "Patroni heartbeat", titles),
+        new LocalSession(settings, address, "Patroni restapi", titles));
   }
 
   /** Closes all connections; the next use reconnects. */

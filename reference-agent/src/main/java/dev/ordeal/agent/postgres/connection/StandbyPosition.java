@@ -50,10 +50,10 @@ public final class StandbyPosition {
     this.walEnd = files.folder().newSearch();
   }
 
-  /** Completes the status of a standby; returns that of a primary unchanged. */
+  /** Completes the status of a standby; returns one that has a timeline unchanged. */
   public synchronized ServerAnswer complete(ServerAnswer answer) {
     Optional<Lsn> replayed = answer.replayed();
-    if (replayed.isEmpty()) {
+    if (replayed.isEmpty() || answer.timeline().isPresent()) {
       return answer;
     }
     if (!answer.instance().startTime().equals(started)) {

@@ -69,13 +69,19 @@ public interface LocalQueries {
   List<Long> logicalSenders() throws SQLException;
 
   /**
-   * Requests a promotion without waiting for it; returns the session's process id, or nothing if
-   * the postmaster was not signalled.
+   * Requests a promotion without waiting for it; returns the id of the startup process, or nothing
+   * if the postmaster was not signalled.
    */
   Optional<Long> requestPromotion() throws SQLException;
 
-  /** The session's process id while the server is in recovery. */
-  Optional<Long> backendInRecovery() throws SQLException;
+  /** The id of the startup process while the server is in recovery. */
+  Optional<Long> startupInRecovery() throws SQLException;
+
+  /**
+   * If replay waits for a session, terminates all users' sessions that are in a transaction, and
+   * returns their number.
+   */
+  int endRecoveryConflict() throws SQLException;
 
   /** Writes a checkpoint in a session of its own, without a time limit. */
   void checkpoint() throws SQLException;

@@ -82,12 +82,14 @@ public final class ReplicaStreaming {
         throw new PortFailure.Unavailable(
             "could not stop the WAL receiver: the postmaster does not answer");
       }
+      var conflicts = new RecoveryConflicts(parts, "the vote");
       while (!parts.queries().sleepsWithoutUpstream()) {
         if (parts.world().monotonic().isAfter(end)) {
           throw new PortFailure.Unavailable(
-              "could not stop the WAL receiver yet: recovery is still replaying WAL or reading the"
-                  + " archive");
+              "could not stop the WAL receiver yet: recovery is still replaying WAL, is paused,"
+                  + " or reads the archive");
         }
+        conflicts.endIfDue();
         parts.pauseBetweenChecks();
       }
       ServerAnswer answer = parts.query(LocalQueries.Session.WORK);
@@ -95,6 +97,15 @@ public final class ReplicaStreaming {
           answer.timeline(), answer.position(), answer.received(), answer.replayed());
     } catch (SQLException e) {
       throw new PortFailure.Unavailable("could not stop the WAL receiver: " + e.getMessage(), e);
+    }
+  }
+
+  public void endRecoveryConflict() {
+    try {
+      new RecoveryConflicts(parts, "synchronous replication").end();
+    } catch (SQLException e) {
+      throw new PortFailure.Unavailable(
+          "could not check for conflicts with recovery: " + e.getMessage(), e);
     }
   }
 
@@ -118,7 +129,9 @@ public final class ReplicaStreaming {
     follow(Optional.empty());
     Moment end = parts.world().monotonic().plus(RECEIVER_STOP_LIMIT);
     try {
+      var conflicts = new RecoveryConflicts(parts, "the stop of the WAL receiver");
       while (parts.queries().hasWalReceiver()) {
+        conflicts.endIfDue();
         if (parts.world().monotonic().isAfter(end)) {
           throw new PortFailure.Unavailable(
               "timed out waiting for the WAL receiver to stop; see the PostgreSQL log");

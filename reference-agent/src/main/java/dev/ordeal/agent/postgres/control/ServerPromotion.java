@@ -41,16 +41,18 @@ public final class ServerPromotion {
     }
   }
 
-  /** A changed backend PID shows that the server has restarted its processes. */
+  /** A new startup process shows that the server has restarted its processes. */
   private void awaitEndOfRecovery() throws SQLException {
-    Optional<Long> backend = parts.queries().requestPromotion();
-    if (backend.isEmpty()) {
-      throw new SQLException("pg_promote() could not signal the postmaster");
+    Optional<Long> startup = parts.queries().requestPromotion();
+    if (startup.isEmpty()) {
+      throw new SQLException("could not signal the postmaster");
     }
-    Optional<Long> inRecovery = backend;
-    while (inRecovery.equals(backend)) {
+    Optional<Long> inRecovery = startup;
+    var conflicts = new RecoveryConflicts(parts, "the promotion");
+    while (inRecovery.equals(startup)) {
+      conflicts.endIfDue();
       parts.pauseBetweenChecks();
-      inRecovery = parts.queries().backendInRecovery();
+      inRecovery = parts.queries().startupInRecovery();
     }
     if (inRecovery.isPresent()) {
       throw new SQLException("PostgreSQL restarted its processes during the promotion");

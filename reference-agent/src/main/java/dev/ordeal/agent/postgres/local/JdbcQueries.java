@@ -24,7 +24,11 @@ import java.util.Optional;
 
 /** The statements for the local server. Like {@link ServerQuery}, they avoid views. */
 record JdbcQueries(
-    World world, ServerSettings server, LocalAddress address, ServerSessions sessions)
+    World world,
+    ServerSettings server,
+    LocalAddress address,
+    ServerSessions sessions,
+    LockedStandby locked)
     implements LocalQueries {
   private static final String RECEIVERS =
       "SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'walreceiver'";
@@ -33,6 +37,18 @@ record JdbcQueries(
       "SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup'"
           + " AND wait_event = 'RecoveryRetrieveRetryInterval'"
           + " AND current_setting('primary_conninfo') = ''";
+
+  /** PostgreSQL does not show who pins a buffer, and the next record may conflict with another. */
+  private static final String END_RECOVERY_CONFLICT =
+      """
+      SELECT count(pg_terminate_backend(pid) OR NULL) FROM pg_stat_get_activity(NULL)
+      WHERE backend_type IN ('client backend', 'walsender')
+        AND application_name NOT IN ('Patroni heartbeat', 'Patroni restapi')
+        AND pid IN (SELECT pid FROM pg_lock_status())
+        AND EXISTS (SELECT FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup'
+          AND (wait_event_type IN ('Lock', 'BufferPin') OR wait_event LIKE 'RecoveryConflict%'))\
+      """;
+
   private static final String SENDER_ACTIVITY =
       "SELECT a.application_name, concat(w.flush_lsn,"
           // Without track_activities a probe leaves no trace, so every sender counts as active.
@@ -58,7 +74,18 @@ record JdbcQueries(
           case WORK -> sessions.work();
           case REST -> sessions.rest();
         };
-    return ServerQuery.parse(chosen.text(ServerQuery.SQL));
+    try {
+      return locked.remember(ServerQuery.parse(chosen.text(ServerQuery.SQL)));
+    } catch (SQLException e) {
+      rethrowUnlessLocked(e);
+      return locked.status().orElseThrow(() -> e);
+    }
+  }
+
+  private static void rethrowUnlessLocked(SQLException failure) throws SQLException {
+    if (!LocalSession.LOCK_NOT_AVAILABLE.equals(failure.getSQLState())) {
+      throw failure;
+    }
   }
 
   @Override
@@ -117,17 +144,44 @@ record JdbcQueries(
 
   @Override
   public Optional<Long> requestPromotion() throws SQLException {
-    return backendIf("pg_promote(false)");
+    try {
+      return startupIf("pg_promote(false)");
+    } catch (SQLException e) {
+      rethrowUnlessLocked(e);
+      return locked.requestPromotion();
+    }
   }
 
   @Override
-  public Optional<Long> backendInRecovery() throws SQLException {
-    return backendIf("pg_is_in_recovery()");
+  public Optional<Long> startupInRecovery() throws SQLException {
+    try {
+      return startupIf("pg_is_in_recovery()");
+    } catch (SQLException e) {
+      rethrowUnlessLocked(e);
+      Optional<Long> startup = locked.startupProcess();
+      // The end of recovery has released the lock, unless the server has crashed.
+      return startup.isPresent() ? startup : startupIf("pg_is_in_recovery()");
+    }
   }
 
-  private Optional<Long> backendIf(String condition) throws SQLException {
-    return Optional.of(
-            sessions.work().text("SELECT CASE WHEN " + condition + " THEN pg_backend_pid() END"))
+  @Override
+  public int endRecoveryConflict() throws SQLException {
+    try {
+      return Integer.parseInt(sessions.work().text(END_RECOVERY_CONFLICT));
+    } catch (SQLException e) {
+      rethrowUnlessLocked(e);
+      return locked.endRecoveryConflict();
+    }
+  }
+
+  /** The aggregate is computed before {@code condition}, so the process cannot end in between. */
+  private Optional<Long> startupIf(String condition) throws SQLException {
+    String query =
+        "SELECT CASE WHEN "
+            + condition
+            + " THEN coalesce(max(pid), 0) END"
+            + " FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup'";
+    return Optional.of(sessions.work().text(query))
         .filter(pid -> !pid.isEmpty())
         .map(Long::valueOf);
   }
@@ -162,5 +216,6 @@ record JdbcQueries(
   @Override
   public void close() {
     sessions.close();
+    locked.forget();
   }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerTools;
 import dev.ordeal.agent.postgres.creation.Installation;
 import dev.ordeal.agent.postgres.process.Postmaster;
+import dev.ordeal.agent.postgres.process.ProcessTitles;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.process.SocketDirectory;
 import dev.ordeal.agent.postgres.slots.SlotCopies;
@@ -30,18 +31,22 @@ public record LocalServer(
             () ->
                 SocketDirectory.of(
                     postmaster.socketDirectory(), configuration.socketDirectories()));
-    var sessions = ServerSessions.to(settings, address);
+    var titles = new ProcessTitles(postmaster);
+    var sessions = ServerSessions.to(settings, address, titles);
     var slotCopies = new SlotCopies(settings, directory);
+    var files =
+        new LocalDataFiles(
+            directory,
+            DiskReserve.beside(directory),
+            new ControlFile(settings, directory),
+            slotCopies);
     var ports =
         new ServerComponents.Ports(
             postmaster,
-            new LocalDataFiles(
-                directory,
-                DiskReserve.beside(directory),
-                new ControlFile(settings, directory),
-                slotCopies),
+            files,
             configuration,
-            new JdbcQueries(world, settings, address, sessions),
+            new JdbcQueries(
+                world, settings, address, sessions, new LockedStandby(settings, titles, files)),
             new ReplicationQueries(settings));
     return new LocalServer(
         new Installation(settings, directory, address, sessions.work(), slotCopies),
