@@ -32,8 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("container")
 class KilledRunIT {
-  private static final Duration STEP_LIMIT = Duration.ofSeconds(120);
-  private static final Duration REAPED_WITHIN = Duration.ofSeconds(30);
+  /** The first run builds the agent's image. */
+  private static final Duration STEP_LIMIT = Duration.ofMinutes(10);
+
+  private static final Duration REAPED_WITHIN = Duration.ofMinutes(2);
   private static final LeftoverResources REMAINS = new LeftoverResources("ordeal-killed-run-");
 
   private static final String SCENARIO =
@@ -82,7 +84,8 @@ class KilledRunIT {
   void writeTheScenario() throws IOException {
     Files.createDirectories(folder.resolve("environments"));
     Files.writeString(
-        folder.resolve("environments/killed-run.yaml"), "nodes: 2\nstore: { members: 1 }\n");
+        folder.resolve("environments/killed-run.yaml"),
+        "nodes: 2\nstore: { members: 1 }\nagent: { ttl: 30s, retry-timeout: 10s }\n");
     Files.writeString(folder.resolve("short.yaml"), SCENARIO);
   }
 

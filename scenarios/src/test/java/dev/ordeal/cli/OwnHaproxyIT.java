@@ -50,7 +50,7 @@ class OwnHaproxyIT {
         server first east.invalid:5433 check
       """;
 
-  private static final String CALM = "{ after: 1s, expect: { leader: the-same-node }, within: 5s }";
+  private static final String CALM = "{ after: 1s, expect: { leader: the-same-node }, within: 2m }";
 
   @TempDir Path folder;
 
@@ -58,7 +58,9 @@ class OwnHaproxyIT {
     Files.writeString(folder.resolve("haproxy.cfg"), CONFIGURATION.formatted(expectation));
     Files.writeString(
         folder.resolve("mine.yaml"),
-        "store: { members: 1 }\nproxy: { configuration-file: haproxy.cfg }\n");
+        "store: { members: 1 }\n"
+            + "agent: { ttl: 10s, retry-timeout: 4s }\n"
+            + "proxy: { configuration-file: haproxy.cfg }\n");
     Files.writeString(
         folder.resolve("scenario.yaml"),
         """

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("container")
 class UpFaultDownIT {
-  private static final Duration START = Duration.ofSeconds(120);
+  private static final Duration START = Duration.ofMinutes(10);
   private static final Pattern NAME = Pattern.compile("docker exec -it (\\S+)-node1 ");
   private static final Pattern TAKEN =
       Pattern.compile("switched to the spare environment in ([0-9.]+) s");
@@ -33,7 +33,9 @@ class UpFaultDownIT {
   @BeforeAll
   static void useSeparateSocketFolder() throws IOException {
     System.setProperty("ordeal.sockets", folder.resolve("doors").toString());
-    Files.writeString(folder.resolve("small.yaml"), "nodes: 2\nstore: { members: 1 }\n");
+    Files.writeString(
+        folder.resolve("small.yaml"),
+        "nodes: 2\nstore: { members: 1 }\nagent: { ttl: 30s, retry-timeout: 10s }\n");
   }
 
   @AfterAll
@@ -82,7 +84,7 @@ class UpFaultDownIT {
       var down = Called.with("down");
       assertThat(down.exitCode()).as(down.output() + down.error()).isZero();
       assertThat(down.output()).contains(second + " ended in ").contains("all removed");
-      assertThat(up.await(Duration.ofSeconds(20))).isZero();
+      assertThat(up.await(Duration.ofMinutes(2))).isZero();
       new LeftoverResources(second).assertNone();
     }
     assertThat(Called.with("down").exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
@@ -102,6 +104,7 @@ class UpFaultDownIT {
   }
 
   @Test
+  @Tag("alone")
   void a_run_with_keep_leaves_its_environment_up() throws Exception {
     Files.writeString(
         folder.resolve("kept.yaml"),
@@ -124,7 +127,7 @@ class UpFaultDownIT {
       assertThat(fault.exitCode()).as(fault.output() + fault.error()).isZero();
       assertThat(Called.with("down").output())
           .startsWith("faults healed: 1; " + label + " ended in ");
-      assertThat(run.await(Duration.ofSeconds(20))).isZero();
+      assertThat(run.await(Duration.ofMinutes(2))).isZero();
       new LeftoverResources(label).assertNone();
     }
   }

@@ -86,7 +86,7 @@ final class SameSeedTest {
                 Long.toString(SEED))
             .inheritIO()
             .start();
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
     return Files.readAllLines(file);
   }
 }

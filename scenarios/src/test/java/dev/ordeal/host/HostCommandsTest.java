@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls {@code up}, {@code fault} and {@code down} with a fake environment. */
-@Timeout(60)
+@Timeout(300)
 class HostCommandsTest {
   private static final String PROPERTY = "ordeal.sockets";
 

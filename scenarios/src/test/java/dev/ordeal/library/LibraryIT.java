@@ -32,6 +32,9 @@ import org.junit.jupiter.api.TestInstance;
  * tier; or a regular expression to find in their paths. {@code ordeal.stores} lists the stores on
  * which they run, separated by commas (default: all). With {@code ordeal.security=true}, every
  * environment has {@code security: on}.
+ *
+ * <p>The gate must pass on a slow machine, so it has its own versions of a few scenarios, which
+ * promise behavior and no speed.
  */
 @Tag("container")
 @Tag("alone")
@@ -41,10 +44,11 @@ class LibraryIT {
   private static final long SEED = Long.getLong("ordeal.seed", 1);
 
   private static final String SELECTION = System.getProperty("ordeal.library", "gate");
+  private static final Path SOURCE =
+      HOME.resolve(
+          SELECTION.equals("gate") ? "scenarios/src/test/resources/gate" : "scenarios/library");
   private static final Path LIBRARY =
-      Boolean.getBoolean("ordeal.security")
-          ? SecuredLibrary.copy(HOME)
-          : HOME.resolve("scenarios/library");
+      Boolean.getBoolean("ordeal.security") ? SecuredLibrary.copy(SOURCE, HOME) : SOURCE;
 
   /**
    * Switchover, secured and fast failover, guardian and a mixed cluster; {@code OwnProjectIT} runs

@@ -15,9 +15,8 @@ final class SecuredLibrary {
   private SecuredLibrary() {}
 
   /** A folder {@code environments} next to a scenario comes before the built-in ones. */
-  static Path copy(Path home) {
-    Path library = home.resolve("scenarios/library");
-    Path copy = home.resolve("scenarios/target/secured-library");
+  static Path copy(Path library, Path home) {
+    Path copy = home.resolve("scenarios/target/secured-" + library.getFileName());
     try (Stream<Path> files = Files.walk(library)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path target = copy.resolve(library.relativize(file));

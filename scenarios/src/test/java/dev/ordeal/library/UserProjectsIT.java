@@ -54,6 +54,7 @@ class UserProjectsIT {
 
   /** HAProxy has its own names for the servers and a login for its page; no password is given. */
   @Test
+  @Tag("alone")
   void a_project_is_observed_and_judged_without_an_edit(@TempDir Path folder) throws IOException {
     Path project = new ProjectVariant("unchanged").writeInto(folder);
     Files.writeString(project.resolve(ENVIRONMENT), "compose: { file: compose.yaml }\ndisk: 600MB");

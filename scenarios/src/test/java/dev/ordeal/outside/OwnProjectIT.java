@@ -74,6 +74,7 @@ class OwnProjectIT {
 
   @Test
   @Tag("container")
+  @Tag("alone")
   void it_plays_in_containers_with_the_resources_in_the_artifacts() throws Exception {
     project.maven("test", "-Dgroups=container");
     assertThat(report()).content().contains("name=\"server-crashes.yaml\"");

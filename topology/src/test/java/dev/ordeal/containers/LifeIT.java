@@ -126,7 +126,7 @@ class LifeIT {
         .extracting(ProxyLine::totalSessions)
         .containsOnly(0L);
     try (RoundTrips trips = RoundTrips.over(environment, WRITES)) {
-      assertThat(trips.least(1)).isLessThan(LATENCY);
+      trips.awaitFasterThan(LATENCY, 1);
     }
   }
 

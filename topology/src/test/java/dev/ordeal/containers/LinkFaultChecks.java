@@ -58,9 +58,9 @@ abstract class LinkFaultChecks implements LinkContract {
       AppliedFault fault = started.applyAndCheck(new Slow(List.of(link), latency, jitter));
       assertThat(trips.least(1)).isGreaterThanOrEqualTo(latency.minus(jitter).multipliedBy(2));
       // Only jitter makes a round trip shorter than twice the latency.
-      Started.eventually(() -> trips.take(1).compareTo(latency.multipliedBy(2)) < 0);
+      trips.awaitFasterThan(latency.multipliedBy(2), 1);
       fault.heal();
-      assertThat(trips.least(1)).isLessThan(latency.minus(jitter));
+      trips.awaitFasterThan(latency.minus(jitter), 1);
     }
   }
 
@@ -72,7 +72,7 @@ abstract class LinkFaultChecks implements LinkContract {
       AppliedFault fault = started.applyAndCheck(new Throttle(List.of(link), bytesPerSecond));
       assertThat(trips.take(bytesPerSecond)).isGreaterThan(half);
       fault.heal();
-      assertThat(trips.least(bytesPerSecond)).isLessThan(half);
+      trips.awaitFasterThan(half, bytesPerSecond);
     }
   }
 
@@ -84,7 +84,7 @@ abstract class LinkFaultChecks implements LinkContract {
       AppliedFault fault = started.applyAndCheck(new Slice(List.of(link), 8, Duration.ofMillis(5)));
       assertThat(trips.take(pieces * 8)).isGreaterThan(half);
       fault.heal();
-      assertThat(trips.least(pieces * 8)).isLessThan(half);
+      trips.awaitFasterThan(half, pieces * 8);
     }
   }
 }

@@ -21,7 +21,7 @@ class LogicalSlotsIT {
       """
       nodes: 2
       store: { members: 1 }
-      agent: { kind: reference }
+      agent: { kind: reference, ttl: 10s, retry-timeout: 4s }
       """;
   private static final String CONFIGURE =
       "patronictl edit-config --force --set postgresql.parameters.wal_level=logical"
@@ -49,6 +49,7 @@ class LogicalSlotsIT {
       assertThat(sql(started, first, CHANGES)).isEqualTo("1");
       awaitSamePosition(started, first, second);
       sql(started, first, "INSERT INTO story VALUES (2)");
+      Started.eventually(() -> sql(started, second, "SELECT max(step) FROM story").equals("2"));
 
       var powerLoss = started.applyAndCheck(new PowerOff(first));
       Started.eventually(() ->

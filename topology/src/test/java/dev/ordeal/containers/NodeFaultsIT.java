@@ -140,10 +140,10 @@ class NodeFaultsIT {
   void a_revoked_lease_deletes_the_leader_key_until_a_member_takes_it() throws Exception {
     NodeName leader = started.leader();
     Mailbox<LeaderKey> keys = started.environment.probes().watchLeaderKey();
-    assertThat(keys.take(Started.LIMIT).flatMap(LeaderKey::leader)).contains(leader);
+    assertThat(keys.take(Started.PATIENCE).flatMap(LeaderKey::leader)).contains(leader);
     started.applyAndCheck(new RevokeLease(leader));
-    assertThat(keys.take(Started.LIMIT).orElseThrow().leader()).isEmpty();
-    assertThat(keys.take(Started.LIMIT).flatMap(LeaderKey::leader)).isPresent();
+    assertThat(keys.take(Started.PATIENCE).orElseThrow().leader()).isEmpty();
+    assertThat(keys.take(Started.PATIENCE).flatMap(LeaderKey::leader)).isPresent();
     started.awaitSteady();
   }
 
@@ -152,10 +152,10 @@ class NodeFaultsIT {
   void deleted_keys_are_gone_until_the_leader_writes_them_again() throws Exception {
     NodeName leader = started.leader();
     Mailbox<LeaderKey> keys = started.environment.probes().watchLeaderKey();
-    assertThat(keys.take(Started.LIMIT).flatMap(LeaderKey::leader)).contains(leader);
+    assertThat(keys.take(Started.PATIENCE).flatMap(LeaderKey::leader)).contains(leader);
     started.applyAndCheck(new DeleteKeys(DeleteKeys.Keys.ALL));
-    assertThat(keys.take(Started.LIMIT).orElseThrow().leader()).isEmpty();
-    assertThat(keys.take(Started.LIMIT).flatMap(LeaderKey::leader)).contains(leader);
+    assertThat(keys.take(Started.PATIENCE).orElseThrow().leader()).isEmpty();
+    assertThat(keys.take(Started.PATIENCE).flatMap(LeaderKey::leader)).contains(leader);
     started.awaitSteady();
     // The agent has yet to write it again.
     Started.eventually(() -> {

@@ -136,10 +136,11 @@ abstract class ProcessFaultChecks {
     Probes.ServerView goal = probes.server(leader, Started.LIMIT);
 
     await()
+        .atMost(Started.PATIENCE)
         .during(Duration.ofSeconds(1))
         .until(() -> !probes.server(replica, Started.LIMIT).hasReached(goal));
     fault.heal();
-    await().until(() -> probes.server(replica, Started.LIMIT).hasReached(goal));
+    Started.eventually(() -> probes.server(replica, Started.LIMIT).hasReached(goal));
   }
 
   @Test

@@ -48,6 +48,11 @@ final class RoundTrips implements AutoCloseable {
     return least;
   }
 
+  /** One fast answer proves that no fault delays the link; a slow one proves nothing. */
+  void awaitFasterThan(Duration bound, int bytes) {
+    Started.eventually(() -> take(bytes).compareTo(bound) < 0);
+  }
+
   @Override
   public void close() throws SQLException {
     connection.close();

@@ -26,7 +26,7 @@ class StandbyClusterIT {
       """
       nodes: 1
       store: { members: 1 }
-      agent: { kind: reference }
+      agent: { kind: reference, ttl: 30s, retry-timeout: 10s }
       """;
 
   /**
@@ -44,9 +44,9 @@ class StandbyClusterIT {
       etcd3: {hosts: ["etcd1:2379"]}
       bootstrap:
         dcs:
-          ttl: 5
+          ttl: 15
           loop_wait: 1
-          retry_timeout: 2
+          retry_timeout: 7
           standby_cluster: {host: 127.0.0.1, port: 5432, primary_slot_name: second}
           postgresql: {use_pg_rewind: true, parameters: {max_connections: 200, shared_buffers: 16MB}}
       postgresql:
@@ -91,7 +91,7 @@ class StandbyClusterIT {
       awaitStandby(node, REMOTE, "one");
       assertThat(sql(node, REMOTE, "SELECT active FROM pg_replication_slots")).isEqualTo("t");
       awaitStandby(node, ONE.server, "two");
-      assertThat(listed(node)).isEqualTo("one Standby Leader, two Replica");
+      Started.eventually(() -> listed(node).equals("one Standby Leader, two Replica"));
       sql(node, REMOTE, "INSERT INTO story VALUES (1)");
       awaitSteps(node, TWO, "1");
 

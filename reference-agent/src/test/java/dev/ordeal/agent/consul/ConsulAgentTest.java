@@ -147,7 +147,7 @@ final class ConsulAgentTest {
     agent().list("service/", Consistency.CONSISTENT, LIMIT);
     try (var silent = new ServerSocket(0, 1, ANY_PORT.getAddress())) {
       ConsulAgent agent = agent("http://127.0.0.1:" + silent.getLocalPort(), TlsFiles.NONE, true);
-      assertThatThrownBy(() -> agent.renewSession("s1", Duration.ofSeconds(1)))
+      assertThatThrownBy(() -> agent.renewSession("s1", Duration.ofSeconds(3)))
           .hasMessage("no answer in time");
       silent.setSoTimeout((int) LIMIT.toMillis());
       try (Socket connection = silent.accept()) {

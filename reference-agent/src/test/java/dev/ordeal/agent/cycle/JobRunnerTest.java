@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.RealWorld;
+import dev.ordeal.world.SimulatedWorld;
+import dev.ordeal.world.SimulationLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +39,12 @@ class JobRunnerTest {
 
   @Test
   void a_failed_job_pauses_before_its_end_unless_it_skips_the_pause() {
+    SimulatedWorld.run(1, SimulationLimits.USUAL, JobRunnerTest::failWithAndWithoutPause);
+  }
+
+  private static void failWithAndWithoutPause(SimulatedWorld world) {
+    Mailbox<WakeReason> wakes = world.mailbox();
+    var jobs = new JobRunner(world, world.group("jobs"), wakes, Ports.log());
     for (boolean skipPause : List.of(true, false)) {
       jobs.begin(
           Job.Kind.HAND_OVER,

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Agents that call each other over TLS, both sides with certificates. */
 final class TlsTowardsPeersTest {
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration LIMIT = Duration.ofMinutes(1);
 
   @TempDir private static Path folder;
   private static Certificates certificates;

@@ -219,7 +219,7 @@ class ZooKeeperStoreTest {
   @Test
   void the_pings_of_the_client_do_not_keep_a_lease_that_is_not_renewed() {
     Mailbox<Map.Entry<String, Long>> changes = watch();
-    Duration timeToLive = Duration.ofSeconds(1);
+    Duration timeToLive = Duration.ofSeconds(3);
     Moment asked = WORLD.monotonic();
     put(store, "leader", "node1", store.grant(timeToLive, LIMIT).id());
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * started does not reach what the user has.
  */
 @Tag("container")
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Timeout(value = 4, unit = TimeUnit.MINUTES)
 class CopyStartIT {
   private static final String COMPOSE =
       """

@@ -22,7 +22,7 @@ class KeptConnectionTest {
   private static final String ADDRESS = "127.0.53.17";
 
   /** Long enough for the driver to be loaded and to reach the server, on a busy machine too. */
-  private static final Duration LIMIT = Duration.ofSeconds(2);
+  private static final Duration LIMIT = Duration.ofSeconds(5);
 
   private static final Duration LONG_LIMIT = Duration.ofSeconds(30);
 

@@ -115,21 +115,21 @@ class JdbcSessionsTest {
   @Test
   void a_silent_proxy_gets_only_its_share_of_the_limit() throws SessionFailure {
     server("a").silent = true;
-    assertThat(landing(sessions(TWO), WRITES, Duration.ofSeconds(3))).contains("b");
+    assertThat(landing(sessions(TWO), WRITES, Duration.ofSeconds(8))).contains("b");
   }
 
   @Test
   void beside_a_silent_replica_reads_go_to_the_primary() throws SessionFailure {
     server("east").silent = true;
     server("west").primary = true;
-    assertThat(landing(sessions("route: direct"), READS, Duration.ofSeconds(4))).contains("west");
+    assertThat(landing(sessions("route: direct"), READS, Duration.ofSeconds(8))).contains("west");
   }
 
   @Test
   void a_primary_that_needs_more_than_its_share_is_still_found() throws SessionFailure {
     server("east").primary = true;
-    server("east").loginTime = Duration.ofMillis(2100);
-    assertThat(landing(sessions("route: direct"), WRITES, Duration.ofSeconds(4))).contains("east");
+    server("east").loginTime = Duration.ofMillis(4100);
+    assertThat(landing(sessions("route: direct"), WRITES, Duration.ofSeconds(8))).contains("east");
   }
 
   @Test

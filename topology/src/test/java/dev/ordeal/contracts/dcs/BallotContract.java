@@ -10,7 +10,6 @@ import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TimelineClaim;
 import dev.ordeal.names.Lsn;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The requests of a fast failover. */
 public interface BallotContract extends StoreFixture {
-  Duration LONG_LEASE = Duration.ofSeconds(60);
+
   Ballot.Vote VOTE = new Ballot.Vote(1, new Lsn(1L << 40), 2);
 
   @Test

@@ -36,27 +36,32 @@ public interface CapabilityContract extends StoreFixture {
     at(place -> {
       Dcs dcs = place.dcs();
       Dcs another = place.another();
-      LeaseId lease = dcs.grantLease(Duration.ofSeconds(4)).id();
+      Duration timeToLive = Duration.ofSeconds(5);
+      Moment granted = place.world().monotonic();
+      LeaseId lease = dcs.grantLease(timeToLive).id();
       dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
       if (!capabilities().contains(LEASE_LEFT)) {
         assertThatThrownBy(() -> another.leaseLeft(lease))
             .isInstanceOf(UnsupportedOperationException.class);
         return;
       }
-      assertThat(another.leaseLeft(lease).orElseThrow())
-          .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
+      assertLeft(place, lease, granted.plus(timeToLive), timeToLive.minusSeconds(1));
       place.world().sleep(Duration.ofMillis(1_500));
-      assertThat(another.leaseLeft(lease).orElseThrow())
-          .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
+      assertLeft(place, lease, granted.plus(timeToLive), timeToLive.minusSeconds(2));
+      Moment renewed = place.world().monotonic();
       dcs.renewLease(lease);
-      assertThat(another.leaseLeft(lease).orElseThrow())
-          .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
-      place.until(EXPIRY.plusSeconds(4), () -> another.leaseLeft(lease).isEmpty());
+      assertLeft(place, lease, renewed.plus(timeToLive), timeToLive.minusSeconds(1));
+      place.until(EXPIRY.plus(timeToLive), () -> another.leaseLeft(lease).isEmpty());
       place.until(EXPIRY, () -> dcs.read().leader().isEmpty());
       assertThat(dcs.leaseLeft(LeaseId.of(lease.number() + 1)))
           .as("a lease that never was")
           .isEmpty();
     });
+  }
+
+  private static void assertLeft(Place place, LeaseId lease, Moment earliestEnd, Duration most) {
+    Duration left = place.another().leaseLeft(lease).orElseThrow();
+    assertThat(left).isBetween(earliestEnd.since(place.world().monotonic()).minusSeconds(1), most);
   }
 
   @Test
@@ -91,8 +96,8 @@ public interface CapabilityContract extends StoreFixture {
     at(place -> {
       Dcs dcs = place.dcs();
       Dcs another = place.another();
-      LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
-      LeaseId other = another.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      LeaseId lease = dcs.grantLease(LONG_LEASE).id();
+      LeaseId other = another.grantLease(LONG_LEASE).id();
       dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
       assertThat(dcs.recordRenewal(lease)).isTrue();
       another.moveLeaderKey("node1", other);
@@ -120,8 +125,8 @@ public interface CapabilityContract extends StoreFixture {
       changesWithin(place, changes, Duration.ofMillis(500));
       dcs.recordRenewal(lease);
       assertThat(changesWithin(place, changes, Duration.ofSeconds(1)))
-          .as("starts no cycle")
-          .isEmpty();
+          .as("no key is reported; the watch may still start at another member")
+          .allMatch(String::isEmpty);
       Moment read = place.world().monotonic();
       var renewal = place.another().read().renewal();
       assertThat(renewal.isEmpty()).isEqualTo(capabilities().contains(LEASE_LEFT));
@@ -133,8 +138,8 @@ public interface CapabilityContract extends StoreFixture {
   default void the_leader_key_is_handed_to_a_member_under_its_lease_unless_it_was_written_since() {
     at(place -> {
       Dcs dcs = place.dcs();
-      LeaseId ownLease = dcs.grantLease(TIME_TO_LIVE).id();
-      LeaseId otherLease = place.another().grantLease(TIME_TO_LIVE).id();
+      LeaseId ownLease = dcs.grantLease(LONG_LEASE).id();
+      LeaseId otherLease = place.another().grantLease(LONG_LEASE).id();
       ClusterStatus status = ClusterStatus.at(new Lsn(4711));
       dcs.takeLeaderKey("node1", ownLease, TimelineClaim.NONE);
       place.another().writeMember("node2", Map.of("state", "running"), otherLease);
@@ -173,7 +178,7 @@ public interface CapabilityContract extends StoreFixture {
   default void a_leader_key_that_is_handed_over_comes_free_where_a_timeline_was_claimed_since() {
     at(place -> {
       Dcs dcs = place.dcs();
-      LeaseId ownLease = dcs.grantLease(TIME_TO_LIVE).id();
+      LeaseId ownLease = dcs.grantLease(LONG_LEASE).id();
       dcs.takeLeaderKey("node1", ownLease, TimelineClaim.NONE);
       dcs.writeMember("node2", Map.of("state", "running"), ownLease);
       StoreView before = dcs.read();

@@ -1,7 +1,7 @@
 package dev.ordeal.contracts.dcs;
 
 import static dev.ordeal.contracts.dcs.WatchContract.awaitChange;
-import static dev.ordeal.contracts.dcs.WatchContract.changesWithin;
+import static dev.ordeal.contracts.dcs.WatchContract.awaitChanges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Dcs;
@@ -37,7 +37,9 @@ public interface EtcdContract extends DcsContract, BallotContract {
     Mailbox<String> changes = place.world().mailbox();
     place.dcs().watch(changes::put);
     for (int started = 0; started < place.members().size(); started++) {
-      assertThat(changes.take(LIMIT)).as("start of the watch after " + started).contains("");
+      assertThat(changes.take(place.atMost(LIMIT)))
+          .as("start of the watch after " + started)
+          .contains("");
     }
     return changes;
   }
@@ -46,7 +48,7 @@ public interface EtcdContract extends DcsContract, BallotContract {
   default void conditions_are_evaluated_before_an_ended_lease_is_refused() {
     at(place -> {
       Dcs dcs = place.dcs();
-      LeaseId lease = dcs.grantLease(TIME_TO_LIVE).id();
+      LeaseId lease = dcs.grantLease(LONG_LEASE).id();
       dcs.takeLeaderKey("node2", lease, TimelineClaim.NONE);
       LeaseId unknown = LeaseId.of(lease.number() + 1_000_000);
       assertThat(dcs.takeLeaderKey("node1", unknown, TimelineClaim.NONE)).isFalse();
@@ -73,12 +75,14 @@ public interface EtcdContract extends DcsContract, BallotContract {
   default void a_new_leader_of_the_store_extends_every_lease_to_its_full_time() {
     at(place -> {
       Dcs dcs = place.dcs();
-      dcs.takeLeaderKey("node1", dcs.grantLease(TIME_TO_LIVE).id(), TimelineClaim.NONE);
-      place.world().sleep(TIME_TO_LIVE.dividedBy(2));
+      NodeName leader = place.leader();
+      Duration timeToLive = TIME_TO_LIVE.multipliedBy(3);
+      dcs.takeLeaderKey("node1", dcs.grantLease(timeToLive).id(), TimelineClaim.NONE);
+      place.world().sleep(TIME_TO_LIVE);
       Moment killed = place.world().monotonic();
-      place.kill(place.leader());
-      place.until(Duration.ofSeconds(12), () -> place.another().read().leader().isEmpty());
-      assertThat(place.world().monotonic().since(killed)).isGreaterThan(TIME_TO_LIVE);
+      place.kill(leader);
+      place.until(timeToLive.plusSeconds(10), () -> place.another().read().leader().isEmpty());
+      assertThat(place.world().monotonic().since(killed)).isGreaterThan(timeToLive);
     });
   }
 
@@ -91,7 +95,7 @@ public interface EtcdContract extends DcsContract, BallotContract {
       place.freeze(frozen);
       Mailbox<String> changes = place.world().mailbox();
       place.dcs().watch(changes::put);
-      assertThat(changesWithin(place, changes, Duration.ofMillis(1_500))).containsExactly("", "");
+      assertThat(awaitChanges(place, changes, 2, Duration.ofMillis(1_500))).containsExactly("", "");
       place.thaw(frozen);
       awaitChange(place, changes, "");
     });

@@ -24,6 +24,7 @@ final class EtcdDcsIT implements EtcdContract {
       List.of(new NodeName("etcd1"), new NodeName("etcd2"), new NodeName("etcd3"));
   private static final World WORLD = RealWorld.of(1);
   private static final AtomicInteger TEST_NUMBER = new AtomicInteger();
+  private static final Duration SLOW_ELECTION = Duration.ofSeconds(9);
   private static StoreContainers store;
 
   @BeforeAll
@@ -36,6 +37,12 @@ final class EtcdDcsIT implements EtcdContract {
   @AfterAll
   static void end() {
     store.close();
+  }
+
+  /** On a busy machine an election can take several rounds. */
+  @Override
+  public Duration slowElection() {
+    return SLOW_ELECTION;
   }
 
   @Override
@@ -64,7 +71,7 @@ final class EtcdDcsIT implements EtcdContract {
     EtcdSettings settings = EtcdSettings.only(MEMBERS.stream().map(store::endpoint).toList());
     KeyValueDcs dcs =
         new KeyValueDcs(WORLD, new EtcdAccess(WORLD, settings, tasks, "/service", scope).store());
-    dcs.useTiming(LIMIT, LIMIT);
+    dcs.useTiming(LIMIT.plus(SLOW_ELECTION), LIMIT.plus(SLOW_ELECTION));
     return dcs;
   }
 

@@ -27,14 +27,14 @@ public interface LeaderKeyContract extends StoreFixture {
   @Test
   default void the_leader_key_is_taken_once_and_given_back_by_its_owner_alone() {
     at(place -> {
-      LeaseId lease = place.dcs().grantLease(TIME_TO_LIVE).id();
+      LeaseId lease = place.dcs().grantLease(LONG_LEASE).id();
       assertThat(place.dcs().takeLeaderKey("node1", lease, TimelineClaim.NONE)).isTrue();
       assertThat(place.dcs().takeLeaderKey("node1", lease, TimelineClaim.NONE)).isFalse();
       assertThat(
               place
                   .another()
                   .takeLeaderKey(
-                      "node2", place.another().grantLease(TIME_TO_LIVE).id(), TimelineClaim.NONE))
+                      "node2", place.another().grantLease(LONG_LEASE).id(), TimelineClaim.NONE))
           .isFalse();
       assertThat(place.another().releaseLeaderKey("node2")).isFalse();
       LeaderKey key = place.another().read().leader().orElseThrow();
@@ -57,7 +57,7 @@ public interface LeaderKeyContract extends StoreFixture {
     at(place -> {
       Dcs dcs = place.dcs();
       Dcs other = place.another();
-      LeaseId otherLease = other.grantLease(TIME_TO_LIVE).id();
+      LeaseId otherLease = other.grantLease(LONG_LEASE).id();
       TimelineClaim second = new TimelineClaim(2, 0);
       assertThat(other.takeLeaderKeyToBePromoted(other.read(), "node2", otherLease, second))
           .isTrue();
@@ -70,7 +70,7 @@ public interface LeaderKeyContract extends StoreFixture {
             .contains(new LeaderKey("node2", otherLease, led.timelines().claim().revision()));
       }
       assertThat(other.releaseLeaderKey("node2")).isTrue();
-      LeaseId ownLease = dcs.grantLease(TIME_TO_LIVE).id();
+      LeaseId ownLease = dcs.grantLease(LONG_LEASE).id();
       assertThat(dcs.takeLeaderKey("node1", ownLease, TimelineClaim.NONE)).isFalse();
       assertThat(dcs.takeLeaderKeyToBePromoted(dcs.read(), "node1", ownLease, second)).isFalse();
       assertThat(dcs.read().leader()).isEmpty();
@@ -131,15 +131,13 @@ public interface LeaderKeyContract extends StoreFixture {
             () -> {
               boolean won =
                   client.takeLeaderKey(
-                      name,
-                      client.grantLease(TIME_TO_LIVE.multipliedBy(5)).id(),
-                      TimelineClaim.NONE);
+                      name, client.grantLease(LONG_LEASE).id(), TimelineClaim.NONE);
               ends.put(Optional.of(name).filter(each -> won));
             });
       }
       Optional<String> winner = Optional.empty();
       for (int i = 0; i < racers; i++) {
-        Optional<String> end = ends.take(LIMIT.plus(SLACK)).orElseThrow();
+        Optional<String> end = ends.take(place.atMost(LIMIT.plus(SLACK))).orElseThrow();
         assertThat(winner.isPresent() && end.isPresent()).as("a second winner").isFalse();
         winner = winner.or(() -> end);
       }
@@ -161,10 +159,7 @@ public interface LeaderKeyContract extends StoreFixture {
 
       place
           .dcs()
-          .takeLeaderKey(
-              "node1",
-              place.dcs().grantLease(TIME_TO_LIVE.multipliedBy(5)).id(),
-              TimelineClaim.NONE);
+          .takeLeaderKey("node1", place.dcs().grantLease(LONG_LEASE).id(), TimelineClaim.NONE);
       writesOfALeader(place, "node2", false);
       writesOfALeader(place, "node1", true);
       StoreView view = place.another().read();
@@ -206,8 +201,8 @@ public interface LeaderKeyContract extends StoreFixture {
     at(place -> {
       Dcs dcs = place.dcs();
       Dcs other = place.another();
-      LeaseId mine = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
-      LeaseId theirs = other.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      LeaseId mine = dcs.grantLease(LONG_LEASE).id();
+      LeaseId theirs = other.grantLease(LONG_LEASE).id();
       other.takeLeaderKey("node2", theirs, TimelineClaim.NONE);
       var first = dcs.read().leader().orElseThrow();
       other.moveLeaderKey("node2", theirs);
@@ -226,7 +221,7 @@ public interface LeaderKeyContract extends StoreFixture {
   default void a_key_that_is_written_again_with_the_same_value_has_a_greater_revision() {
     at(place -> {
       Dcs dcs = place.dcs();
-      LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      LeaseId lease = dcs.grantLease(LONG_LEASE).id();
       dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
       LeaderKey first = dcs.read().leader().orElseThrow();
       dcs.releaseLeaderKey("node1");
@@ -247,10 +242,10 @@ public interface LeaderKeyContract extends StoreFixture {
   @Test
   default void another_client_with_the_same_name_moves_the_keys_to_its_own_lease() {
     at(place -> {
-      LeaseId before = place.dcs().grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      LeaseId before = place.dcs().grantLease(LONG_LEASE).id();
       place.dcs().takeLeaderKey("node1", before, TimelineClaim.NONE);
       place.dcs().writeMember("node1", Map.of(), before);
-      LeaseId after = place.another().grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      LeaseId after = place.another().grantLease(LONG_LEASE).id();
       assertThat(place.another().moveLeaderKey("node1", after)).isTrue();
       place.another().writeMember("node1", Map.of(), after);
       StoreView view = place.dcs().read();

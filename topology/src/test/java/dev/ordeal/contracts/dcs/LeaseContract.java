@@ -47,9 +47,9 @@ public interface LeaseContract extends StoreFixture {
   default void a_lease_that_has_run_out_is_neither_renewed_nor_written_under() {
     at(place -> {
       Dcs dcs = place.dcs();
-      LeaseId lease = dcs.grantLease(Duration.ofSeconds(1)).id();
+      LeaseId lease = dcs.grantLease(TIME_TO_LIVE).id();
       dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
-      place.until(EXPIRY.plusSeconds(1), () -> dcs.read().leader().isEmpty());
+      place.until(EXPIRY.plus(TIME_TO_LIVE), () -> dcs.read().leader().isEmpty());
       assertThat(dcs.renewLease(lease)).isFalse();
       assertThatThrownBy(() -> dcs.writeMember("node1", Map.of("state", "running"), lease))
           .isInstanceOf(PortFailure.Refused.class);
@@ -59,8 +59,7 @@ public interface LeaseContract extends StoreFixture {
       assertThat(dcs.read().members()).isEmpty();
       place
           .another()
-          .takeLeaderKey(
-              "node2", place.another().grantLease(TIME_TO_LIVE).id(), TimelineClaim.NONE);
+          .takeLeaderKey("node2", place.another().grantLease(LONG_LEASE).id(), TimelineClaim.NONE);
       assertThat(succeeds(() -> dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE))).isFalse();
       assertThat(succeeds(() -> dcs.moveLeaderKey("node1", lease))).isFalse();
       assertThat(dcs.read().isLeader("node2")).isTrue();
@@ -92,7 +91,7 @@ public interface LeaseContract extends StoreFixture {
   default void a_lease_outlives_the_leader_of_the_store() {
     at(place -> {
       Dcs dcs = place.dcs();
-      LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(10)).id();
+      LeaseId lease = dcs.grantLease(LONG_LEASE).id();
       dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
       place.kill(place.leader());
       place.until(Duration.ofSeconds(10), () -> OutageContract.answers(dcs));
@@ -106,16 +105,17 @@ public interface LeaseContract extends StoreFixture {
   default void a_key_that_is_moved_to_another_lease_outlives_the_first_one() {
     at(place -> {
       Dcs dcs = place.dcs();
-      LeaseId first = dcs.grantLease(Duration.ofSeconds(1)).id();
+      LeaseId first = dcs.grantLease(TIME_TO_LIVE.multipliedBy(2)).id();
       dcs.takeLeaderKey("node1", first, TimelineClaim.NONE);
       dcs.writeMember("node1", Map.of("state", "starting"), first);
       dcs.writeMember("node2", Map.of("state", "running"), first);
-      LeaseId second = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+      LeaseId second = dcs.grantLease(LONG_LEASE).id();
       assertThat(dcs.moveLeaderKey("node2", second)).isFalse();
       assertThat(dcs.read().leader().orElseThrow().lease()).isEqualTo(first);
       assertThat(dcs.moveLeaderKey("node1", second)).isTrue();
       dcs.writeMember("node1", Map.of("state", "running"), second);
-      place.until(EXPIRY.plusSeconds(1), () -> dcs.read().member("node2").isEmpty());
+      place.until(
+          EXPIRY.plus(TIME_TO_LIVE.multipliedBy(2)), () -> dcs.read().member("node2").isEmpty());
       assertThat(dcs.read().leader().orElseThrow().lease()).isEqualTo(second);
       assertThat(dcs.read().member("node1").orElseThrow().isRunning()).isTrue();
     });

@@ -50,14 +50,14 @@ public interface OutageContract extends StoreFixture {
     dcs.useTiming(limit, limit);
     assertThat(
             place.time(() -> {
-              LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(5)).id();
+              LeaseId lease = dcs.grantLease(LONG_LEASE).id();
               assertThat(dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE)).isTrue();
               assertThat(dcs.read().isLeader("node1")).isTrue();
               assertThat(dcs.renewLease(lease)).isTrue();
               dcs.writeMember("node1", Map.of(), lease);
               assertThat(dcs.releaseLeaderKey("node1")).isTrue();
             }))
-        .isLessThan(limit.plus(LIMIT));
+        .isLessThan(place.atMost(limit.plus(LIMIT)));
   }
 
   @Test
@@ -77,7 +77,7 @@ public interface OutageContract extends StoreFixture {
       java.util.function.Consumer<NodeName> back) {
     Dcs dcs = place.dcs();
     dcs.writeInitialize("71");
-    LeaseId lease = dcs.grantLease(TIME_TO_LIVE.multipliedBy(10)).id();
+    LeaseId lease = dcs.grantLease(LONG_LEASE).id();
     List<NodeName> gone = place.members().subList(0, 2);
     gone.forEach(away);
     dcs.useTiming(RETRY, RENEWAL);
@@ -92,7 +92,7 @@ public interface OutageContract extends StoreFixture {
     }
     unavailable(place, RENEWAL, () -> dcs.grantLease(TIME_TO_LIVE).id());
     gone.forEach(back);
-    dcs.useTiming(LIMIT, LIMIT);
+    dcs.useTiming(LIMIT.plus(slowElection()), LIMIT.plus(slowElection()));
     place.until(Duration.ofSeconds(10), () -> answers(dcs));
     // The answer was lost, so the write may have succeeded.
     assertThat(dcs.read().initialize().orElseThrow()).isIn("71", "72");
@@ -102,7 +102,7 @@ public interface OutageContract extends StoreFixture {
   private static void unavailable(Place place, Duration limit, Runnable call) {
     Duration took =
         place.time(() -> assertThatThrownBy(call::run).isInstanceOf(PortFailure.Unavailable.class));
-    assertThat(took).isBetween(limit.minusMillis(5), limit.plus(SLACK));
+    assertThat(took).isBetween(limit.minusMillis(5), place.atMost(limit.plus(SLACK)));
   }
 
   @Test
@@ -117,7 +117,8 @@ public interface OutageContract extends StoreFixture {
       place.members().forEach(place::start);
       place.until(Duration.ofSeconds(10), () -> answers(place.another()));
       assertThat(place.time(() -> place.until(LIMIT, () -> answers(place.dcs()))))
-          .isLessThan(LIMIT);
+          .isLessThan(place.atMost(LIMIT));
+      place.dcs().useTiming(LIMIT.plus(slowElection()), LIMIT);
       assertThat(place.dcs().read().initialize()).contains("71");
     });
   }

@@ -2,6 +2,7 @@ package dev.ordeal.contracts.dcs;
 
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.policy.model.StoreCapability;
+import dev.ordeal.contracts.Lateness;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
@@ -18,10 +19,14 @@ public interface StoreFixture {
   /** The default limit of every call, including renewals. */
   Duration LIMIT = Duration.ofSeconds(3);
 
-  /** The maximum excess over a limit on a busy machine. */
+  /** The maximum excess over a limit. */
   Duration SLACK = Duration.ofSeconds(1);
 
+  /** For a lease whose end the test waits for. */
   Duration TIME_TO_LIVE = Duration.ofSeconds(2);
+
+  /** For a lease that must outlast the test. */
+  Duration LONG_LEASE = Duration.ofSeconds(60);
 
   /** The capabilities that the store is expected to declare. */
   Set<StoreCapability> capabilities();
@@ -71,12 +76,17 @@ public interface StoreFixture {
 
     void thaw(NodeName member);
 
+    /** An upper bound, plus the {@link Lateness} of this world. */
+    default Duration atMost(Duration bound) {
+      return bound.plus(Lateness.in(world()));
+    }
+
     /** Waits until {@code condition} holds and returns the elapsed time; fails after the limit. */
     default Duration until(Duration limit, BooleanSupplier condition) {
       Moment begin = world().monotonic();
       while (!condition.getAsBoolean()) {
-        if (world().monotonic().since(begin).compareTo(limit) > 0) {
-          throw new AssertionError("not within " + limit);
+        if (world().monotonic().since(begin).compareTo(atMost(limit)) > 0) {
+          throw new AssertionError("not within " + atMost(limit));
         }
         world().sleep(Duration.ofMillis(50));
       }

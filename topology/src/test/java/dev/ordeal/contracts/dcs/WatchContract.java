@@ -24,9 +24,9 @@ public interface WatchContract extends StoreFixture {
       place.another().writeFailover(Map.of("leader", "node1"));
       place.otherCluster().writeInitialize("72");
       place.another().writeConfiguration(Map.of("ttl", 30));
-      place.another().writeMember("node2", Map.of(), place.another().grantLease(TIME_TO_LIVE).id());
+      place.another().writeMember("node2", Map.of(), place.another().grantLease(LONG_LEASE).id());
       place.another().deleteInitialize("node2");
-      assertThat(changesWithin(place, changes, Duration.ofSeconds(1)))
+      assertThat(awaitChanges(place, changes, 3, Duration.ofSeconds(1)))
           .satisfies(reported -> areReported(reported, "failover", "config", "members/node2"));
     });
   }
@@ -35,21 +35,15 @@ public interface WatchContract extends StoreFixture {
   default void a_watch_reports_every_key_that_ends_with_a_lease() {
     at(place -> {
       Dcs other = place.another();
-      LeaseId lease = other.grantLease(TIME_TO_LIVE).id();
+      LeaseId lease = other.grantLease(TIME_TO_LIVE.multipliedBy(2)).id();
       other.takeLeaderKey("node2", lease, TimelineClaim.NONE);
       other.writeMember("node2", Map.of(), lease);
       other.writeMember("node3", Map.of(), lease);
       // A lagging member would still report these writes.
       place.world().sleep(Duration.ofMillis(500));
       Mailbox<String> changes = startWatch(place);
-      List<String> reported = new ArrayList<>();
-      place.until(
-          TIME_TO_LIVE.plus(LeaseContract.EXPIRY),
-          () -> {
-            changes.take(Duration.ZERO).ifPresent(reported::add);
-            return !reported.isEmpty();
-          });
-      reported.addAll(changesWithin(place, changes, Duration.ofMillis(500)));
+      List<String> reported =
+          awaitChanges(place, changes, 3, TIME_TO_LIVE.multipliedBy(2).plus(LeaseContract.EXPIRY));
       areReported(reported, "leader", "members/node2", "members/node3");
     });
   }
@@ -64,7 +58,7 @@ public interface WatchContract extends StoreFixture {
         NodeName away = place.members().get(i);
         String name = "node" + i;
         place.freeze(away);
-        LeaseId lease = place.another().grantLease(TIME_TO_LIVE.multipliedBy(10)).id();
+        LeaseId lease = place.another().grantLease(LONG_LEASE).id();
         place.another().writeMember(name, Map.of(), lease);
         awaitChange(place, changes, "members/" + name);
         place.thaw(away);
@@ -100,9 +94,23 @@ public interface WatchContract extends StoreFixture {
   default Mailbox<String> startWatch(Place place) {
     Mailbox<String> changes = place.world().mailbox();
     place.dcs().watch(changes::put);
-    assertThat(changes.take(LIMIT)).as("the start of the watch").contains("");
+    assertThat(changes.take(place.atMost(LIMIT))).as("the start of the watch").contains("");
     assertThat(changesWithin(place, changes, Duration.ofMillis(500))).allMatch(String::isEmpty);
     return changes;
+  }
+
+  /** Waits for {@code count} changes, and briefly for any further ones. */
+  static List<String> awaitChanges(
+      Place place, Mailbox<String> changes, int count, Duration limit) {
+    List<String> reported = new ArrayList<>();
+    place.until(
+        limit,
+        () -> {
+          changes.take(Duration.ZERO).ifPresent(reported::add);
+          return reported.size() == count;
+        });
+    reported.addAll(changesWithin(place, changes, Duration.ofSeconds(1)));
+    return reported;
   }
 
   static List<String> changesWithin(Place place, Mailbox<String> changes, Duration within) {
@@ -116,7 +124,7 @@ public interface WatchContract extends StoreFixture {
 
   /** Skips changes until that of {@code key}. */
   static void awaitChange(Place place, Mailbox<String> changes, String key) {
-    Moment end = place.world().monotonic().plus(Duration.ofSeconds(5));
+    Moment end = place.world().monotonic().plus(place.atMost(Duration.ofSeconds(5)));
     Optional<String> next;
     do {
       next = changes.take(end.since(place.world().monotonic()));

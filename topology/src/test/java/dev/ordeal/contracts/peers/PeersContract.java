@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Peers;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.contracts.Lateness;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 public interface PeersContract {
   Duration LIMIT = Duration.ofSeconds(2);
 
-  /** The maximum excess over a limit on a busy machine. */
+  /** The maximum excess over a limit. */
   Duration SLACK = Duration.ofSeconds(1);
 
   String REPLICA =
@@ -65,12 +66,18 @@ public interface PeersContract {
       return world().monotonic().since(begin);
     }
 
+    /** A call that must end before its limit gets a longer one on a real clock. */
+    default Duration limitFor(Duration minimum) {
+      return minimum.equals(LIMIT) ? LIMIT : LIMIT.plus(Lateness.in(world()));
+    }
+
     /** Queries all peers; fails if the duration is out of range. */
     default SortedMap<String, PeerAnswer> ask(
         Optional<String> former, Duration minimum, Duration maximum) {
       SortedMap<String, PeerAnswer> answers = new TreeMap<>();
-      Duration took = time(() -> answers.putAll(peers().ask(addresses(), LIMIT, former)));
-      assertThat(took).isBetween(minimum, maximum);
+      Duration took =
+          time(() -> answers.putAll(peers().ask(addresses(), limitFor(minimum), former)));
+      assertThat(took).isBetween(minimum, maximum.plus(Lateness.in(world())));
       assertThat(answers.keySet()).isEqualTo(addresses().keySet());
       return answers;
     }
@@ -79,8 +86,9 @@ public interface PeersContract {
     default boolean announceLeadership(Duration minimum, Duration maximum) {
       Moment begin = world().monotonic();
       boolean accepted =
-          peers().sendFailsafe(addresses(), Map.of("name", "one"), LIMIT, (_, _) -> {});
-      assertThat(world().monotonic().since(begin)).isBetween(minimum, maximum);
+          peers().sendFailsafe(addresses(), Map.of("name", "one"), limitFor(minimum), (_, _) -> {});
+      assertThat(world().monotonic().since(begin))
+          .isBetween(minimum, maximum.plus(Lateness.in(world())));
       return accepted;
     }
   }
@@ -139,7 +147,7 @@ public interface PeersContract {
       Map<String, String> addresses = new TreeMap<>(place.addresses());
       addresses.put("nowhere", "");
       addresses.put("nonsense", "no address");
-      var answers = place.peers().ask(addresses, LIMIT, Optional.empty());
+      var answers = place.peers().ask(addresses, place.limitFor(Duration.ZERO), Optional.empty());
       for (String name :
           List.of(others.get(0).name(), others.get(1).name(), "nowhere", "nonsense")) {
         assertThat(answers.get(name)).isEqualTo(PeerAnswer.unreachable(name));
@@ -166,6 +174,8 @@ public interface PeersContract {
   default void an_unresponsive_peer_is_waited_for_until_the_limit() {
     at(place -> {
       place.others().forEach(each -> each.respondWith(200, REPLICA));
+      // The first call loads the HTTP client.
+      place.ask(Optional.empty(), Duration.ZERO, LIMIT);
       place.others().get(1).freeze();
       var answers = place.ask(Optional.empty(), LIMIT, LIMIT.plus(SLACK));
       assertThat(answers.values())

@@ -180,7 +180,7 @@ class SimulatedWorldTest extends WorldContract {
 
   @Test
   void a_task_that_blocks_outside_the_world_is_named_with_its_stack() {
-    var bounds = SimulationLimits.USUAL.withWallTime(Duration.ofMillis(300));
+    var bounds = SimulationLimits.USUAL.withWallTime(Duration.ofSeconds(2));
     assertThatThrownBy(() ->
             SimulatedWorld.run(
                 3,
@@ -312,8 +312,8 @@ class SimulatedWorldTest extends WorldContract {
 
   @Test
   void a_run_that_is_slow_but_makes_progress_outlasts_the_wall_time() {
-    var bounds = SimulationLimits.USUAL.withWallTime(Duration.ofSeconds(1));
-    long end = System.nanoTime() + Duration.ofMillis(1_300).toNanos();
+    var bounds = SimulationLimits.USUAL.withWallTime(Duration.ofSeconds(3));
+    long end = System.nanoTime() + Duration.ofMillis(3_300).toNanos();
 
     long virtualNanos =
         SimulatedWorld.compute(

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** What every implementation of {@link World} guarantees. */
@@ -162,8 +163,10 @@ abstract class WorldContract {
     in(
         1,
         world -> {
-          Task task = world.group("g").spawn("t", () -> world.sleep(Duration.ofMillis(30)));
+          Mailbox<String> mayEnd = world.mailbox();
+          Task task = world.group("g").spawn("t", () -> mayEnd.take(TIMEOUT));
           assertThat(task.join(Duration.ofMillis(1))).isFalse();
+          mayEnd.put("now");
           assertThat(task.join(TIMEOUT)).isTrue();
           assertThat(task.isDone()).isTrue();
         });
@@ -175,16 +178,18 @@ abstract class WorldContract {
         1,
         world -> {
           List<String> steps = Collections.synchronizedList(new ArrayList<>());
+          Mailbox<String> begun = world.mailbox();
           TaskGroup group = world.group("doomed");
           Task task =
               group.spawn(
                   "t",
                   () -> {
                     steps.add("first");
-                    world.sleep(Duration.ofSeconds(1));
+                    begun.put("t");
+                    world.sleep(TIMEOUT);
                     steps.add("second");
                   });
-          world.sleep(Duration.ofMillis(50));
+          assertThat(begun.take(TIMEOUT)).isPresent();
           group.kill();
           assertThat(task.join(TIMEOUT)).isTrue();
           world.sleep(Duration.ofMillis(20));
@@ -203,15 +208,16 @@ abstract class WorldContract {
         world -> {
           List<String> steps = Collections.synchronizedList(new ArrayList<>());
           TaskGroup group = world.group("suicide");
-          group.spawn(
-              "t",
-              () -> {
-                group.kill();
-                steps.add("still here");
-                world.sleep(Duration.ofMillis(1));
-                steps.add("never");
-              });
-          world.sleep(Duration.ofMillis(50));
+          Task task =
+              group.spawn(
+                  "t",
+                  () -> {
+                    group.kill();
+                    steps.add("still here");
+                    world.sleep(Duration.ofMillis(1));
+                    steps.add("never");
+                  });
+          assertThat(task.join(TIMEOUT)).isTrue();
           assertThat(steps).containsExactly("still here");
         });
   }
@@ -246,6 +252,7 @@ abstract class WorldContract {
     in(
         1,
         world -> {
+          var frozen = new AtomicBoolean();
           Mailbox<String> never = world.mailbox();
           Mailbox<Moment> limits = world.mailbox();
           TaskGroup group = world.group("frozen");
@@ -255,11 +262,15 @@ abstract class WorldContract {
                   never.take(
                       Duration.ofMillis(20),
                       () -> {
+                        if (!frozen.getAndSet(true)) {
+                          group.freeze();
+                          limits.put(world.monotonic());
+                          return Optional.of(Duration.ofMillis(20));
+                        }
                         limits.put(world.monotonic());
                         return Optional.empty();
                       }));
-          world.sleep(Duration.ofMillis(1));
-          group.freeze();
+          assertThat(limits.take(TIMEOUT)).as("the first timeout freezes the group").isPresent();
           world.sleep(Duration.ofMillis(60));
           Moment thawed = world.monotonic();
           group.thaw();
