@@ -57,6 +57,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.lifecycle.Startables;
@@ -80,11 +81,21 @@ public final class ContainerEnvironment
   private static final String STORE_NOT_WRITABLE =
       "timed out waiting for the store to accept writes; see the logs of its members";
 
+  private final Supplier<String> prefix;
+
   /** The first start of the store and the proxies, which overlaps with opening the links. */
   private CompletableFuture<Void> othersStarted = new CompletableFuture<>();
 
   public ContainerEnvironment(EnvironmentPlan plan, World world) {
+    this(plan, world, () -> ContainerNames.unique(plan.name()));
+  }
+
+  /**
+   * @param prefix gives the name that those of its containers and volumes begin with
+   */
+  ContainerEnvironment(EnvironmentPlan plan, World world, Supplier<String> prefix) {
     super(plan, world, startLimit(plan));
+    this.prefix = prefix;
   }
 
   /** The checks of a user's proxy may be slow, and the start waits until they change no more. */
@@ -134,7 +145,7 @@ public final class ContainerEnvironment
             .tls()
             .map(tls ->
                 new Secrets(plan, tls, PatroniConfiguration.prefix(plan), world.wallClock()));
-    return new EnvironmentContainers(engine, plan, secrets, ContainerNames.unique(plan.name()));
+    return new EnvironmentContainers(engine, plan, secrets, prefix.get());
   }
 
   @Override

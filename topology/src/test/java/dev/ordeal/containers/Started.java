@@ -39,7 +39,11 @@ final class Started implements AutoCloseable {
   final ContainerEnvironment environment;
 
   Started(EnvironmentPlan plan) {
-    environment = new ContainerEnvironment(plan, RealWorld.of(1));
+    this(new ContainerEnvironment(plan, RealWorld.of(1)));
+  }
+
+  Started(ContainerEnvironment environment) {
+    this.environment = environment;
     try {
       environment.start();
     } catch (RuntimeException | Error e) {
