@@ -101,6 +101,7 @@ steps:
   - pause: { server: any-replica }
   - pause: { postmaster: leader }
   - pause: { replay: any-replica }
+  - pause: { checkpointer: leader }
   - disturb-calls: { node: leader, share: 10% }
   - resume: the-paused
   - cut: { between: every-node, and: every-dcs-member, services: [dcs, dcs-peers], by: silence }

@@ -189,6 +189,7 @@ final class TargetResolver {
       case SERVER -> new Component.Server(node);
       case POSTMASTER -> new Component.Postmaster(node);
       case REPLAY -> new Component.Replay(node);
+      case CHECKPOINTER -> new Component.Checkpointer(node);
       case BACKEND -> new Component.Backend(node);
     };
   }

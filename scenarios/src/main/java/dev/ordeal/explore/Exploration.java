@@ -36,7 +36,7 @@ public final class Exploration {
   public static final int FIRST_GENERATOR = 1;
 
   /** The version that new explorations use. */
-  public static final int LATEST_GENERATOR = 2;
+  public static final int LATEST_GENERATOR = 3;
 
   private static final int ENVIRONMENTS_OF_FIRST_GENERATOR = 7;
   private static final int REPEAT_EVERY = 100;

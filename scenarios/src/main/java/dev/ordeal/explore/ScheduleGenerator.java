@@ -30,6 +30,7 @@ final class ScheduleGenerator {
    */
   private static final int ELECTIONS = 8;
 
+  private static final int BUSY_CHECKPOINTER_ONE_IN = 8;
   private static final int MOST_TARGETED_FAULTS = 2;
 
   /**
@@ -130,6 +131,9 @@ final class ScheduleGenerator {
   }
 
   private ScheduleKind chooseLaterKind(RandomGenerator random, EnvironmentPlan plan) {
+    if (version > 2 && keepsWrites(plan) && random.nextInt(BUSY_CHECKPOINTER_ONE_IN) == 0) {
+      return new BusyCheckpointer();
+    }
     if (hasFastFailover(plan)) {
       return FastFailoverSchedules.kind(random);
     }

@@ -46,16 +46,21 @@ final class PartSyntax {
           TargetSyntax.TARGET,
           "The startup process of that standby: WAL is flushed but not replayed, and a promotion"
               + " hangs.");
+  private static final Field<Target> CHECKPOINTER =
+      Field.optional(
+          "checkpointer",
+          TargetSyntax.TARGET,
+          "The checkpointer of that node: as in a slow checkpoint, it does not reload.");
   private static final Field<Target> BACKEND_OF =
       Field.optional("backend-of", TargetSyntax.TARGET, "One client backend of that node.");
 
   static final List<Field<Target>> KILLABLE = List.of(MEMBER, AGENT, GUARDIAN, SERVER, BACKEND_OF);
   static final List<Field<Target>> PAUSABLE =
-      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY);
+      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY, CHECKPOINTER);
   static final List<Field<Target>> STOPPABLE = List.of(MEMBER, AGENT, SERVER);
   static final List<Field<Target>> RESTARTABLE = List.of(MEMBER, AGENT);
   private static final List<Field<Target>> ALL =
-      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY, BACKEND_OF);
+      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY, CHECKPOINTER, BACKEND_OF);
 
   private PartSyntax() {}
 
@@ -128,6 +133,9 @@ final class PartSyntax {
           "use `server` for all PostgreSQL processes");
     } else if (part.equals(REPLAY)) {
       problems.add(place, "replay can only be paused", "use `pause: { replay: any-replica }`");
+    } else if (part.equals(CHECKPOINTER)) {
+      problems.add(
+          place, "the checkpointer can only be paused", "use `pause: { checkpointer: leader }`");
     } else if (part.equals(GUARDIAN)) {
       problems.add(
           place, "a guardian can only be killed or paused", "use `kill: { guardian: leader }`");

@@ -35,7 +35,8 @@ public sealed interface StepAction {
     POSTMASTER,
     BACKEND,
     /** The startup process of a standby. */
-    REPLAY
+    REPLAY,
+    CHECKPOINTER
   }
 
   /** Injects a fault into whatever matches its target when the step runs. */

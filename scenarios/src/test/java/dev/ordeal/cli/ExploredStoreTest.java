@@ -35,7 +35,7 @@ class ExploredStoreTest {
     assertThat(explore("consul").output())
         .contains(
             "2 schedules (seeds 1 to 2, on Consul)",
-            "ordeal replay SEED --generator 2 --store consul");
+            "ordeal replay SEED --generator 3 --store consul");
     ExplorationState state = ExplorationState.read(folder.resolve("consul"));
     assertThat(state.store()).contains(StoreKind.CONSUL);
 
@@ -59,7 +59,7 @@ class ExploredStoreTest {
   @Test
   void an_exploration_of_an_unknown_generator_is_not_continued() throws IOException {
     assertThat(explore("later", "--environment", "three-nodes").output())
-        .contains("ordeal replay SEED --generator 2 --environment three-nodes");
+        .contains("ordeal replay SEED --generator 3 --environment three-nodes");
     Path file = folder.resolve("later/exploration.json");
     Files.writeString(
         file, Files.readString(file).replace("\"generator\" : 2", "\"generator\" : 99"));
@@ -80,7 +80,7 @@ class ExploredStoreTest {
     explore("quorum", "--environment", "three-nodes-quorum");
 
     assertThat(explore("quorum").output())
-        .contains("continuing with seed 2", "--generator 2 --environment three-nodes-quorum");
+        .contains("continuing with seed 2", "--generator 3 --environment three-nodes-quorum");
     assertRefused(
         explore("quorum", "--environment", "three-nodes"),
         "uses three-nodes-quorum; omit --environment");

@@ -21,7 +21,7 @@ class GeneratorVersionTest {
   @Test
   void an_exploration_keeps_its_version_and_is_not_merged_with_another() {
     assertThat(explore("old", "--generator", "1").exitCode()).isZero();
-    assertThat(explore("new").output()).contains("ordeal replay SEED --generator 2");
+    assertThat(explore("new").output()).contains("ordeal replay SEED --generator 3");
 
     assertThat(explore("old").output()).contains("ordeal replay SEED --generator 1");
     assertThat(explore("old", "--generator", "2").error()).contains("uses version 1");
@@ -36,6 +36,6 @@ class GeneratorVersionTest {
     Called replay = Called.with("replay", "1", "--generator", "9");
 
     assertThat(replay.exitCode()).isEqualTo(2);
-    assertThat(replay.error()).isEqualTo("--generator: there is no version 9; use 1 to 2\n");
+    assertThat(replay.error()).isEqualTo("--generator: there is no version 9; use 1 to 3\n");
   }
 }

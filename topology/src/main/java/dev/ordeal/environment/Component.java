@@ -50,6 +50,14 @@ public sealed interface Component {
     }
   }
 
+  /** The process that writes checkpoints, and that turns the wait for standbys on and off. */
+  record Checkpointer(NodeName host) implements Component {
+    @Override
+    public String toString() {
+      return host + "/checkpointer";
+    }
+  }
+
   /** The process that stops a node's server when the lease has expired. */
   record Guardian(NodeName host) implements Component {
     @Override

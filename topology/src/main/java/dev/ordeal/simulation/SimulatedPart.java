@@ -10,6 +10,7 @@ import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.simulation.proxy.SimulatedProxy;
 import dev.ordeal.simulation.store.SimulatedStore;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,6 +36,7 @@ record SimulatedPart(
       case Component.Server _ -> server(cluster.node(host));
       case Component.Postmaster _ -> postmaster(cluster.node(host).server());
       case Component.Replay _ -> replay(cluster.node(host).server());
+      case Component.Checkpointer _ -> checkpointer(cluster.node(host).server());
       case Component.Guardian _ -> guardian(cluster.node(host).guardian());
       case Component.StoreMember _ -> storeMember(cluster.store(), host);
       case Component.Proxy _ -> proxy(cluster.proxy(host));
@@ -96,17 +98,44 @@ record SimulatedPart(
   }
 
   private static SimulatedPart replay(SimulatedServer server) {
-    Runnable unsupported = unsupported("replay can only be paused");
+    return child(
+        "replay",
+        server,
+        server::isReplica,
+        server::isReplayFrozen,
+        server::freezeReplay,
+        server::thawReplay);
+  }
+
+  private static SimulatedPart checkpointer(SimulatedServer server) {
+    return child(
+        "the checkpointer",
+        server,
+        () -> server.runs() && server.acceptsConnections(),
+        server::isCheckpointerFrozen,
+        server::freezeCheckpointer,
+        server::thawCheckpointer);
+  }
+
+  /** One process of a server. */
+  private static SimulatedPart child(
+      String name,
+      SimulatedServer server,
+      BooleanSupplier runs,
+      BooleanSupplier isFrozen,
+      Runnable freeze,
+      Runnable thaw) {
+    Runnable unsupported = unsupported(name + " can only be paused");
     long incarnation = server.incarnation();
     return new SimulatedPart(
-        () -> presenceOf(server.isReplica() || server.isReplayFrozen(), server.isReplayFrozen()),
+        () -> presenceOf(runs.getAsBoolean() || isFrozen.getAsBoolean(), isFrozen.getAsBoolean()),
         unsupported,
         atOnce(unsupported),
         Optional.empty(),
-        server::freezeReplay,
+        freeze,
         () -> {
           if (server.incarnation() == incarnation) {
-            server.thawReplay();
+            thaw.run();
           }
         });
   }

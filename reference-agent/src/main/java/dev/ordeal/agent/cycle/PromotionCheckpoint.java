@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.synchronous.ExpectedStandbys;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ final class PromotionCheckpoint {
     if (isIdle
         && seen.server().isPrimary()
         && seen.job().isEmpty()
+        && !ExpectedStandbys.delayCheckpoint(seen)
         && !agentState.hasCheckpointAfterPromotion()) {
       CycleChannel cycle = agentState.channel();
       long promotions = agentState.promotions();

@@ -18,18 +18,13 @@ import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.rules.LeaderToBePromoted;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
-import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Computes the agent's next memory from the last observation. Pure. */
 public final class MemoryUpdate {
-  /** Upper limit for all server processes to apply a reloaded parameter. */
-  private static final Duration RELOAD_TAKES_EFFECT = Duration.ofMillis(300);
-
   private MemoryUpdate() {}
 
   public static AgentMemory after(Observation seen) {
@@ -92,13 +87,13 @@ public final class MemoryUpdate {
     return new Synchronous(
         seen.server().replication().synchronousNames(),
         since(seen),
-        effectiveAt(seen),
+        primarySince(seen),
         leavingSince(seen),
         keyReplaced(seen),
         seen.memory()
             .synchronous()
             .pending(seen.server())
-            .filter(_ -> seen.settings().isSynchronous()));
+            .filter(_ -> seen.settings().isSynchronous() || seen.server().isPrimary()));
   }
 
   /**
@@ -188,18 +183,9 @@ public final class MemoryUpdate {
     return namesChanged(seen) || before.isEmpty() ? Optional.of(seen.now()) : before;
   }
 
-  private static Optional<Lsn> effectiveAt(Observation seen) {
-    if (namesChanged(seen)) {
-      return Optional.empty();
-    }
-    Synchronous before = seen.memory().synchronous();
-    boolean settled =
-        before
-            .namesSince()
-            .filter(since -> !seen.fromServer().asOf().isBefore(since.plus(RELOAD_TAKES_EFFECT)))
-            .isPresent();
-    return before.namesEffectiveAt().isPresent() || !settled
-        ? before.namesEffectiveAt()
-        : seen.server().wal().position();
+  private static Optional<Moment> primarySince(Observation seen) {
+    return seen.server().isPrimary()
+        ? seen.memory().synchronous().primarySince().or(() -> Optional.of(seen.now()))
+        : Optional.empty();
   }
 }

@@ -115,6 +115,7 @@ public final class Seen {
       Optional.of(new Upstream("node2", "node2", 5432, Optional.of("node1")));
   private final List<Server.Standby> standbys = new ArrayList<>();
   private String names = "";
+  private Optional<Lsn> namesEffectiveAt = Optional.empty();
   private boolean standbySignal;
 
   private Seen() {
@@ -147,7 +148,7 @@ public final class Seen {
   private AgentMemory remembering(
       boolean wasPrimary,
       Optional<Moment> namesSince,
-      Optional<Lsn> namesEffectiveAt,
+      Optional<Moment> primarySince,
       Optional<Moment> leavingSince) {
     return new AgentMemory(
         new AgentMemory.OwnServer(wasPrimary, Optional.empty(), false),
@@ -158,7 +159,7 @@ public final class Seen {
         Optional.empty(),
         false,
         new AgentMemory.Synchronous(
-            names, namesSince, namesEffectiveAt, leavingSince, Optional.empty(), Optional.empty()),
+            names, namesSince, primarySince, leavingSince, Optional.empty(), Optional.empty()),
         BallotMemory.NONE);
   }
 
@@ -547,6 +548,7 @@ public final class Seen {
   /** The server has other synchronous names than the remembered ones. */
   public Seen namesNow(String text) {
     names = text;
+    namesEffectiveAt = Optional.empty();
     return this;
   }
 
@@ -563,8 +565,12 @@ public final class Seen {
 
   public Seen names(String text, long effectiveAt) {
     names = text;
-    memory =
-        remembering(true, Optional.of(NOW), Optional.of(new Lsn(effectiveAt)), Optional.empty());
+    namesEffectiveAt = Optional.of(new Lsn(effectiveAt));
+    return primaryFor(Duration.ofHours(1));
+  }
+
+  public Seen primaryFor(Duration time) {
+    memory = remembering(true, Optional.of(NOW), Optional.of(NOW.minus(time)), Optional.empty());
     return this;
   }
 
@@ -686,7 +692,11 @@ public final class Seen {
                 Optional.of(position).filter(_ -> positionKnown),
                 Optional.of(position)),
             new Server.Replication(
-                upstream, role.filter(Role.REPLICA::equals).isPresent(), standbys, names));
+                upstream,
+                role.filter(Role.REPLICA::equals).isPresent(),
+                standbys,
+                names,
+                namesEffectiveAt));
     return new Observation(
         now,
         Instant.parse("2026-11-25T00:00:00Z"),

@@ -23,6 +23,8 @@ final class Pausing {
   private static final Duration PROBE_LIMIT = Duration.ofMillis(400);
   private static final String GONE = "the process has ended; there is nothing to resume";
 
+  private static final String CHECKPOINTER =
+      "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'";
   private static final String STARTUP_PROCESS =
       "select pid from pg_stat_activity where backend_type = 'startup'";
 
@@ -63,6 +65,14 @@ final class Pausing {
         Processes processes = context.processes(host);
         yield process(
             context, fault, "SIGSTOP to the postmaster alone", processes, processes.server());
+      }
+      case Component.Checkpointer _ -> {
+        Processes processes = context.processes(host);
+        processes.server();
+        String pid =
+            SuperuserSession.query(context, host, CHECKPOINTER)
+                .orElseThrow(() -> new NoFaultTarget(host + " has no checkpointer"));
+        yield process(context, fault, "SIGSTOP to the checkpointer", processes, pid);
       }
       case Component.Replay _ -> {
         Processes processes = context.processes(host);

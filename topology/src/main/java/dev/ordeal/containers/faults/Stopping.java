@@ -47,7 +47,7 @@ final class Stopping {
             () -> Killing.gone(processes, pid),
             "the agent starts the server");
       }
-      case Component.Postmaster _, Component.Replay _ ->
+      case Component.Postmaster _, Component.Replay _, Component.Checkpointer _ ->
           throw new FaultUnavailable(
               fault.component() + " can only be paused; target `server` instead");
       case Component.Guardian _ ->

@@ -3,6 +3,7 @@ package dev.ordeal.simulation.agent;
 import dev.ordeal.agent.configuration.SettingRow;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.connection.SyncRepProcess;
 import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.slots.PhysicalSlots;
 import dev.ordeal.agent.postgres.storage.ControlData;
@@ -132,6 +133,11 @@ final class SimulatedQueries implements LocalQueries {
   @Override
   public String loadedAt() throws SQLException {
     return work.reach().views().loadedAt();
+  }
+
+  @Override
+  public List<SyncRepProcess> syncRepProcesses() throws SQLException {
+    return heartbeat.reach().views().syncRepProcesses();
   }
 
   @Override

@@ -77,6 +77,9 @@ public enum Misbehaviour {
   /** A replica is promoted or started despite a partial segment that hides the end of its WAL. */
   KEEPS_FRAGMENTS,
 
+  /** New synchronous standbys count as being in effect while the checkpointer is busy. */
+  IGNORES_THE_CHECKPOINTER,
+
   /** A restarted standby reports its replayed position as the end of its WAL. */
   VOTES_WITH_THE_REPLAYED_POSITION,
   /**

@@ -4,6 +4,7 @@ import dev.ordeal.agent.cycle.AgentParts;
 import dev.ordeal.agent.policy.model.Policy;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.connection.SyncRepProcess;
 import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.simulation.ports.InterceptedPort;
@@ -70,7 +71,26 @@ public final class Mistakes {
           InterceptedPort.on(
               LocalQueries.class, queries, Map.of("sleepsWithoutUpstream", (_, _) -> true));
     }
+    if (include(Misbehaviour.IGNORES_THE_CHECKPOINTER)) {
+      queries =
+          InterceptedPort.on(
+              LocalQueries.class,
+              queries,
+              Map.of(
+                  "syncRepProcesses",
+                  (_, call) ->
+                      withIdleCheckpointer((List<?>) Objects.requireNonNull(call.proceed()))));
+    }
     return queries;
+  }
+
+  private static List<?> withIdleCheckpointer(List<?> processes) {
+    return processes.stream()
+        .map(each ->
+            each instanceof SyncRepProcess.Checkpointer busy
+                ? new SyncRepProcess.Checkpointer(true, busy.checkpoint())
+                : each)
+        .toList();
   }
 
   /** Adds the planted mistakes to one agent's transactions. */

@@ -1,9 +1,14 @@
 package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.simulation.delays.Delays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Writes checkpoints; on a replica, restartpoints. */
+/**
+ * Writes checkpoints; on a replica, restartpoints. All are immediate, so it reloads the
+ * configuration only between them.
+ */
 final class Checkpointer {
   private static final int FILES_OF_A_CHECKPOINT = 8;
 
@@ -12,13 +17,21 @@ final class Checkpointer {
   private final DataDisk disk;
   private final WalWriter wal;
   private final BooleanSupplier isPrimary;
+  private final Runnable onReload;
+  private final List<Runnable> afterThaw = new ArrayList<>();
+  private boolean frozen;
+  private boolean reloadPending;
+  private int inProgress;
+  private long completed;
 
   Checkpointer(
       SimulatedPostmaster postmaster,
       SimulatedDataDirectory data,
       DataDisk disk,
       WalWriter wal,
-      BooleanSupplier isPrimary) {
+      BooleanSupplier isPrimary,
+      Runnable onReload) {
+    this.onReload = onReload;
     this.postmaster = postmaster;
     this.data = data;
     this.disk = disk;
@@ -61,8 +74,74 @@ final class Checkpointer {
   }
 
   private void afterWriting(Runnable work) {
+    inProgress++;
     postmaster.after(
         postmaster.sample(Delays::checkpoint) + FILES_OF_A_CHECKPOINT * disk.slowerFsyncNanos(),
-        work);
+        () -> complete(work));
+  }
+
+  private void complete(Runnable work) {
+    if (frozen) {
+      afterThaw.add(work);
+      return;
+    }
+    inProgress--;
+    completed++;
+    work.run();
+    reloadIfPending();
+  }
+
+  /** SIGHUP. */
+  void reload() {
+    reloadPending = true;
+    if (isAsleep()) {
+      reloadIfPending();
+    }
+  }
+
+  private void reloadIfPending() {
+    if (reloadPending) {
+      reloadPending = false;
+      onReload.run();
+    }
+  }
+
+  void freeze() {
+    frozen = true;
+  }
+
+  void thaw() {
+    frozen = false;
+    List<Runnable> due = List.copyOf(afterThaw);
+    afterThaw.clear();
+    due.forEach(this::complete);
+    if (isAsleep()) {
+      reloadIfPending();
+    }
+  }
+
+  /** The postmaster replaces the process. */
+  void crash() {
+    frozen = false;
+    inProgress = 0;
+    afterThaw.clear();
+  }
+
+  boolean isFrozen() {
+    return frozen;
+  }
+
+  /** Whether a checkpoint makes no progress. */
+  boolean isStuck() {
+    return frozen && inProgress > 0;
+  }
+
+  boolean isAsleep() {
+    return !frozen && inProgress == 0;
+  }
+
+  /** The number of its checkpoints. */
+  long completed() {
+    return completed;
   }
 }

@@ -71,7 +71,9 @@ final class Instance implements Host.Listener {
     this.commits = new Commits(position -> data.tables.applyTo(data.wal, position));
     this.synchronous = new SynchronousReplication(data, commits, senders, acknowledgesEarly);
     this.wal = new WalWriter(postmaster, data, disk, commits, this::flushed);
-    this.checkpointer = new Checkpointer(postmaster, data, disk, wal, this::isPrimary);
+    this.checkpointer =
+        new Checkpointer(
+            postmaster, data, disk, wal, this::isPrimary, synchronous::readInCheckpointer);
     this.statements = new Statements(this, postmaster.node(), data, disk, wal);
     this.replay = new Replay(postmaster, data, archive, maxConnections);
     this.archiver = new Archiver(postmaster, data, archive);
@@ -93,6 +95,8 @@ final class Instance implements Host.Listener {
   }
 
   private void recover(boolean crashed) {
+    synchronous.readSettings();
+    checkpointer.reload();
     if (data.files().hasStandbySignal()) {
       replay.afterArchive(() -> recovered(crashed));
     } else {
@@ -121,7 +125,6 @@ final class Instance implements Host.Listener {
 
   private void becomePrimary() {
     phase = ServerPhase.PRIMARY;
-    synchronous.readSettings();
     archiver.archiveHistory();
     if (data.recordConnections(maxConnections)) {
       wal.flush();
@@ -192,6 +195,7 @@ final class Instance implements Host.Listener {
     postmaster.replaceChildren();
     phase = ServerPhase.STARTING;
     wal.crash();
+    checkpointer.crash();
     replay.crash();
     promoting = false;
     receiver.stop();
@@ -255,7 +259,10 @@ final class Instance implements Host.Listener {
 
   /** An immediate shutdown: without a checkpoint and without waiting for standbys. */
   void stopImmediate() {
-    long takes = replay.isFrozen() ? SIGKILL_AFTER_NANOS : postmaster.sample(Delays::stopImmediate);
+    long takes =
+        replay.isFrozen() || checkpointer.isFrozen()
+            ? SIGKILL_AFTER_NANOS
+            : postmaster.sample(Delays::stopImmediate);
     postmaster.after(takes, () -> onEnd.accept(this));
   }
 
@@ -307,16 +314,15 @@ final class Instance implements Host.Listener {
 
   /** Reloads the configuration files after the delay {@code reload}. */
   void reload() {
-    postmaster.after(
-        postmaster.sample(Delays::reload),
-        () -> {
-          loadedAt = postmaster.now();
-          synchronous.readSettings();
-          if (phase == ServerPhase.REPLICA && !promoting) {
-            configureRecovery();
-          }
-          synchronous.release();
-        });
+    postmaster.reload(() -> {
+      loadedAt = postmaster.now();
+      synchronous.readSettings();
+      checkpointer.reload();
+      if (phase == ServerPhase.REPLICA && !promoting) {
+        configureRecovery();
+      }
+      synchronous.release();
+    });
   }
 
   @Override

@@ -27,6 +27,7 @@ final class SimulatedPostmaster {
 
   private final DelaySampler delays;
   private int generation;
+  private int reloads;
 
   SimulatedPostmaster(
       SimulatedWorld world, Network network, OsProcess process, DelaySampler delays) {
@@ -73,6 +74,21 @@ final class SimulatedPostmaster {
         });
   }
 
+  /** Passes SIGHUP on to the children, which do {@code work} after the delay {@code reload}. */
+  void reload(Runnable work) {
+    reloads++;
+    after(
+        sample(Delays::reload),
+        () -> {
+          reloads--;
+          work.run();
+        });
+  }
+
+  boolean isReloading() {
+    return reloads > 0;
+  }
+
   /** Starts a child process for a new connection, which then does {@code work}. */
   void fork(Runnable work) {
     parent.handle(() -> after(sample(Delays::backendStart), work));
@@ -87,6 +103,7 @@ final class SimulatedPostmaster {
   /** Replaces all child processes and drops their pending work. */
   void replaceChildren() {
     generation++;
+    reloads = 0;
   }
 
   ConnectionAttempt connect(Link link, Consumer<Connection> onOpen, Runnable onRefused) {

@@ -190,10 +190,26 @@ public final class SimulatedServer {
     return instance != null && instance.replay().isFrozen();
   }
 
+  public void freezeCheckpointer() {
+    Optional.ofNullable(instance).ifPresent(now -> now.checkpointer().freeze());
+  }
+
+  public void thawCheckpointer() {
+    signal(now -> now.checkpointer().thaw());
+  }
+
+  public boolean isCheckpointerFrozen() {
+    return instance != null && instance.checkpointer().isFrozen();
+  }
+
   /** Whether its start, promotion or stop can make progress. */
   public boolean isWorking() {
     Instance now = instance;
-    return now != null && acceptsLogins() && !now.replay().isIdle() && !data.awaitsArchiver;
+    return now != null
+        && acceptsLogins()
+        && !now.replay().isIdle()
+        && !now.checkpointer().isStuck()
+        && !data.awaitsArchiver;
   }
 
   /** SIGKILL to a client backend; false where there is none. */

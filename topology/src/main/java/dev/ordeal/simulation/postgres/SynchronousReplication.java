@@ -14,6 +14,7 @@ final class SynchronousReplication {
   private final WalSenders senders;
   private final boolean acknowledgesEarly;
   private String names = "";
+  private boolean standbysDefined;
   private SynchronousWait wait = SynchronousWait.NONE;
 
   /**
@@ -27,21 +28,27 @@ final class SynchronousReplication {
     this.acknowledgesEarly = acknowledgesEarly;
   }
 
-  /** Rereads the settings from the configuration. */
+  /** The checkpointer rereads whether any standby is named; only that makes commits wait. */
+  void readInCheckpointer() {
+    standbysDefined = !data.files().synchronousNames().isBlank();
+    release();
+  }
+
+  /** The sessions and the WAL senders reread the settings. */
   void readSettings() {
     commits.setLevel(SynchronousCommit.in(data.files().parameters()));
     names = data.files().synchronousNames();
     wait = SynchronousWait.parse(names);
   }
 
-  /** {@code synchronous_standby_names} in force. */
+  /** {@code synchronous_standby_names} as a session shows it. */
   String names() {
     return names;
   }
 
   /** Whether commits wait for standbys, unless they are local. */
   boolean waits() {
-    return wait.waits() && !acknowledgesEarly;
+    return standbysDefined && !acknowledgesEarly;
   }
 
   /** Completes the commits that are flushed here and on enough standbys. */

@@ -3,6 +3,7 @@ package dev.ordeal.simulation.postgres;
 import dev.ordeal.agent.configuration.SettingRow;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.connection.SyncRepProcess;
 import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.slots.PhysicalSlots;
 import dev.ordeal.agent.postgres.storage.WalRecords;
@@ -90,6 +91,16 @@ public final class SystemViews {
     }
     clients.sort(Comparator.comparing(client -> client.connection().applicationName()));
     return clients;
+  }
+
+  /** All WAL senders reload together, so one row stands for them. */
+  public List<SyncRepProcess> syncRepProcesses() {
+    boolean asleep = !instance.postmaster().isReloading();
+    Checkpointer checkpointer = instance.checkpointer();
+    return List.of(
+        new SyncRepProcess.Checkpointer(
+            asleep && checkpointer.isAsleep(), new Lsn(checkpointer.completed())),
+        new SyncRepProcess.Sender(0, asleep, new Lsn(0), new Lsn(0)));
   }
 
   public boolean isReplayPaused() {

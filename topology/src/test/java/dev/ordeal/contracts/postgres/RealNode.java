@@ -341,6 +341,7 @@ final class RealNode implements Node {
     ProcessHandle frozen =
         switch (which) {
           case POSTMASTER -> processes().getFirst();
+          case CHECKPOINTER -> process("backend_type = 'checkpointer'");
           case STARTUP -> process("backend_type = 'startup'");
         };
     freeze(List.of(frozen));

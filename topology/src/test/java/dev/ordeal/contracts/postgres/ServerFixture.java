@@ -52,6 +52,7 @@ public interface ServerFixture {
   /** A process that can be frozen alone. */
   enum ServerProcess {
     POSTMASTER,
+    CHECKPOINTER,
     STARTUP
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Mailbox;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +37,66 @@ public interface SynchronousContract extends ServerFixture {
       assertThat(one.rows()).containsExactly(1L);
       Cluster.writes(one, 2);
       assertThat(standbys(one)).isEqualTo(Map.of("two", "sync", "three", "async"));
+    });
+  }
+
+  @Test
+  default void commits_begin_and_cease_to_wait_only_when_the_checkpointer_has_reloaded() {
+    at(place -> {
+      Node one = synchronous(place, "");
+      Runnable resume = one.freeze(ServerProcess.CHECKPOINTER);
+      shownNames(place, one, "two");
+      place.world().sleep(SECOND);
+      Cluster.writes(one, 1);
+      Server unprotected = one.postgres().inspect();
+      assertThat(unprotected.replication().namesEffectiveAt()).isEmpty();
+
+      resume.run();
+      place.until(() -> effectiveAt(one).isPresent());
+      assertThat(effectiveAt(one).orElseThrow())
+          .isGreaterThanOrEqualTo(unprotected.wal().position().orElseThrow());
+      Mailbox<Commit> commit = writing(place, one, 2);
+      assertThat(commit.take(NO_WAIT_LIMIT)).isEmpty();
+
+      resume = one.freeze(ServerProcess.CHECKPOINTER);
+      shownNames(place, one, "");
+      assertThat(commit.take(SECOND)).isEmpty();
+      assertThat(effectiveAt(one)).isEmpty();
+      resume.run();
+      assertThat(commit.take(LIMIT)).contains(Commit.ACKNOWLEDGED);
+    });
+  }
+
+  @Test
+  default void another_standby_can_be_named_while_the_checkpointer_is_busy() {
+    at(place -> {
+      Node one = synchronous(place, "two");
+      Cluster.replica(place, place.two(), one);
+      Runnable resume = one.freeze(ServerProcess.CHECKPOINTER);
+      names(place, one, "three");
+      assertThat(writing(place, one, 1).take(NO_WAIT_LIMIT)).isEmpty();
+      resume.run();
+    });
+  }
+
+  @Test
+  default void a_standby_with_names_acknowledges_nothing_alone_after_its_promotion() {
+    at(place -> {
+      Node one = Cluster.primary(place);
+      Node two = place.two();
+      Cluster.replica(place, two, one);
+      two.postgres().inspect();
+      two.postgres()
+          .configure(Settings.with(place.settings(), new TreeMap<>(), SynchronousMode.ON));
+      shownNames(place, two, "three");
+      two.postgres().checkpoint();
+      one.kill();
+      two.postgres().promote(2);
+
+      Mailbox<Commit> commit = writing(place, two, 1);
+      assertThat(commit.take(SECOND)).isEmpty();
+      Cluster.replica(place, place.three(), two);
+      assertThat(commit.take(LIMIT)).contains(Commit.ACKNOWLEDGED);
     });
   }
 
@@ -169,7 +230,16 @@ public interface SynchronousContract extends ServerFixture {
     return one;
   }
 
+  private static Optional<Lsn> effectiveAt(Node node) {
+    return node.postgres().inspect().replication().namesEffectiveAt();
+  }
+
   private static void names(Place place, Node one, String names) {
+    one.postgres().setSynchronousNames(names);
+    place.until(() -> effectiveAt(one).isPresent());
+  }
+
+  private static void shownNames(Place place, Node one, String names) {
     one.postgres().setSynchronousNames(names);
     place.until(() -> one.postgres().inspect().replication().synchronousNames().equals(names));
   }

@@ -91,6 +91,10 @@ record SimulatedServerNode(
       server.freezePostmaster();
       return server::thawPostmaster;
     }
+    if (process == ServerFixture.ServerProcess.CHECKPOINTER) {
+      server.freezeCheckpointer();
+      return server::thawCheckpointer;
+    }
     server.freezeReplay();
     return server::thawReplay;
   }

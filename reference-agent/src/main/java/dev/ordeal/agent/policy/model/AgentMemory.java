@@ -1,6 +1,5 @@
 package dev.ordeal.agent.policy.model;
 
-import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -72,7 +71,7 @@ public record AgentMemory(
    *
    * @param names {@code synchronous_standby_names} as last seen
    * @param namesSince when this value was first seen
-   * @param namesEffectiveAt WAL position by which they were in effect in every server process
+   * @param primarySince since when the server has been seen running as a primary
    * @param leavingSince when this node began to give up its role as a synchronous standby
    * @param keyReplaced the key {@code sync}; after this node has restricted promotion to itself,
    *     the value before that; empty once its server may have taken writes
@@ -81,7 +80,7 @@ public record AgentMemory(
   public record Synchronous(
       String names,
       Optional<Moment> namesSince,
-      Optional<Lsn> namesEffectiveAt,
+      Optional<Moment> primarySince,
       Optional<Moment> leavingSince,
       Optional<SyncState> keyReplaced,
       Optional<String> written) {
@@ -124,7 +123,7 @@ public record AgentMemory(
         new Synchronous(
             known.names,
             known.namesSince,
-            known.namesEffectiveAt,
+            known.primarySince,
             known.leavingSince,
             known.keyReplaced,
             Optional.of(names)),

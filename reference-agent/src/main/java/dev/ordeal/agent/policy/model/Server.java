@@ -50,13 +50,25 @@ public record Server(
    * @param upstream configured upstream of a replica
    * @param streaming whether its WAL receiver streams now
    * @param standbys replicas that stream from this server
-   * @param synchronousNames {@code synchronous_standby_names} as in effect now
+   * @param synchronousNames {@code synchronous_standby_names} as a session shows it
+   * @param namesEffectiveAt the WAL position after which all commits wait accordingly; empty until
+   *     the server processes have been seen to reload
    */
   public record Replication(
       Optional<Upstream> upstream,
       boolean streaming,
       List<Standby> standbys,
-      String synchronousNames) {
+      String synchronousNames,
+      Optional<Lsn> namesEffectiveAt) {
+    /** With names that are not known to be in effect. */
+    public Replication(
+        Optional<Upstream> upstream,
+        boolean streaming,
+        List<Standby> standbys,
+        String synchronousNames) {
+      this(upstream, streaming, standbys, synchronousNames, Optional.empty());
+    }
+
     public Replication {
       standbys = List.copyOf(standbys);
     }

@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
+import dev.ordeal.agent.policy.synchronous.ExpectedStandbys;
 import java.util.Optional;
 
 final class FollowLeader extends Rule {
@@ -36,7 +37,7 @@ final class FollowLeader extends Rule {
     }
     Optional<Upstream> wanted = ReplicationSources.upstream(seen);
     return wanted.equals(seen.server().replication().upstream())
-        ? decide(reason)
+        ? decide(reason, ExpectedStandbys.onStandby(seen))
         : decide(
             "changing the replication source to "
                 + wanted.map(Upstream::name).orElse("none")

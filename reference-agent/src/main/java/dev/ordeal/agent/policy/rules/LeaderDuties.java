@@ -29,6 +29,8 @@ final class LeaderDuties extends Rule {
     if (!FastFailover.awaitsVoters(seen)) {
       actions.addAll(SynchronousSteps.next(seen));
     }
-    return decide("no action. I am (" + seen.me() + "), the leader with the lock", actions);
+    String awaited = SynchronousSteps.awaited(seen).map(what -> "; waiting for " + what).orElse("");
+    return decide(
+        "no action. I am (" + seen.me() + "), the leader with the lock" + awaited, actions);
   }
 }

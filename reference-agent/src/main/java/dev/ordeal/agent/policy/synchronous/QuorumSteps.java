@@ -20,6 +20,9 @@ import java.util.TreeSet;
  * <p>That covers commits made while these names were in effect. For earlier commits see {@link
  * Quorum#keepsWhatWasCommitted}.
  *
+ * <p>WAL senders reload one by one, so the smaller n can apply to the old and the new S together.
+ * The names therefore change only within V, and no voter leaves until all senders have reloaded.
+ *
  * <p>Every change takes at most three steps: a key that is valid for both the present and the
  * future names, the names, the final key. Steps that the invariant does not need are skipped. Only
  * the last one may have to wait until standbys have caught up, so a standby that never does delays
@@ -43,23 +46,30 @@ final class QuorumSteps {
           || (!names.contains(ANY_STANDBY) && union(voters, names).size() <= quorum + count);
     }
 
+    /** Whether it is safe also while some WAL senders have other names that the key covers. */
+    boolean coversNames() {
+      return isSafe() && (voters.isEmpty() || voters.containsAll(names));
+    }
+
     /**
      * Whether the winner under the new key has every commit from before the present names. Either
-     * each group of the new size contains one that was large enough until now: q' - q ≥ |V' - V|;
-     * or it contains a member that has all these commits: |V' - C| ≤ q'.
+     * each group of the new size contains one that was large enough until now: V ⊆ V' and q' - q ≥
+     * |V' - V|; or it contains a member that has all these commits: |V' - C| ≤ q'.
      *
      * @param confirmed standbys that have everything committed before the present names took effect
      */
     boolean keepsWhatWasCommitted(Set<String> newVoters, int newQuorum, Set<String> confirmed) {
       boolean asBefore =
-          !voters.isEmpty() && newQuorum - quorum >= without(newVoters, voters).size();
+          !voters.isEmpty()
+              && newVoters.containsAll(voters)
+              && newQuorum - quorum >= without(newVoters, voters).size();
       return asBefore || without(newVoters, confirmed).size() <= newQuorum;
     }
 
     /** Whether the new key differs from the present one and is safe to write now. */
     boolean mayHaveKey(Set<String> newVoters, int newQuorum, Set<String> confirmed) {
       return !(voters.equals(newVoters) && quorum == newQuorum)
-          && withKey(newVoters, newQuorum).isSafe()
+          && withKey(newVoters, newQuorum).coversNames()
           && keepsWhatWasCommitted(newVoters, newQuorum, confirmed);
     }
 
@@ -89,7 +99,7 @@ final class QuorumSteps {
    * @param confirmed standbys that have everything committed before the present names took effect
    */
   static Step step(Quorum now, Set<String> wanted, int count, Set<String> confirmed) {
-    if (now.names().contains(ANY_STANDBY) && !now.voters().isEmpty()) {
+    if (!now.isSafe()) {
       return new Step.Key(Set.of(), 0);
     }
     int quorum = wanted.isEmpty() ? 0 : wanted.size() - count;
@@ -99,10 +109,10 @@ final class QuorumSteps {
     if (now.names().equals(wanted) && now.count() == count) {
       return new Step.Nothing();
     }
-    if (now.withNames(wanted, count).isSafe()) {
+    if (now.coversNames() && now.withNames(wanted, count).coversNames()) {
       return new Step.Names(wanted, count);
     }
-    Set<String> both = union(now.voters(), wanted);
+    Set<String> both = union(union(now.voters(), now.names()), wanted);
     int joining = both.size() - now.voters().size();
     return new Step.Key(both, Math.max(now.quorum() + joining, both.size() - count));
   }

@@ -33,7 +33,9 @@ public final class SynchronousPace {
                 .namesSince()
                 .filter(since -> seen.now().since(since).compareTo(ARRIVAL) < 0)
                 .isPresent();
-    if (lately && isShort(seen)) {
+    if ((lately && isShort(seen))
+        || ExpectedStandbys.delayCheckpoint(seen)
+        || ExpectedStandbys.areAwaited(seen)) {
       return Optional.of(SOON);
     }
     return isAgreed(seen) ? Optional.empty() : Optional.of(lately ? SOON : CALM);

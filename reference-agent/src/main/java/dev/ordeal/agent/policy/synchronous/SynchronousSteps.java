@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.names.Lsn;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import java.util.TreeSet;
  * removed.
  */
 public final class SynchronousSteps {
+  /** Only decides when a wait is logged. */
+  private static final Duration USUAL_RELOAD = Duration.ofSeconds(2);
+
   private SynchronousSteps() {}
 
   /** What precedes a promotion: only this node may be promoted until it writes the key again. */
@@ -31,16 +35,12 @@ public final class SynchronousSteps {
       return stale.exists() ? List.of(new Action.DeleteSync(stale.revision())) : List.of();
     }
     SyncState alone = SyncState.of(seen.me(), Set.of(), 0, seen.store().sync().revision());
-    return List.of(new Action.WriteSync(alone), namesBeforePromotion(settings));
+    return List.of(new Action.WriteSync(alone), namesBeforePromotion(seen));
   }
 
-  /** A new leader has no synchronous standby yet. */
-  public static Action namesBeforePromotion(DynamicSettings settings) {
-    SynchronousNames names =
-        settings.synchronous().strict()
-            ? SynchronousNames.allStandbys(settings.isQuorum())
-            : SynchronousNames.NONE;
-    return new Action.SetSynchronousNames(names.toString());
+  /** Usually the standby has these names already. */
+  public static Action namesBeforePromotion(Observation seen) {
+    return new Action.SetSynchronousNames(ExpectedStandbys.names(seen).toString());
   }
 
   /**
@@ -84,6 +84,9 @@ public final class SynchronousSteps {
       // A key that is right for the present names may be wrong for those about to take effect.
       return List.of(new Action.SetSynchronousNames(pending.get()), new Action.WakeUp());
     }
+    if (ExpectedStandbys.areAwaited(seen)) {
+      return List.of();
+    }
     return seen.settings().isQuorum() ? QuorumSteps.next(seen) : first(seen, sync);
   }
 
@@ -95,6 +98,9 @@ public final class SynchronousSteps {
     kept.retainAll(now.set());
     if (sync.quorum() > 0 || now.count() < now.set().size()) {
       // After quorum mode no single standby is known to have every commit.
+      kept.clear();
+    }
+    if (!picked.equals(now.set()) && !holdsDuringReload(seen, now, picked)) {
       kept.clear();
     }
     List<Action> steps = new ArrayList<>();
@@ -122,6 +128,30 @@ public final class SynchronousSteps {
         : List.of(new Action.WriteSync(SyncState.of(seen.me(), confirmed, 0, sync.revision())));
   }
 
+  /**
+   * Whether commits wait for a standby that is in both the old and the new names, while only some
+   * WAL senders have reloaded. Between {@code 2 (a,b)} and {@code 2 (a,c)}, b and c suffice.
+   */
+  private static boolean holdsDuringReload(
+      Observation seen, SynchronousNames now, Set<String> picked) {
+    return !now.any()
+        && Math.min(now.count(), picked.size()) == 1
+        && seen.server().replication().namesEffectiveAt().isPresent();
+  }
+
+  /** What the leader has been waiting for, if a reload takes unusually long. */
+  public static Optional<String> awaited(Observation seen) {
+    AgentMemory.Synchronous known = seen.memory().synchronous();
+    Server.Replication now = seen.server().replication();
+    return known
+        .namesSince()
+        .filter(since -> seen.now().isAfter(since.plus(USUAL_RELOAD)))
+        .filter(_ -> seen.settings().isSynchronous() && known.primarySince().isPresent())
+        .filter(
+            _ -> now.namesEffectiveAt().isEmpty() && known.names().equals(now.synchronousNames()))
+        .map(_ -> "the checkpointer and the WAL senders to reload synchronous_standby_names");
+  }
+
   private static Set<String> picked(Observation seen) {
     Set<String> picked = new TreeSet<>();
     SynchronousCandidates.of(seen).stream()
@@ -132,17 +162,15 @@ public final class SynchronousSteps {
 
   /**
    * Standbys that have everything committed before commits began to wait for them: they have
-   * flushed the remembered WAL position at which the names had taken effect.
+   * flushed the WAL position at which the names had taken effect.
    */
   static Set<String> confirmed(Observation seen) {
     Set<String> confirmed = new TreeSet<>();
-    AgentMemory.Synchronous known = seen.memory().synchronous();
-    // The remembered position is only valid for the same names.
-    boolean ofTheseNames = known.names().equals(seen.server().replication().synchronousNames());
-    if (!ofTheseNames || known.namesEffectiveAt().isEmpty()) {
+    Optional<Lsn> effectiveAt = seen.server().replication().namesEffectiveAt();
+    if (effectiveAt.isEmpty()) {
       return confirmed;
     }
-    Lsn needed = known.namesEffectiveAt().get();
+    Lsn needed = effectiveAt.get();
     SynchronousCandidates.of(seen).stream()
         .filter(candidate -> isWaitedFor(candidate.standby()))
         .filter(candidate -> candidate.standby().flushed().compareTo(needed) >= 0)

@@ -35,7 +35,7 @@ public final class BallotWon extends Rule {
         new ArrayList<>(
             List.of(
                 new Action.TakeOver(),
-                SynchronousSteps.namesBeforePromotion(seen.settings()),
+                SynchronousSteps.namesBeforePromotion(seen),
                 new Action.Promote()));
     actions.addAll(Switchovers.clearRequest(seen));
     return decide("promoted self to leader by the votes of the standbys", actions);

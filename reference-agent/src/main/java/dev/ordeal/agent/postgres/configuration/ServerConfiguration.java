@@ -22,6 +22,7 @@ public final class ServerConfiguration {
   private volatile Optional<Upstream> upstream = Optional.empty();
   private volatile Optional<String> synchronousNames = Optional.empty();
   private volatile boolean upstreamIsKnown;
+  private volatile NamesInFile namesInFile = NamesInFile.UNKNOWN;
 
   /** A previous agent may have ended between writing the files and the reload. */
   private boolean unread = true;
@@ -71,12 +72,16 @@ public final class ServerConfiguration {
     return !dynamic.isSynchronous() || synchronousNames.isPresent();
   }
 
+  public NamesInFile namesInFile() {
+    return namesInFile;
+  }
+
   /** Whether the upstream has been set since this agent started. */
   public boolean knowsUpstream() {
     return upstreamIsKnown;
   }
 
-  private Optional<String> synchronousNamesInFile() {
+  private Optional<String> managedNames() {
     return dynamic.isSynchronous() ? synchronousNames.or(() -> Optional.of("")) : Optional.empty();
   }
 
@@ -105,7 +110,7 @@ public final class ServerConfiguration {
 
   /** All configured parameters, in the file or on the command line, except those for recovery. */
   public SortedMap<String, String> wanted() {
-    return files.wanted(dynamic, synchronousNamesInFile());
+    return files.wanted(dynamic, managedNames());
   }
 
   /**
@@ -131,7 +136,9 @@ public final class ServerConfiguration {
     boolean before = unread;
     // If writing fails, some files may already have been replaced.
     unread = true;
-    unread = files.write(dynamic, replica, upstream, synchronousNamesInFile()) || before;
+    namesInFile = namesInFile.writing(managedNames());
+    unread = files.write(dynamic, replica, upstream, namesInFile.text()) || before;
+    namesInFile = namesInFile.written();
     return unread;
   }
 
@@ -157,6 +164,6 @@ public final class ServerConfiguration {
 
   /** Writes all files for the first start after a custom bootstrap method. */
   public synchronized void writeForRecovery(CustomMethod method) {
-    files.writeForRecovery(dynamic, method, synchronousNamesInFile());
+    files.writeForRecovery(dynamic, method, managedNames());
   }
 }

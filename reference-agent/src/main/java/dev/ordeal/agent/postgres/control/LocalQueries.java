@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres.control;
 import dev.ordeal.agent.configuration.SettingRow;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.connection.SyncRepProcess;
 import dev.ordeal.agent.postgres.slots.PhysicalSlots;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import java.sql.SQLException;
@@ -40,6 +41,9 @@ public interface LocalQueries {
 
   /** When the configuration was last loaded, in any form. */
   String loadedAt() throws SQLException;
+
+  /** The checkpointer and the WAL senders; asked in {@link Session#HEARTBEAT}. */
+  List<SyncRepProcess> syncRepProcesses() throws SQLException;
 
   List<SettingRow> settings() throws SQLException;
 

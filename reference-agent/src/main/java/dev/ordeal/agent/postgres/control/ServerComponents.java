@@ -22,6 +22,7 @@ import java.util.function.Supplier;
  */
 public record ServerComponents(
     World world,
+    TaskGroup group,
     String name,
     ServerProcess postmaster,
     DataFiles directory,
@@ -58,6 +59,7 @@ public record ServerComponents(
     var state = new ServerStateTracker();
     return new ServerComponents(
         world,
+        group,
         name,
         ports.postmaster,
         ports.directory,

@@ -16,6 +16,7 @@ import java.util.Optional;
 public final class ServerInspection {
 
   private final ServerComponents parts;
+  private final SynchronousNamesWatch names;
 
   private volatile Optional<String> systemIdentifier = Optional.empty();
   private volatile Optional<Inspected> last = Optional.empty();
@@ -33,6 +34,7 @@ public final class ServerInspection {
 
   public ServerInspection(ServerComponents parts) {
     this.parts = parts;
+    this.names = new SynchronousNamesWatch(parts);
   }
 
   public Server inspect() {
@@ -74,6 +76,7 @@ public final class ServerInspection {
   /** Empty without an answer. */
   private Optional<Server> running() {
     try {
+      Moment asked = parts.world().monotonic();
       ServerAnswer answer = parts.query(LocalQueries.Session.HEARTBEAT);
       parts.state().answered();
       parts.health().queryAnswered(answer.role(), answer.position());
@@ -97,7 +100,8 @@ public final class ServerInspection {
                   parts.configuration().upstream(),
                   answer.streaming(),
                   answer.standbys(),
-                  answer.names()));
+                  answer.names(),
+                  names.effectiveAt(answer, asked)));
       return Optional.of(parts.written().in(seen));
     } catch (SQLException e) {
       parts.health().queryFailed(e);

@@ -10,6 +10,8 @@ import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.connection.ServerQuery;
 import dev.ordeal.agent.postgres.connection.ServerSessions;
 import dev.ordeal.agent.postgres.connection.StartupRequest;
+import dev.ordeal.agent.postgres.connection.SyncRepProcess;
+import dev.ordeal.agent.postgres.connection.SyncRepProcessQuery;
 import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.slots.PhysicalSlots;
@@ -106,6 +108,11 @@ record JdbcQueries(
   @Override
   public String loadedAt() throws SQLException {
     return sessions.work().text("SELECT pg_conf_load_time()");
+  }
+
+  @Override
+  public List<SyncRepProcess> syncRepProcesses() throws SQLException {
+    return SyncRepProcessQuery.read(sessions.heartbeat());
   }
 
   @Override

@@ -7,10 +7,8 @@ import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
-import dev.ordeal.names.Lsn;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,12 +48,8 @@ class SynchronousStepsTest {
         .containsExactly(new Action.WriteSync(key("node2")));
   }
 
-  /**
-   * In the first observation of new names the remembered WAL position still belongs to the previous
-   * ones.
-   */
   @Test
-  void a_standby_does_not_enter_the_key_in_the_first_cycle_with_its_name() {
+  void a_standby_does_not_enter_the_key_until_its_name_is_in_effect() {
     Seen seen = leader().sync("node1", Set.of(), 0).names("node2", 1000).namesNow("node3");
     assertThat(SynchronousSteps.next(seen.standby("node3", "sync", 1500).now())).isEmpty();
   }
@@ -155,18 +149,30 @@ class SynchronousStepsTest {
         .containsExactly(new Action.SetSynchronousNames(names), AGAIN);
   }
 
-  /** Commits after an earlier position may not have waited for the new standby. */
   @Test
-  void names_take_effect_at_a_position_that_was_queried_after_the_reload() {
-    Seen seen = Seen.leader().mode(SynchronousMode.ON, false, 1).namesNow("node2");
-    seen.remembers(MemoryUpdate.after(seen.now())).later(Duration.ofMillis(500));
-
-    assertThat(effectiveAt(seen.inspectedAgo(Duration.ofMillis(400)))).isEmpty();
-    assertThat(effectiveAt(seen.inspectedAgo(Duration.ofMillis(100)))).isPresent();
+  void no_time_stands_in_for_a_reload_and_the_leader_says_what_it_waits_for() {
+    Seen seen =
+        leader().sync("node1", Set.of(), 0).namesNow("node2").standby("node2", "sync", 9000);
+    for (int cycle = 1; cycle <= 3; cycle++) {
+      seen.remembers(MemoryUpdate.after(seen.now())).later(Duration.ofSeconds(cycle));
+      assertThat(SynchronousSteps.next(seen.now())).isEmpty();
+    }
+    assertThat(seen.decision().reason()).contains("waiting for the checkpointer");
   }
 
-  private static Optional<Lsn> effectiveAt(Seen seen) {
-    return MemoryUpdate.after(seen.now()).synchronous().namesEffectiveAt();
+  /** The WAL sender of node4 may still count, and confirm a commit together with that of node3. */
+  @Test
+  void no_standby_stays_in_the_key_while_one_of_several_is_replaced() {
+    Seen seen =
+        Seen.leader()
+            .mode(SynchronousMode.ON, false, 2)
+            .sync("node1", Set.of("node2", "node4"), 0)
+            .names("2 (node2,node4)", 10)
+            .standby("node2", "sync", 1000)
+            .standby("node3", "async", 1000);
+    assertThat(SynchronousSteps.next(seen.now()))
+        .containsExactly(
+            new Action.WriteSync(key()), new Action.SetSynchronousNames("2 (node2,node3)"), AGAIN);
   }
 
   @Test

@@ -109,7 +109,8 @@ class BallotRulesTest {
   void the_voter_with_the_most_wal_takes_over_once_it_has_more_votes_than_the_quorum() {
     assertThat(votable(disconnected()).vote("node1", 1, 1000, 1).actions()).isEmpty();
     assertThat(votable(disconnected()).vote("node1", 1, 1000, 1).vote("node3", 1, 999, 5).actions())
-        .containsExactly(TAKE_OVER, new Action.SetSynchronousNames(""), new Action.Promote());
+        .containsExactly(
+            TAKE_OVER, new Action.SetSynchronousNames("ANY 1 (node3)"), new Action.Promote());
     assertThat(
             votable(disconnected()).vote("node1", 1, 1000, 1).vote("node3", 1, 1001, 0).actions())
         .isEmpty();

@@ -47,7 +47,9 @@ final class SeenBallot {
 
   /** node1 and node3 are the voters of node2. */
   static Seen voter() {
-    return quorum(Seen.replica()).sync("node2", Set.of("node1", "node3"), 1);
+    return quorum(Seen.replica())
+        .sync("node2", Set.of("node1", "node3"), 1)
+        .namesNow("ANY 1 (node3)");
   }
 
   /** The same after node1 has stopped its WAL receiver. */

@@ -1,0 +1,129 @@
+package dev.ordeal.agent.postgres.control;
+
+import dev.ordeal.agent.postgres.configuration.NamesInFile;
+import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.connection.SyncRepProcess;
+import dev.ordeal.agent.postgres.process.ServerProcess;
+import dev.ordeal.names.Lsn;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.Task;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out from when commits wait as {@code synchronous_standby_names} says. A session and {@code
+ * pg_stat_replication} show a new value at once, but during a checkpoint it can take minutes to
+ * have an effect. It also watches a standby, whose result stays valid after a promotion.
+ */
+final class SynchronousNamesWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(SynchronousNamesWatch.class);
+  private static final Duration POSTMASTER_LIMIT = Duration.ofSeconds(10);
+  private static final long FIRST_PAUSE_MILLIS = 10;
+  private static final long LONGEST_PAUSE_MILLIS = 250;
+
+  private final ServerComponents parts;
+  private @Nullable Task task;
+  private Optional<Loaded> loaded = Optional.empty();
+  private Optional<Lsn> position = Optional.empty();
+
+  /** The contents of the file, for one start of the server. */
+  private record Version(NamesInFile names, long starts) {}
+
+  private record Loaded(Version version, Moment by) {}
+
+  SynchronousNamesWatch(ServerComponents parts) {
+    this.parts = parts;
+  }
+
+  /**
+   * The WAL position after which all commits wait according to the names in {@code answer}. Empty
+   * on a standby, and until the processes have been seen to reload. Does not block.
+   *
+   * @param asked when the query for {@code answer} began
+   */
+  synchronized Optional<Lsn> effectiveAt(ServerAnswer answer, Moment asked) {
+    Version version = version();
+    Optional<Loaded> current = loaded.filter(known -> known.version.equals(version));
+    if (!version.names.are(answer.names())) {
+      if (current.isPresent()) {
+        // ALTER SYSTEM overrides the file.
+        loaded = Optional.empty();
+      }
+      return Optional.empty();
+    }
+    if (current.isEmpty()) {
+      watch(version);
+    }
+    if (current.filter(known -> known.by.isBefore(asked)).isEmpty()) {
+      return Optional.empty();
+    }
+    position = position.or(answer::location);
+    return position;
+  }
+
+  private Version version() {
+    return new Version(parts.configuration().namesInFile(), parts.state().starts());
+  }
+
+  private void watch(Version version) {
+    if (task != null && !task.isDone()) {
+      return;
+    }
+    // The checkpointer only publishes whether the parameter is empty.
+    boolean needsCheckpointer =
+        loaded
+            .map(Loaded::version)
+            .filter(old -> old.starts == version.starts && version.names.neverEmptySince(old.names))
+            .isEmpty();
+    task =
+        parts
+            .group()
+            .spawn("reload of the synchronous standbys", () -> await(version, needsCheckpointer));
+  }
+
+  /** Ends when the file changes or a query fails; the next inspection then starts it again. */
+  private void await(Version version, boolean needsCheckpointer) {
+    try {
+      List<SyncRepProcess> beforeSignal = signal();
+      List<SyncRepProcess> now = parts.queries().syncRepProcesses();
+      var progress = new ReloadProgress(now, needsCheckpointer);
+      long pause = FIRST_PAUSE_MILLIS;
+      while (version.equals(version())) {
+        if (progress.update(beforeSignal, now)) {
+          beforeSignal = signal();
+        } else if (progress.isComplete()) {
+          recordLoaded(version);
+          return;
+        }
+        parts.world().sleep(Duration.ofMillis(pause));
+        pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+        now = parts.queries().syncRepProcesses();
+      }
+    } catch (SQLException e) {
+      LOG.debug("could not check the reload of synchronous_standby_names: {}", e.getMessage());
+    }
+  }
+
+  /**
+   * Delivers SIGHUP to all processes: the postmaster passes it on before it accepts the next
+   * connection. Returns their state before that.
+   */
+  private List<SyncRepProcess> signal() throws SQLException {
+    List<SyncRepProcess> before = parts.queries().syncRepProcesses();
+    if (!parts.postmaster().signal(ServerProcess.Signal.HUP)
+        || !parts.queries().answersNewConnection(POSTMASTER_LIMIT)) {
+      throw new SQLException("the postmaster has not passed on SIGHUP");
+    }
+    return before;
+  }
+
+  private synchronized void recordLoaded(Version version) {
+    loaded = Optional.of(new Loaded(version, parts.world().monotonic()));
+    position = Optional.empty();
+  }
+}
