@@ -7,7 +7,7 @@
  *
  * N standbys (2 or 3), of which a commit waits for K; W records of WAL. Ballots, restarts and changes
  * of the synchronous standbys are unlimited, unless `fixed` is defined. Each other macro that is tested below
- * plants a mistake; see ./check.
+ * plants a mistake; see ./check. A reload is one step here; synchronous.pml has the processes that act on it.
  */
 #ifndef N
 #define N 2
