@@ -162,7 +162,7 @@ public final class ServerParameters {
   }
 
   /** A quoted value. It must not span lines, so several become one. */
-  static String quoted(String value) {
+  public static String quoted(String value) {
     String oneLine = value.replace("\\", "\\\\").replace("'", "''").replace("\n", "\\n");
     return "'" + oneLine.replace("\r", "\\r") + "'";
   }

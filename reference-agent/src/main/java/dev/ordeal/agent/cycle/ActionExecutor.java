@@ -175,6 +175,9 @@ final class ActionExecutor {
             seen.wanted().reinitialize().isPresent() ? "reinitialize" : "bootstrap",
             _ -> work.copy(source, upstream, baseBackup));
       }
+      case Action.ReplaceData replace ->
+          work.replacementWaits(seen)
+              || begin(Job.Kind.CLONE, "bootstrap", _ -> work.replaceData(seen, replace));
       case Action.StartAsPrimary() -> {
         if (!isKeyMine(seen) || !keeper.guardServer(lease(seen))) {
           yield false;
@@ -189,7 +192,8 @@ final class ActionExecutor {
             starting -> work.startAsPrimary(() -> isBeforeFence() && starting.isCurrent()));
       }
       case Action.Rejoin(var upstream) ->
-          begin(Job.Kind.REJOIN, "start", _ -> work.rejoin(seen, upstream));
+          work.rejoinWaits(seen)
+              || begin(Job.Kind.REJOIN, "start", _ -> work.rejoin(seen, upstream));
       case Action.Promote() -> {
         // A node that has just taken the key claimed the timeline in the same request.
         Optional<TimelineClaim> claimed =

@@ -87,6 +87,12 @@ public interface Postgres {
     copyFrom(source);
   }
 
+  /** Whether the disk and the layout of the data allow {@link #copyBeside}; may be long. */
+  boolean canCopyBeside();
+
+  /** As {@link #baseBackupFrom}, but a failure or a crash leaves the old data as it was. */
+  void copyBeside(Member source);
+
   /** Whether a replica can be created without a leader. */
   default boolean copiesWithoutLeader() {
     return false;
@@ -136,7 +142,10 @@ public interface Postgres {
   /** Rewinds the stopped server to the WAL of {@code leader}; long. */
   void rewind(Upstream leader);
 
-  /** Changes the upstream of a running replica. */
+  /**
+   * Changes the upstream of a running replica; has no effect while its unarchived WAL is being
+   * saved.
+   */
   void follow(Optional<Upstream> upstream);
 
   /**

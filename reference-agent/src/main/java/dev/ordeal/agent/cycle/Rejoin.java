@@ -29,6 +29,7 @@ final class Rejoin {
 
   private final AgentParts parts;
   private final CycleChannel cycle;
+  private final RepairBackoff backoff;
   private final Runnable stopReplica;
   private final Runnable removeFragments;
   private volatile Optional<Moment> waitingSince = Optional.empty();
@@ -36,8 +37,14 @@ final class Rejoin {
   Rejoin(AgentParts parts, CycleChannel cycle, Runnable stopReplica, Runnable removeFragments) {
     this.parts = parts;
     this.cycle = cycle;
+    this.backoff = new RepairBackoff(parts.world());
     this.stopReplica = stopReplica;
     this.removeFragments = removeFragments;
+  }
+
+  /** Whether the last rewind has failed too recently for another. */
+  boolean waits(Observation seen) {
+    return backoff.waits(seen);
   }
 
   void run(Observation seen, Optional<Upstream> upstream) {
@@ -57,9 +64,17 @@ final class Rejoin {
       parts.log().info("running pg_rewind from " + source.name());
       try {
         postgres.rewind(source);
+        backoff.succeeded();
+      } catch (PortFailure.Unavailable e) {
+        // Postponed or canceled, which is no reason to remove the data directory.
+        cycle.report(new Report.WalCompared(Optional.empty()));
+        backoff.failed(seen);
+        throw e;
       } catch (PortFailure e) {
         // If the source has gone away, the failure says nothing about this data directory.
-        compare(seen, authority);
+        if (compare(seen, authority) == WalComparison.DIVERGED) {
+          backoff.failed(seen);
+        }
         throw e;
       }
     }

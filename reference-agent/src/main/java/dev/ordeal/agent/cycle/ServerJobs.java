@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
@@ -12,6 +13,7 @@ import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** The work of jobs, which takes longer than a cycle may. */
 final class ServerJobs {
@@ -25,6 +27,7 @@ final class ServerJobs {
   private final CycleChannel cycle;
   private final RoleListener listener;
   private final Rejoin rejoin;
+  private final RepairBackoff replacements;
 
   /**
    * Called at once when the server's role changes, without waiting for the next cycle.
@@ -42,6 +45,7 @@ final class ServerJobs {
     this.parts = parts;
     this.group = group;
     this.cycle = cycle;
+    this.replacements = new RepairBackoff(parts.world());
     this.rejoin = new Rejoin(parts, cycle, this::stopReplica, this::removeFragments);
   }
 
@@ -68,13 +72,37 @@ final class ServerJobs {
   }
 
   void copy(Member source, Optional<Upstream> upstream, boolean baseBackup) {
+    Postgres postgres = parts.postgres();
+    copyBy(baseBackup ? postgres::baseBackupFrom : postgres::copyFrom, source, upstream);
+  }
+
+  boolean replacementWaits(Observation seen) {
+    return replacements.waits(seen);
+  }
+
+  void replaceData(Observation seen, Action.ReplaceData replace) {
+    Action.Clone copy = replace.copy();
+    try {
+      if (parts.postgres().canCopyBeside()) {
+        copyBy(parts.postgres()::copyBeside, copy.source(), copy.upstream());
+      } else if (replace.mayErase()) {
+        copy(copy.source(), copy.upstream(), copy.baseBackup());
+      } else {
+        throw new PortFailure.Refused(
+            "cannot keep the data during a new copy, and no other replica is streaming; run"
+                + " `patronictl reinit` to delete it");
+      }
+      replacements.succeeded();
+    } catch (PortFailure e) {
+      replacements.failed(seen);
+      throw e;
+    }
+  }
+
+  private void copyBy(Consumer<Member> method, Member source, Optional<Upstream> upstream) {
     cycle.report(new Report.WalCompared(Optional.empty()));
     stopReplica();
-    if (baseBackup) {
-      parts.postgres().baseBackupFrom(source);
-    } else {
-      parts.postgres().copyFrom(source);
-    }
+    method.accept(source);
     parts.log().info("replica has been created from " + source.name());
     parts.postgres().startAsReplica(upstream, START_LIMIT);
   }
@@ -83,6 +111,10 @@ final class ServerJobs {
     if (parts.postgres().process().isPresent()) {
       parts.postgres().stop(StopMode.FAST, STOP_REPLICA);
     }
+  }
+
+  boolean rejoinWaits(Observation seen) {
+    return rejoin.waits(seen);
   }
 
   void rejoin(Observation seen, Optional<Upstream> upstream) {

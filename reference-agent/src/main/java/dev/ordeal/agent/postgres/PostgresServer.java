@@ -177,6 +177,17 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
+  public boolean canCopyBeside() {
+    return tools.canCopyBeside();
+  }
+
+  @Override
+  public void copyBeside(Member source) {
+    tools.copyBeside(source);
+    parts.written().forget();
+  }
+
+  @Override
   public boolean copiesWithoutLeader() {
     return tools.copiesWithoutLeader();
   }
@@ -194,6 +205,9 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void startAsReplica(Optional<Upstream> source, Duration limit) {
+    if (!parts.postmaster().isAlive()) {
+      tools.beforeStandby(source.isPresent());
+    }
     serverStart.asReplica(source, limit);
   }
 
@@ -219,7 +233,11 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void follow(Optional<Upstream> source) {
-    streaming.follow(source);
+    if (source.isEmpty()
+        || parts.configuration().upstream().isPresent()
+        || tools.isSafeToFollow()) {
+      streaming.follow(source);
+    }
   }
 
   @Override

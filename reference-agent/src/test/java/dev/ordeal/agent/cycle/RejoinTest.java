@@ -42,6 +42,8 @@ class RejoinTest {
   private final List<String> calls = new ArrayList<>();
   private Duration duration = Duration.ofSeconds(10);
   private boolean startFails;
+  private boolean removesOnFailure = true;
+  private boolean rewindIsPostponed;
 
   @Test
   void the_start_waits_for_the_history_of_a_leader_on_a_later_timeline() {
@@ -89,6 +91,21 @@ class RejoinTest {
     assertThat(calls).startsWith("rewind", "copyFrom");
   }
 
+  @Test
+  void a_rewind_that_has_to_wait_does_not() {
+    rewindIsPostponed = true;
+    rejoin(2, _ -> DIVERGED, true);
+    assertThat(calls).containsOnly("rewind");
+  }
+
+  @Test
+  void a_rewind_that_keeps_failing_is_repeated_at_growing_intervals() {
+    removesOnFailure = false;
+    duration = Duration.ofMinutes(5);
+    rejoin(2, _ -> DIVERGED, true);
+    assertThat(calls).containsOnly("rewind").hasSizeBetween(6, 12);
+  }
+
   /**
    * @param answers by the number of earlier questions
    */
@@ -109,7 +126,9 @@ class RejoinTest {
                         case "rewind", "startAsReplica", "copyFrom" -> {
                           calls.add(method);
                           if (method.equals("rewind") ? rewindFails : startFails) {
-                            throw new PortFailure.Refused(method + " failed");
+                            throw rewindIsPostponed
+                                ? new PortFailure.Unavailable("not yet")
+                                : new PortFailure.Refused(method + " failed");
                           }
                           world.sleep(Duration.ofSeconds(1));
                           yield true;
@@ -121,8 +140,7 @@ class RejoinTest {
                       });
           Dcs dcs = Ports.dcs(ledOn(leaderTimeline), _ -> true);
           TaskGroup group = world.group("agent");
-          new Agent(Ports.parts(world, (_, _) -> removingOnFailure(), dcs, postgres), group)
-              .start();
+          new Agent(Ports.parts(world, (_, _) -> settings(), dcs, postgres), group).start();
           world.sleep(duration);
           group.kill();
         });
@@ -154,7 +172,7 @@ class RejoinTest {
         rest.failsafe());
   }
 
-  private static DynamicSettings removingOnFailure() {
+  private DynamicSettings settings() {
     DynamicSettings base = DynamicSettings.DEFAULTS;
     return new DynamicSettings(
         base.timing(),
@@ -163,7 +181,7 @@ class RejoinTest {
         false,
         false,
         base.slots(),
-        new Rewind(true, true, false),
+        new Rewind(true, removesOnFailure, false),
         0,
         base.postgresql(),
         Optional.empty());

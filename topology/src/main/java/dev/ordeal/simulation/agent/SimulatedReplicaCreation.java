@@ -43,14 +43,23 @@ final class SimulatedReplicaCreation {
     this.delays = delays;
   }
 
-  /** Replaces all data by a copy of {@code source}, once that accepts a connection. */
-  void baseBackup(Member source) {
+  /**
+   * Replaces all data by a copy of {@code source}, once that accepts a connection.
+   *
+   * @param beside whether the old data stays until the copy is complete
+   */
+  void baseBackup(Member source, boolean beside) {
     URI address = URI.create(source.connectUrl());
     connect(address.getHost(), address.getPort(), "pg_isready").closeByClient();
-    server.data().empty();
+    if (!beside) {
+      server.data().empty();
+    }
     SimulatedDataDirectory data = servers.apply(address.getHost()).data();
     long start = data.flushedTo();
-    transfer(address.getHost(), address.getPort(), Delays::baseBackup, "pg_basebackup");
+    transfer(address.getHost(), address.getPort(), Delays::baseBackup, "pg_basebackup", !beside);
+    if (beside) {
+      server.data().empty();
+    }
     server.data().restoreBackup(data, start);
   }
 
@@ -68,19 +77,22 @@ final class SimulatedReplicaCreation {
       throw new PortFailure.Refused(
           "pg_rewind needs a primary, but " + leader.name() + " is not one");
     }
-    transfer(leader.host(), leader.port(), Delays::rewind, "pg_rewind");
+    transfer(leader.host(), leader.port(), Delays::rewind, "pg_rewind", true);
     server.data().copy(servers.apply(leader.host()).data());
   }
 
   /**
    * Takes the time of a copy over one connection to {@code host}; fails if the connection is lost.
    */
-  private void transfer(String host, int port, Function<Delays, Delay> duration, String tool) {
+  private void transfer(
+      String host, int port, Function<Delays, Delay> duration, String tool, boolean inPlace) {
     Mailbox<String> connectionLost = world.mailbox();
     Connection connection = connect(host, port, tool);
     connection.whenLostByClient(() -> connectionLost.put("the connection was lost"));
     SimulatedServer source = servers.apply(host);
-    server.data().beginCopy();
+    if (inPlace) {
+      server.data().beginCopy();
+    }
     long end = world.nanos() + delays.nanos(duration);
     Optional<String> failure = Optional.empty();
     while (failure.isEmpty() && world.nanos() < end) {

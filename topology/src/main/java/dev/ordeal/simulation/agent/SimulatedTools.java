@@ -46,9 +46,32 @@ record SimulatedTools(
 
   @Override
   public void baseBackupFrom(Member source) {
+    creatingReplica(() -> copies.baseBackup(source, false));
+  }
+
+  @Override
+  public boolean canCopyBeside() {
+    return !server.disk().isFull();
+  }
+
+  @Override
+  public void copyBeside(Member source) {
+    creatingReplica(() -> copies.baseBackup(source, true));
+  }
+
+  /** The simulated archive has no segments. */
+  @Override
+  public void beforeStandby(boolean follows) {}
+
+  @Override
+  public boolean isSafeToFollow() {
+    return true;
+  }
+
+  private void creatingReplica(Runnable copy) {
     operations.parts().state().creatingReplica();
     try {
-      copies.baseBackup(source);
+      copy.run();
     } finally {
       operations.parts().state().become(ServerState.STOPPED);
     }

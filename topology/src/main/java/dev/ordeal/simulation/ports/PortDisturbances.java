@@ -81,7 +81,9 @@ final class PortDisturbances {
     ports.put(ConfigurationWriter.class, named(only(REFUSED), "write"));
     ports.put(DataFiles.class, files);
     ports.put(ServerProcess.class, process);
-    ports.put(ServerTools.class, named(slowOr(REFUSED), "rewind", "copyFrom", "baseBackupFrom"));
+    ports.put(
+        ServerTools.class,
+        named(slowOr(REFUSED), "rewind", "copyFrom", "baseBackupFrom", "copyBeside"));
     return ports;
   }
 

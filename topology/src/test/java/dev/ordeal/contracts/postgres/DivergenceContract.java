@@ -205,6 +205,24 @@ public interface DivergenceContract extends ServerFixture {
   }
 
   @Test
+  default void a_copy_beside_the_data_replaces_it_only_if_it_succeeds() {
+    at(place -> {
+      Node one = Cluster.primary(place);
+      Node two = place.two();
+      Cluster.replica(place, two, one);
+      assertThat(two.postgres().canCopyBeside()).isTrue();
+      two.postgres().stop(StopMode.FAST, LIMIT);
+      Cluster.writes(one, 1);
+      two.postgres().copyBeside(one.member());
+      one.kill();
+      assertThatThrownBy(() -> two.postgres().copyBeside(one.member()))
+          .isInstanceOf(PortFailure.Refused.class);
+      two.postgres().startAsReplica(Optional.empty(), LIMIT);
+      assertThat(two.rows()).containsExactly(1L);
+    });
+  }
+
+  @Test
   default void no_server_is_rewound_to_a_replica_or_to_a_stopped_server() {
     at(place -> {
       Node one = Cluster.primary(place);

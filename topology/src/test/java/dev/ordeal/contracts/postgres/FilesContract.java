@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * Tests that depend on files and WAL segments. Simulated servers have none, so these run only on
  * {@link RealServers}.
  */
-interface FilesContract extends ServerFixture {
+interface FilesContract extends RewindContract {
 
   @Test
   default void a_node_with_tablespaces_and_a_log_directory_of_its_own_is_copied_anew() {

@@ -118,6 +118,13 @@ public sealed interface Action {
     }
   }
 
+  /**
+   * Replaces data that nobody has asked to delete; it stays until the copy is complete.
+   *
+   * @param mayErase whether it may be deleted first if it cannot stay
+   */
+  record ReplaceData(Clone copy, boolean mayErase) implements Action {}
+
   /** Starts a server that was the primary before it went down as the primary again. */
   record StartAsPrimary() implements Action {}
 

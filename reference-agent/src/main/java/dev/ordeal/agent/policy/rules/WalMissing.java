@@ -1,10 +1,13 @@
 package dev.ordeal.agent.policy.rules;
 
+import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.WalComparison;
+import dev.ordeal.agent.policy.replication.ReplicationSources;
+import dev.ordeal.names.Lsn;
 import java.util.Optional;
 
 /**
@@ -33,12 +36,33 @@ final class WalMissing extends Rule {
       return Optional.empty();
     }
     String name = leader.get().name();
-    return decide(
-        duplicateTimeline
-            ? "reinitializing from "
-                + name
-                + ": its timeline and mine have the same number but different WAL"
-            : "reinitializing from " + name + ": it does not have the WAL that this replica needs",
-        Reinitialization.copyOfLeader(seen, leader.get()));
+    Action.Clone copy = Reinitialization.copyOfLeader(seen, leader.get());
+    if (duplicateTimeline) {
+      return decide(
+          "reinitializing from "
+              + name
+              + ": its timeline and mine have the same number but different WAL",
+          copy);
+    }
+    // A former upstream says nothing about the WAL that the next one has.
+    return ReplicationSources.upstream(seen).equals(seen.server().replication().upstream())
+        ? decide(
+            "reinitializing from " + name + ": it does not have the WAL that this replica needs",
+            new Action.ReplaceData(copy, anotherReplicaIsAhead(seen)))
+        : Optional.empty();
+  }
+
+  /**
+   * Member keys may still say "streaming" when all replicas are left behind at once. Even then the
+   * most advanced replica finds none that is ahead.
+   */
+  private static boolean anotherReplicaIsAhead(Observation seen) {
+    Optional<Lsn> mine = seen.server().wal().position();
+    return mine.isPresent()
+        && seen.store().membersBut(seen.me()).stream()
+            .filter(member -> !seen.store().isLeader(member.name()))
+            .filter(member -> member.isRunning() && member.isStreaming())
+            .flatMap(member -> member.replication().position().stream())
+            .anyMatch(position -> position.compareTo(mine.get()) > 0);
   }
 }

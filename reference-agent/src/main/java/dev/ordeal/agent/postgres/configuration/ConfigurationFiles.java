@@ -7,7 +7,6 @@ import dev.ordeal.agent.configuration.ListenAddress;
 import dev.ordeal.agent.configuration.RecoveryParameters;
 import dev.ordeal.agent.configuration.ServerParameters;
 import dev.ordeal.agent.configuration.ServerUser;
-import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.process.FileFailure;
@@ -215,15 +214,7 @@ public final class ConfigurationFiles implements ConfigurationWriter {
   }
 
   private int majorVersion() {
-    try {
-      return Integer.parseInt(Files.readString(directory.resolve("PG_VERSION")).strip());
-    } catch (IOException | NumberFormatException e) {
-      throw new PortFailure.Refused(
-          "could not read PG_VERSION in the data directory: "
-              + e
-              + "; check `data_dir` and its owner",
-          e);
-    }
+    return new DataDirectory(directory).majorVersion();
   }
 
   /** Writes the password file, with one line for each host. */

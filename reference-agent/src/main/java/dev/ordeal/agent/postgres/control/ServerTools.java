@@ -7,8 +7,8 @@ import dev.ordeal.agent.policy.model.Upstream;
 import java.util.Optional;
 
 /**
- * The port to work that PostgreSQL's programs or the user's do. Each method is that of {@code
- * Postgres} with the same name.
+ * The port to work that PostgreSQL's programs or the user's do. A method without a comment is that
+ * of {@code Postgres} with the same name.
  */
 public interface ServerTools {
   void bootstrap();
@@ -18,6 +18,18 @@ public interface ServerTools {
   void copyFrom(Member source);
 
   void baseBackupFrom(Member source);
+
+  boolean canCopyBeside();
+
+  void copyBeside(Member source);
+
+  /** Prepares a start as a standby; saves unarchived WAL if it will follow another server. */
+  void beforeStandby(boolean follows);
+
+  /**
+   * Whether a running standby can get an upstream without losing unarchived WAL; ask again if not.
+   */
+  boolean isSafeToFollow();
 
   boolean copiesWithoutLeader();
 

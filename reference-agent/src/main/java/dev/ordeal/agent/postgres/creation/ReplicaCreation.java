@@ -9,18 +9,15 @@ import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.RemotePrimary;
 import dev.ordeal.agent.postgres.configuration.ServerConfiguration;
-import dev.ordeal.agent.postgres.connection.Connections;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.process.ServerStateTracker;
 import dev.ordeal.agent.postgres.slots.SlotCopies;
-import dev.ordeal.agent.postgres.storage.ControlFile;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
+import dev.ordeal.agent.postgres.storage.StagedCopy;
 import java.net.URI;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,17 +30,16 @@ import org.slf4j.LoggerFactory;
 /** Creates a replica's data directory by a copy or pg_rewind. */
 public final class ReplicaCreation {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaCreation.class);
-  private static final Duration LONG = Duration.ofHours(12);
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
-
-  /** Printed by pg_rewind just before it writes. */
-  private static final String REWIND_WRITES = "rewinding from last common checkpoint";
 
   private final ServerSettings settings;
   private final DataDirectory directory;
   private final SlotCopies slotCopies;
   private final ServerStateTracker state;
   private final ServerConfiguration configuration;
+  private final ArchiveBacklog backlog;
+  private final RewindProcedure rewind;
+  private final StagedCopy staged;
 
   public ReplicaCreation(Installation installation, ServerComponents parts) {
     this.settings = installation.settings();
@@ -51,24 +47,72 @@ public final class ReplicaCreation {
     this.slotCopies = installation.slotCopies();
     this.state = parts.state();
     this.configuration = parts.configuration();
+    this.backlog = new ArchiveBacklog(installation, parts);
+    this.rewind = new RewindProcedure(installation, parts, backlog);
+    this.staged = new StagedCopy(directory.path());
+  }
+
+  /**
+   * A standby without an upstream may be needed for an election, so nothing slow is done for it.
+   */
+  public void beforeStandby(boolean follows) {
+    directory.unfinished().endIfObsolete();
+    if (follows) {
+      staged.removeLeftovers();
+    }
+    backlog.beforeStandby(follows);
+  }
+
+  public boolean isSafeToFollow() {
+    return backlog.isSafeToFollow();
+  }
+
+  /** Continues what a previous agent has left. */
+  public void resume() {
+    staged.finishExchange();
+    backlog.resume();
+  }
+
+  /** Whether {@link #copyBeside} is possible. These options write outside the new directory. */
+  public boolean canCopyBeside() {
+    ServerSettings.ReplicaMethods methods = settings.replicaMethods();
+    return !methods.custom().keySet().containsAll(methods.inOrder())
+        && methods.baseBackupOptions().stream()
+            .noneMatch(option -> option.startsWith("--waldir") || option.startsWith("--tablespace"))
+        && staged.isPossible();
+  }
+
+  /**
+   * As {@link #baseBackupFrom}, but the data directory stays as it is until the copy is complete.
+   */
+  public void copyBeside(Member source) {
+    creatingReplica(
+        source,
+        () -> {
+          SortedMap<String, String> from = connection(source);
+          extendSenderTimeout(from);
+          staged.replaceBy(target -> baseBackup(ConnectionStrings.text(from), target));
+        });
   }
 
   /**
    * Copies a member by the configured methods; without an address, by those that need no leader.
    */
   public void copyFrom(Member source) {
-    creatingReplica(() -> {
-      if (!source.hasAddress()) {
-        copyFrom(methodsWithoutLeader(), Optional.empty());
-        return;
-      }
-      copyFrom(settings.replicaMethods().inOrder(), Optional.of(connection(source)));
-    });
+    creatingReplica(
+        source,
+        () -> {
+          if (!source.hasAddress()) {
+            copyFrom(methodsWithoutLeader(), Optional.empty());
+            return;
+          }
+          copyFrom(settings.replicaMethods().inOrder(), Optional.of(connection(source)));
+        });
   }
 
   /** Copies a member by pg_basebackup, whatever methods are configured. */
   public void baseBackupFrom(Member source) {
-    creatingReplica(() -> copyFrom(List.of("basebackup"), Optional.of(connection(source))));
+    creatingReplica(source, () -> copyFrom(List.of("basebackup"), Optional.of(connection(source))));
   }
 
   private SortedMap<String, String> connection(Member member) {
@@ -92,18 +136,33 @@ public final class ReplicaCreation {
 
   /** Copies the remote primary of a standby cluster by the methods configured for it. */
   public void copyFrom(StandbyCluster remote) {
-    creatingReplica(() -> {
-      List<String> own = remote.createReplicaMethods();
-      copyFrom(
-          own.isEmpty() ? List.of("basebackup") : own,
-          RemotePrimary.of(remote)
-              .map(each -> connection(each.host(), each.port(), settings.logins().replication())));
-    });
+    creatingReplica(
+        RemotePrimary.of(remote),
+        () -> {
+          List<String> own = remote.createReplicaMethods();
+          copyFrom(
+              own.isEmpty() ? List.of("basebackup") : own,
+              RemotePrimary.of(remote)
+                  .map(each ->
+                      connection(each.host(), each.port(), settings.logins().replication())));
+        });
   }
 
-  private void creatingReplica(Runnable copy) {
+  private void creatingReplica(Member source, Runnable copy) {
+    creatingReplica(
+        Optional.of(source)
+            .filter(Member::hasAddress)
+            .map(member -> URI.create(member.connectUrl()))
+            .map(address ->
+                new Upstream(source.name(), address.getHost(), port(address), Optional.empty())),
+        copy);
+  }
+
+  private void creatingReplica(Optional<Upstream> source, Runnable copy) {
     state.creatingReplica();
     try {
+      backlog.beforeOverwrite(source);
+      staged.removeLeftovers();
       copy.run();
       slotCopies.forget();
       directory.unfinished().end();
@@ -118,26 +177,43 @@ public final class ReplicaCreation {
    * @param source connection parameters; empty if only an archive is available
    */
   private void copyFrom(List<String> methods, Optional<SortedMap<String, String>> source) {
-    if (configuration.parameter("wal_sender_timeout").isEmpty()) {
-      source.ifPresent(ConnectionStrings::waitForCopy);
-    }
+    source.ifPresent(this::extendSenderTimeout);
     PortFailure last =
         new PortFailure.Refused(
             "no usable method to create a replica; check create_replica_methods");
     for (String method : methods) {
+      PostgresTool.requireNotCanceled();
       try {
         CustomMethod custom = settings.replicaMethods().custom().get(method);
         if (custom == null) {
           baseBackup(source);
         } else {
-          runCustomMethod(custom, source);
+          overwrite(() -> runCustomMethod(custom, source));
         }
         return;
       } catch (PortFailure e) {
+        LOG.warn("could not create a replica using method {}: {}", method, e.getMessage());
         last = e;
       }
     }
     throw last;
+  }
+
+  private void extendSenderTimeout(SortedMap<String, String> source) {
+    if (configuration.parameter("wal_sender_timeout").isEmpty()) {
+      ConnectionStrings.waitForCopy(source);
+    }
+  }
+
+  private void overwrite(Runnable copy) {
+    PostgresTool.requireNotCanceled();
+    directory.beginCopy();
+    try {
+      copy.run();
+    } catch (PortFailure e) {
+      directory.unfinished().interrupted();
+      throw e;
+    }
   }
 
   private void baseBackup(Optional<SortedMap<String, String>> source) {
@@ -148,13 +224,19 @@ public final class ReplicaCreation {
     }
     String from = ConnectionStrings.text(source.get());
     requireReachable(from);
-    directory.beginCopy();
-    directory.empty();
+    overwrite(() -> {
+      directory.empty();
+      baseBackup(from, directory.path());
+    });
+  }
+
+  private void baseBackup(String from, Path target) {
     List<String> command =
-        settings.command(
-            "pg_basebackup", "--pgdata=" + directory.path(), "-X", "stream", "--dbname=" + from);
+        settings.command("pg_basebackup", "--pgdata=" + target, "-X", "stream", "--dbname=" + from);
     command.addAll(settings.replicaMethods().baseBackupOptions());
-    PostgresTool.runOrFail(command, passwordOf(settings.logins().replication()), LONG);
+    PostgresTool.work(command, passwordOf(settings.logins().replication()))
+        .untranslated()
+        .runOrFail();
   }
 
   /** Checks the source before deleting the local data, which may be the last copy. */
@@ -166,7 +248,6 @@ public final class ReplicaCreation {
   }
 
   private void runCustomMethod(CustomMethod method, Optional<SortedMap<String, String>> source) {
-    directory.beginCopy();
     if (!method.keepData()) {
       directory.remove();
     }
@@ -177,60 +258,14 @@ public final class ReplicaCreation {
             "--datadir=" + directory.path(),
             "--connstring=" + source.map(ConnectionStrings::text).orElse(""));
     List<String> command = method.commandLine(own);
-    PostgresTool.runOrFail(command, passwordOf(settings.logins().replication()), LONG);
+    PostgresTool.work(command, passwordOf(settings.logins().replication())).runOrFail();
   }
 
-  /**
-   * Runs pg_rewind, which first recovers a crashed server in single-user mode; that mode rejects a
-   * standby's data directory. If pg_rewind fails after it began to write, the directory stays
-   * marked as unfinished.
-   */
   public void rewind(Upstream leader) {
     SortedMap<String, String> source =
         connection(leader.host(), leader.port(), settings.logins().rewind());
     source.put(ConnectionStrings.WHICH_SERVER, "read-write");
-    List<String> command =
-        settings.command(
-            "pg_rewind",
-            "--target-pgdata=" + directory.path(),
-            "--source-server=" + ConnectionStrings.text(source));
-    command.addAll(configuration.forRewind());
-    directory.writeStandbySignal(false);
-    directory.unfinished().begin("pg_rewind from " + leader.name());
-    PostgresTool.Result result =
-        PostgresTool.run(command, passwordOf(settings.logins().rewind()), LONG);
-    boolean wrote = result.output().contains(REWIND_WRITES);
-    slotCopies.forget();
-    if (result.ok() && wrote) {
-      new ControlFile(settings, directory)
-          .readAnyway()
-          .ifPresent(now -> directory.undoneTimelines().removeAfter(now.latestTimeline()));
-    }
-    if (result.ok() || !wrote) {
-      directory.unfinished().end();
-    }
-    PostgresTool.requireSuccess(command, result);
-    if (wrote) {
-      requestWalRecord(leader);
-    }
-  }
-
-  /**
-   * Makes the source write a WAL record. A rewound server accepts connections only after it has
-   * replayed past minRecoveryPoint. At the start of a segment that point lies behind the segment's
-   * header, and without a new record the server never passes it.
-   */
-  private void requestWalRecord(Upstream leader) {
-    try (Connection session = Connections.open(settings, leader);
-        Statement statement = session.createStatement()) {
-      statement.execute("SELECT pg_logical_emit_message(false, 'rewound', '')");
-    } catch (SQLException e) {
-      LOG.warn(
-          "could not write a WAL record on {} after pg_rewind; this replica may not start until the"
-              + " primary writes: {}",
-          leader.name(),
-          e.getMessage());
-    }
+    rewind.run(leader, ConnectionStrings.text(source), passwordOf(settings.logins().rewind()));
   }
 
   private SortedMap<String, String> connection(String host, int port, ServerSettings.User user) {

@@ -12,7 +12,6 @@ import dev.ordeal.agent.postgres.creation.Installation;
 import dev.ordeal.agent.postgres.creation.ReplicaCreation;
 import dev.ordeal.agent.postgres.storage.ArchiveCommand;
 import dev.ordeal.agent.postgres.storage.ControlData;
-import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
 import java.util.Optional;
 
 /** PostgreSQL's programs and the user's methods on this machine. */
@@ -29,6 +28,7 @@ final class LocalTools implements ServerTools {
     bootstrap = new BootstrapProcedure(installation, operations);
     replicas = new ReplicaCreation(installation, parts);
     logicalSlots = new LogicalSlotKeeping(installation, parts, operations.inspection());
+    replicas.resume();
   }
 
   @Override
@@ -52,6 +52,26 @@ final class LocalTools implements ServerTools {
   }
 
   @Override
+  public boolean canCopyBeside() {
+    return replicas.canCopyBeside();
+  }
+
+  @Override
+  public void copyBeside(Member source) {
+    replicas.copyBeside(source);
+  }
+
+  @Override
+  public void beforeStandby(boolean follows) {
+    replicas.beforeStandby(follows);
+  }
+
+  @Override
+  public boolean isSafeToFollow() {
+    return replicas.isSafeToFollow();
+  }
+
+  @Override
   public boolean copiesWithoutLeader() {
     return replicas.worksWithoutLeader();
   }
@@ -69,9 +89,6 @@ final class LocalTools implements ServerTools {
   @Override
   public void rewind(Upstream leader) {
     parts.postmaster().cleanUpAfterCrash(parts.configuration().socketLocks());
-    if (parts.configuration().dynamic().isArchiving()) {
-      new UnarchivedSegments(installation.directory().path()).archive(archiveCommand());
-    }
     replicas.rewind(leader);
   }
 

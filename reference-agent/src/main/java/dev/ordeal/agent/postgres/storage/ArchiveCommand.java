@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /** Archives one WAL segment with {@code archive_command}, as the server does. */
 public final class ArchiveCommand {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  /** Without progress. */
+  public static final Duration LIMIT = Duration.ofMinutes(5);
 
   private ArchiveCommand() {}
 
@@ -20,20 +21,25 @@ public final class ArchiveCommand {
    * @param command {@code archive_command}; the server runs it in its data directory
    */
   public static void run(String command, Path directory, String segment) {
+    run(command, directory, Path.of("pg_wal", segment), LIMIT);
+  }
+
+  /** As {@link #run(String, Path, String)}, for a file in any folder. */
+  public static void run(String command, Path directory, Path segment, Duration idleLimit) {
     String inDirectory = "cd \"$0\" || exit 1\n" + expand(command, segment);
     PostgresTool.work(List.of("sh", "-c", inDirectory, directory.toString()), Map.of())
-        .idleLimit(LIMIT)
+        .idleLimit(idleLimit)
         .runOrFail();
   }
 
   /** Replaces {@code %p}, {@code %f} and {@code %%} as PostgreSQL does. */
-  static String expand(String command, String segment) {
+  static String expand(String command, Path segment) {
     return Pattern.compile("%[pf%]")
         .matcher(command)
         .replaceAll(placeholder ->
             switch (placeholder.group()) {
-              case "%p" -> Matcher.quoteReplacement("pg_wal/" + segment);
-              case "%f" -> Matcher.quoteReplacement(segment);
+              case "%p" -> Matcher.quoteReplacement(segment.toString());
+              case "%f" -> Matcher.quoteReplacement(String.valueOf(segment.getFileName()));
               default -> "%";
             });
   }

@@ -11,15 +11,20 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Inspects and changes the data directory. */
 public record DataDirectory(Path path) {
+  private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+
   /** Offset after the system identifier and two versions. */
   private static final int DB_STATE_AT = 16;
 
@@ -40,7 +45,7 @@ public record DataDirectory(Path path) {
     if (isEmpty()) {
       return Server.DataDirectory.EMPTY;
     }
-    if (unfinished().isMarked()) {
+    if (unfinished().writer() != UnfinishedCopyMark.Writer.OTHER) {
       return Server.DataDirectory.UNFINISHED;
     }
     if (Files.exists(path.resolve("global/pg_control"))
@@ -55,7 +60,7 @@ public record DataDirectory(Path path) {
   }
 
   private boolean isEmpty() {
-    try (Stream<Path> entries = Files.exists(path) ? Files.list(path) : Stream.empty()) {
+    try (Stream<Path> entries = Files.notExists(path) ? Stream.empty() : Files.list(path)) {
       return entries.findAny().isEmpty();
     } catch (IOException e) {
       return false;
@@ -147,7 +152,44 @@ public record DataDirectory(Path path) {
    * filled them before linking them.
    */
   public void beginCopy() {
+    unfinished().endIfObsolete();
+    if (unfinished().writer() == UnfinishedCopyMark.Writer.UNKNOWN) {
+      keepUnknownData();
+    }
     unfinished().begin("a copy", externalFolders());
+  }
+
+  /** Such data is neither safe to start nor safe to delete. */
+  private void keepUnknownData() {
+    String doubt = path + " is marked as unfinished, but may have been restored since";
+    String hint = "; remove " + unfinished().mark() + " to use it, or empty it to get a new copy";
+    if (Files.isSymbolicLink(path) || !externalFolders().isEmpty()) {
+      throw new PortFailure.Refused(doubt + hint);
+    }
+    Path kept =
+        Stream.iterate(1, number -> number + 1)
+            .map(number -> path.resolveSibling(path.getFileName() + ".kept-" + number))
+            .filter(each -> !Files.exists(each))
+            .findFirst()
+            .orElseThrow();
+    try {
+      Files.move(path, kept, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new PortFailure.Refused(doubt + hint, e);
+    }
+    LOG.warn("{}; moved it to {}, which you can delete if you do not need it", doubt, kept);
+  }
+
+  public int majorVersion() {
+    try {
+      return Integer.parseInt(Files.readString(path.resolve("PG_VERSION")).strip());
+    } catch (IOException | NumberFormatException e) {
+      throw new PortFailure.Refused(
+          "could not read PG_VERSION in the data directory: "
+              + e
+              + "; check `data_dir` and its owner",
+          e);
+    }
   }
 
   /**

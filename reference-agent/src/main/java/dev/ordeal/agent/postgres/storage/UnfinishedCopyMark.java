@@ -3,12 +3,18 @@ package dev.ordeal.agent.postgres.storage;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.agent.postgres.process.FileFailure;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Marks a data directory while a copy or a rewind writes into it. A mark without a running copy or
@@ -16,18 +22,103 @@ import java.util.TreeSet;
  * pg_rewind "the data folder of the target is likely not in a state that can be recovered" (its
  * documentation), and the control file may still describe the old data.
  *
+ * <p>The mark identifies the files that it is about, since an operator may replace them.
+ *
  * @param mark outside the directory, since both tools remove files that their source does not have
  */
-public record UnfinishedCopyMark(Path mark) {
+public record UnfinishedCopyMark(Path mark, Path data) {
+  private static final Logger LOG = LoggerFactory.getLogger(UnfinishedCopyMark.class);
   private static final String EXTERNAL_FOLDER = "writes into ";
+  private static final String CONTROL = "pg_control ";
+  private static final String VERSION = "PG_VERSION ";
+  private static final String MISSING = "missing";
+  private static final String INTERRUPTED = "interrupted";
+
+  /** Who has written the files in the directory. */
+  enum Writer {
+    /** The marked operation. */
+    AGENT,
+    /** Somebody else, after that operation had ended; or there is no mark. */
+    OTHER,
+    /** The files look complete, and could be from either. */
+    UNKNOWN
+  }
 
   static UnfinishedCopyMark beside(Path dataDirectory) {
     return new UnfinishedCopyMark(
-        dataDirectory.resolveSibling(dataDirectory.getFileName() + ".unfinished"));
+        dataDirectory.resolveSibling(dataDirectory.getFileName() + ".unfinished"), dataDirectory);
   }
 
-  boolean isMarked() {
+  private boolean isMarked() {
     return Files.exists(mark);
+  }
+
+  /** pg_basebackup and pg_rewind write the control file last, but before they flush the rest. */
+  Writer writer() {
+    if (!isMarked()) {
+      return Writer.OTHER;
+    }
+    try {
+      List<String> all = Files.readAllLines(mark);
+      List<String> last = all.subList(all.lastIndexOf(INTERRUPTED) + 1, all.size());
+      boolean sameControl = last.contains(control());
+      boolean sameVersion = last.contains(version());
+      if (control().endsWith(MISSING) || (sameControl && sameVersion)) {
+        return Writer.AGENT;
+      }
+      boolean ended = all.contains(INTERRUPTED) && last.size() == 2;
+      // A start of the inconsistent server also changes the control file.
+      boolean replaced = last.contains(CONTROL + MISSING) || (!sameControl && !sameVersion);
+      return ended && replaced ? Writer.OTHER : Writer.UNKNOWN;
+    } catch (IOException e) {
+      return Writer.UNKNOWN;
+    }
+  }
+
+  private String control() throws IOException {
+    Path file = data.resolve("global/pg_control");
+    return CONTROL
+        + (Files.notExists(file)
+            ? MISSING
+            : UUID.nameUUIDFromBytes(Files.readAllBytes(file)).toString());
+  }
+
+  /** Only a new copy creates this file anew. */
+  private String version() throws IOException {
+    Path file = data.resolve("PG_VERSION");
+    return VERSION
+        + (Files.notExists(file)
+            ? MISSING
+            : Files.getAttribute(file, "unix:ino")
+                + " "
+                + Files.getAttribute(file, "creationTime"));
+  }
+
+  private String identity() throws IOException {
+    return control() + "\n" + version() + "\n";
+  }
+
+  /** Records the files that a failed operation has left, if they are still marked. */
+  public void interrupted() {
+    try {
+      if (isMarked()) {
+        Files.writeString(
+            mark,
+            INTERRUPTED + "\n" + identity(),
+            StandardOpenOption.APPEND,
+            StandardOpenOption.SYNC);
+      }
+    } catch (IOException e) {
+      LOG.warn("could not update {}: {}", mark, e.toString());
+    }
+  }
+
+  /** Removes a mark whose files somebody has replaced. */
+  public void endIfObsolete() {
+    if (isMarked() && writer() == Writer.OTHER) {
+      LOG.info("removing {}: the data directory has been restored since", mark);
+      end();
+    }
   }
 
   /**
@@ -49,13 +140,15 @@ public record UnfinishedCopyMark(Path mark) {
     String folders =
         externalFolders.stream().map(each -> EXTERNAL_FOLDER + each + "\n").collect(joining());
     try {
+      Files.createDirectories(Objects.requireNonNull(mark.toAbsolutePath().getParent()));
       Files.writeString(
           mark,
-          what + "\n" + folders,
+          what + "\n" + folders + identity(),
           StandardOpenOption.CREATE,
           StandardOpenOption.TRUNCATE_EXISTING,
           StandardOpenOption.WRITE,
           StandardOpenOption.SYNC);
+      AtomicFile.fsync(mark.resolveSibling("."));
     } catch (IOException e) {
       throw FileFailure.of("write " + mark + " before " + what, e);
     }
@@ -77,7 +170,10 @@ public record UnfinishedCopyMark(Path mark) {
   /** Removes the mark: the data is consistent again, or nothing was written. */
   public void end() {
     try {
-      Files.deleteIfExists(mark);
+      if (Files.deleteIfExists(mark)) {
+        // A mark that returned after a power loss would condemn commits confirmed since.
+        AtomicFile.fsync(mark.resolveSibling("."));
+      }
     } catch (IOException e) {
       throw FileFailure.of("remove " + mark, e);
     }

@@ -16,7 +16,8 @@ class WalMissingTest {
     assertThat(decision.actions())
         .singleElement()
         .isInstanceOfSatisfying(
-            Action.Clone.class, copy -> assertThat(copy.source().name()).isEqualTo("node2"));
+            Action.ReplaceData.class,
+            replace -> assertThat(replace.copy().source().name()).isEqualTo("node2"));
   }
 
   @Test
@@ -38,5 +39,16 @@ class WalMissingTest {
   void in_maintenance_mode_no_data_are_copied() {
     Seen seen = Seen.replica().settings(Settings.paused()).leftBehind();
     assertThat(seen.decision().actions()).isEmpty();
+  }
+
+  @Test
+  void data_may_be_erased_first_only_if_another_replica_is_ahead() {
+    assertThat(mayErase(Seen.replica().at(999))).isTrue();
+    assertThat(mayErase(Seen.replica().at(1000))).isFalse();
+    assertThat(mayErase(Seen.replica().at(999).without("node3"))).isFalse();
+  }
+
+  private static boolean mayErase(Seen seen) {
+    return ((Action.ReplaceData) seen.leftBehind().decision().actions().getFirst()).mayErase();
   }
 }

@@ -35,7 +35,7 @@ final class ReplicaCreationTest {
   private static final BootstrapSection NOTHING =
       new BootstrapSection(
           Map.of(), List.of(), Optional.empty(), List.of(), Optional.empty(), false);
-  private static final Upstream LEADER = new Upstream("node2", "node2", 5432, Optional.empty());
+  private static final Upstream LEADER = new Upstream("node2", "127.0.0.1", 0, Optional.empty());
   private static final String DIVERGED =
       "echo 'pg_rewind: servers diverged at WAL location 0/182898C0 on timeline 22'";
   private static final String WRITES =
@@ -56,6 +56,7 @@ final class ReplicaCreationTest {
     Files.createDirectories(directory.path().resolve("global"));
     Files.writeString(directory.path().resolve("PG_VERSION"), "17\n");
     Files.writeString(directory.path().resolve("global/pg_control"), "");
+    setTimeline(22);
     replicaCreation = new ReplicaCreation(local.installation(), parts);
   }
 
@@ -64,7 +65,7 @@ final class ReplicaCreationTest {
     Files.createDirectories(directory.path().resolve("pg_wal/archive_status"));
     tool(
         "pg_controldata",
-        "echo 'Database cluster state:       in archive recovery'",
+        "echo 'Database cluster state:       shut down in recovery'",
         "echo 'Database system identifier:   7000000000000000001'",
         "echo 'Latest checkpoint location:   0/14007058'",
         "echo \"Latest checkpoint's TimeLineID: " + timeline + "\"");
@@ -105,10 +106,9 @@ final class ReplicaCreationTest {
   @Test
   void the_data_is_marked_during_a_rewind() throws IOException {
     Path mark = folder.resolve("data.unfinished");
-    setTimeline(22);
     tool("pg_rewind", WRITES, "cat " + mark + " > " + folder.resolve("seen"));
     replicaCreation.rewind(LEADER);
-    assertThat(folder.resolve("seen")).hasContent("pg_rewind from node2");
+    assertThat(folder.resolve("seen")).content().startsWith("pg_rewind from node2\n");
     assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
   }
 
@@ -142,7 +142,6 @@ final class ReplicaCreationTest {
   /** The slots refer to WAL that the rewind has undone. */
   @Test
   void logical_slots_fetched_before_a_rewind_are_discarded() throws IOException {
-    setTimeline(22);
     Path slots = Files.createDirectories(directory.path().resolve("pg_replslot"));
     SortedMap<String, byte[]> changes = new TreeMap<>(Map.of("changes", new byte[] {1}));
     tool("pg_rewind", WRITES);
@@ -163,20 +162,6 @@ final class ReplicaCreationTest {
     slotCopies.hold(new TreeMap<>(Map.of("changes", new byte[] {1})));
     assertThatThrownBy(slotCopies::install).hasMessageContaining("logical slots");
     assertThat(slots.resolve("changes")).doesNotExist();
-  }
-
-  /** Happens when a crashed primary is killed again while it starts as a replica. */
-  @Test
-  void the_standby_signal_is_removed_before_a_rewind() throws IOException {
-    Path signal = directory.path().resolve("standby.signal");
-    Files.createFile(signal);
-    tool(
-        "pg_rewind",
-        "[ ! -e " + signal + " ] || {",
-        "echo 'pg_rewind: error: postgres single-user mode in target cluster failed'",
-        "exit 1; }");
-    replicaCreation.rewind(LEADER);
-    assertThat(signal).doesNotExist();
   }
 
   @Test
@@ -200,6 +185,38 @@ final class ReplicaCreationTest {
     tool("pg_basebackup", files);
     replicaCreation.copyFrom(Servers.member("node2", Map.of()));
     assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  @Test
+  void data_that_was_restored_after_a_failed_copy_is_valid() throws IOException {
+    tool("pg_isready");
+    tool("pg_basebackup", "touch \"${1#--pgdata=}/PG_VERSION\"", "exit 1");
+    assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
+        .isInstanceOf(PortFailure.class);
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.UNFINISHED);
+    Files.writeString(
+        Files.createDirectory(directory.path().resolve("global")).resolve("pg_control"),
+        "restored");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  @Test
+  void a_manual_start_does_not_make_half_rewound_data_valid() throws IOException {
+    tool("pg_rewind", WRITES, "exit 1");
+    assertRewindFails("pg_rewind");
+    Files.writeString(directory.path().resolve("global/pg_control"), "started");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.UNFINISHED);
+  }
+
+  /** The first format of the mark does not identify the files. */
+  @Test
+  void marked_data_of_unknown_origin_is_neither_started_nor_deleted() throws IOException {
+    Files.writeString(folder.resolve("data.unfinished"), "a copy\n");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.UNFINISHED);
+    tool("pg_isready");
+    tool("pg_basebackup");
+    replicaCreation.copyFrom(Servers.member("node2", Map.of()));
+    assertThat(folder.resolve("data.kept-1/PG_VERSION")).hasContent("17");
   }
 
   /** A server disconnects a standby that sends no reply for a few seconds. */

@@ -15,11 +15,14 @@ class ArchiveCommandTest {
 
   @Test
   void placeholders_are_replaced_by_the_segment() {
-    assertThat(ArchiveCommand.expand("test ! -f /a/%f && cp %p /a/%f # 100%%", SEGMENT))
+    assertThat(
+            ArchiveCommand.expand(
+                "test ! -f /a/%f && cp %p /a/%f # 100%%", Path.of("pg_wal", SEGMENT)))
         .isEqualTo(
             "test ! -f /a/000000010000000000000003 && cp pg_wal/000000010000000000000003"
                 + " /a/000000010000000000000003 # 100%");
-    assertThat(ArchiveCommand.expand("date +%s%", SEGMENT)).isEqualTo("date +%s%");
+    assertThat(ArchiveCommand.expand("date +%s%", Path.of("pg_wal", SEGMENT)))
+        .isEqualTo("date +%s%");
   }
 
   @Test

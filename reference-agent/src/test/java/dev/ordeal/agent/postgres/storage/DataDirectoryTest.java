@@ -92,6 +92,20 @@ class DataDirectoryTest {
   }
 
   @Test
+  void a_copy_creates_the_missing_parent_of_the_data_directory() {
+    var deep = new DataDirectory(folder.resolve("17/main"));
+    deep.beginCopy();
+    deep.empty();
+    assertThat(deep.path()).isEmptyDirectory();
+  }
+
+  @Test
+  void a_directory_that_cannot_be_examined_is_not_empty() throws IOException {
+    Path loop = Files.createSymbolicLink(folder.resolve("loop"), folder.resolve("loop"));
+    assertThat(new DataDirectory(loop).state()).isEqualTo(Server.DataDirectory.BROKEN);
+  }
+
+  @Test
   void the_next_timeline_needs_no_reservation() throws IOException {
     directory.timelineFiles().reserveTimelines(4, 5);
     assertThat(histories()).isEmpty();

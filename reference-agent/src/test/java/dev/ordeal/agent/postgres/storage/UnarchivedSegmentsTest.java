@@ -21,7 +21,6 @@ final class UnarchivedSegmentsTest {
   @BeforeEach
   void createSegments() throws IOException {
     status = Files.createDirectories(data.resolve("pg_wal/archive_status"));
-    Files.createDirectory(data.resolve("archive"));
     for (String name : NAMES) {
       Files.writeString(data.resolve("pg_wal").resolve(name), name);
     }
@@ -31,20 +30,25 @@ final class UnarchivedSegmentsTest {
   }
 
   @Test
-  void waiting_segments_are_archived() {
-    assertThat(new UnarchivedSegments(data).isAny()).isTrue();
-    new UnarchivedSegments(data).archive("cp %p archive/%f");
-    assertThat(new UnarchivedSegments(data).isAny()).isFalse();
-    assertThat(data.resolve("archive")).isDirectoryNotContaining("glob:**" + NAMES.get(0));
-    assertThat(data.resolve("archive").resolve(NAMES.get(1))).hasContent(NAMES.get(1));
-    assertThat(data.resolve("archive").resolve(NAMES.get(2))).hasContent(NAMES.get(2));
-    assertThat(status).isDirectoryNotContaining("glob:**.ready");
+  void a_segment_that_is_handed_over_survives_its_recycling() throws IOException {
+    var waiting = new UnarchivedSegments(data);
+    var saved = new UnarchivedSegments(data.resolve("saved"));
+    String name = NAMES.get(1);
+    waiting.handOver(name, saved);
+    Files.writeString(waiting.file(name), "recycled");
+    assertThat(waiting.names()).containsExactly(NAMES.get(2));
+    assertThat(saved.names()).containsExactly(name);
+    assertThat(saved.file(name)).hasContent(name);
+    saved.release(name);
+    assertThat(saved.data()).doesNotExist();
   }
 
   @Test
-  void archiving_ends_at_the_first_failure() {
-    new UnarchivedSegments(data).archive("test %f != " + NAMES.get(1) + " && cp %p archive/%f");
-    assertThat(data.resolve("archive")).isEmptyDirectory();
-    assertThat(status.resolve(NAMES.get(1) + ".ready")).exists();
+  void only_the_files_of_abandoned_timelines_are_skipped() throws IOException {
+    var waiting = new UnarchivedSegments(data);
+    Files.createFile(waiting.file("00000002.history"));
+    Files.createFile(status.resolve("00000002.history.ready"));
+    waiting.skipFrom(2);
+    assertThat(waiting.names()).isEqualTo(NAMES.subList(1, 3));
   }
 }

@@ -1,0 +1,270 @@
+package dev.ordeal.agent.postgres.creation;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.model.WalComparison;
+import dev.ordeal.agent.postgres.control.Divergence;
+import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.process.FileFailure;
+import dev.ordeal.agent.postgres.process.PostgresTool;
+import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.agent.postgres.storage.ArchiveCommand;
+import dev.ordeal.agent.postgres.storage.DataDirectory;
+import dev.ordeal.agent.postgres.storage.TimelineFork;
+import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
+import dev.ordeal.world.Moment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets the WAL that a former primary has not archived into the archive. Its successor does not
+ * archive it, and a rewind, a new copy and a standby's restartpoint all remove it. What cannot be
+ * archived soon waits in {@code DATA_DIR.unarchived}, so that the node can rejoin meanwhile.
+ */
+final class ArchiveBacklog {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchiveBacklog.class);
+  private static final Duration DELAY_OF_REJOIN = Duration.ofSeconds(5);
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+  /** More than one: a command may reject a file that it had archived just before a crash. */
+  private static final int FAILURES_PER_ROUND = 3;
+
+  private final ServerSettings settings;
+  private final DataDirectory directory;
+  private final ServerComponents parts;
+  private final UnarchivedSegments waiting;
+  private final UnarchivedSegments saved;
+  private final AtomicBoolean saving = new AtomicBoolean();
+  private final AtomicBoolean archiving = new AtomicBoolean();
+
+  /** The number of server starts at which {@link #isSafeToFollow} last finished its work. */
+  private volatile long safeAtStarts = -1;
+
+  ArchiveBacklog(Installation installation, ServerComponents parts) {
+    this.settings = installation.settings();
+    this.directory = installation.directory();
+    this.parts = parts;
+    Path data = directory.path().toAbsolutePath();
+    this.waiting = new UnarchivedSegments(data);
+    this.saved = new UnarchivedSegments(data.resolveSibling(data.getFileName() + ".unarchived"));
+  }
+
+  /**
+   * Before a start as a standby.
+   *
+   * @param follows whether it has an upstream; without one it may be promoted, and archive its WAL
+   *     itself
+   */
+  void beforeStandby(boolean follows) {
+    restoreLostStatus();
+    if (follows) {
+      saveUnless(Set.of("off", "always"));
+    }
+  }
+
+  /** Whether a running standby may get an upstream; if not, saves its WAL in the background. */
+  boolean isSafeToFollow() {
+    long starts = parts.state().starts();
+    if (safeAtStarts == starts || !waiting.isAny()) {
+      return true;
+    }
+    inBackground(
+        saving,
+        () -> {
+          saveUnless(Set.of("off", "always"));
+          safeAtStarts = starts;
+        });
+    return false;
+  }
+
+  /** Before a rewind or a copy from {@code source}. */
+  void beforeOverwrite(Optional<Upstream> source) {
+    if (directory.state() != Server.DataDirectory.UNFINISHED) {
+      restoreLostStatus();
+      source.filter(_ -> waiting.isAny()).ifPresent(this::skipAbandonedTimelines);
+      saveUnless(Set.of("off"));
+    }
+  }
+
+  /** pg_rewind copies the status files of its source, which archives those segments itself. */
+  void afterRewind() {
+    try {
+      waiting.skipFrom(0);
+    } catch (IOException e) {
+      throw FileFailure.of("update the archive status after pg_rewind", e);
+    }
+  }
+
+  /** The cluster uses their numbers, now or later, so their files could replace valid ones. */
+  private void skipAbandonedTimelines(Upstream source) {
+    try {
+      TimelineFork.There there = parts.upstream().timelines(source);
+      boolean duplicate =
+          Divergence.compare(parts, source).equals(Optional.of(WalComparison.DUPLICATE_TIMELINE));
+      if (there.isPrimary()) {
+        waiting.skipFrom(duplicate ? there.timeline() : there.timeline() + 1);
+      }
+    } catch (SQLException | IOException e) {
+      LOG.warn(
+          "could not tell diverged WAL from other unarchived WAL; keeping both: {}",
+          e.getMessage());
+    }
+  }
+
+  private void restoreLostStatus() {
+    try {
+      if (parts
+              .configuration()
+              .parameter("archive_mode")
+              .filter(mode -> !mode.equals("off"))
+              .isPresent()
+          && directory.isInProduction()
+          && Files.notExists(directory.path().resolve("backup_label"))) {
+        waiting.restoreLostStatus();
+      }
+    } catch (IOException e) {
+      LOG.warn("could not look for WAL segments without an archive status: {}", e.toString());
+    }
+  }
+
+  /** Failures are {@link PortFailure.Unavailable}: they are no reason to remove the data. */
+  private synchronized void saveUnless(Set<String> archiveModes) {
+    try {
+      if (!waiting.isAny()
+          || parameter("archive_mode").filter(archiveModes::contains).isPresent()) {
+        return;
+      }
+      Path parent = saved.data().resolveSibling(".");
+      archiveInPlace(waiting.fitInto(parent) ? DELAY_OF_REJOIN : ArchiveCommand.LIMIT);
+      if (waiting.isAny() && !waiting.fitInto(parent)) {
+        throw new IOException("not enough free space for " + saved.data());
+      }
+      for (String name : waiting.names()) {
+        PostgresTool.requireNotCanceled();
+        waiting.handOver(name, saved);
+      }
+    } catch (IOException e) {
+      throw new PortFailure.Unavailable(
+          "could not save unarchived WAL: "
+              + e.getMessage()
+              + "; repair archive_command, or give it up by deleting pg_wal/archive_status/*.ready",
+          e);
+    } finally {
+      resume();
+    }
+  }
+
+  private void archiveInPlace(Duration limit) throws IOException {
+    Moment end = parts.world().monotonic().plus(limit);
+    try {
+      if (!parts.postmaster().isAlive()) {
+        // The command may have been corrected since the server stopped.
+        parts.configuration().write(directory.hasStandbySignal());
+      }
+      String command = command();
+      for (String name : waiting.names()) {
+        boolean promoted = parts.postmaster().isAlive() && !directory.hasStandbySignal();
+        if (promoted || parts.world().monotonic().isAfter(end)) {
+          return;
+        }
+        ArchiveCommand.run(command, directory.path(), Path.of("pg_wal", name), limit);
+        waiting.markDone(name);
+      }
+    } catch (PortFailure e) {
+      LOG.warn("could not archive the remaining WAL: {}", e.getMessage());
+    }
+  }
+
+  /** Archives the saved files in the background, until none is left. */
+  void resume() {
+    if (saved.isAny()) {
+      inBackground(
+          archiving,
+          () -> {
+            Duration pause = FIRST_PAUSE;
+            while (saved.isAny()) {
+              parts.world().sleep(pause);
+              // Commands such as pgBackRest read the control file.
+              if (directory.state() == Server.DataDirectory.VALID) {
+                archiveSaved();
+                pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+              }
+            }
+          });
+    }
+  }
+
+  private void archiveSaved() {
+    try {
+      String command = command();
+      int failures = 0;
+      for (String name : saved.names()) {
+        if (!archiveSaved(command, name) && ++failures == FAILURES_PER_ROUND) {
+          return;
+        }
+      }
+    } catch (IOException | PortFailure e) {
+      LOG.warn("could not archive the WAL in {}: {}", saved.data(), e.getMessage());
+    }
+  }
+
+  private boolean archiveSaved(String command, String name) throws IOException {
+    try {
+      ArchiveCommand.run(command, directory.path(), saved.file(name), ArchiveCommand.LIMIT);
+    } catch (PortFailure e) {
+      LOG.warn(
+          "could not archive {}: {}; point-in-time recovery needs this file",
+          saved.file(name),
+          e.getMessage());
+      return false;
+    }
+    synchronized (this) {
+      saved.release(name);
+    }
+    LOG.info("archived {}", saved.file(name));
+    return true;
+  }
+
+  private String command() {
+    return parameter("archive_command")
+        .filter(command -> !command.isEmpty() && parameter("archive_library").orElse("").isEmpty())
+        .orElseThrow(() ->
+            new PortFailure.Refused("no archive_command is in effect; archive the files manually"));
+  }
+
+  private Optional<String> parameter(String name) {
+    return ParameterInFiles.read(settings, parts.configuration(), name);
+  }
+
+  private void inBackground(AtomicBoolean running, Runnable work) {
+    if (running.compareAndSet(false, true)) {
+      parts
+          .world()
+          .group("archive")
+          .spawn(
+              "archive remaining WAL",
+              () -> {
+                try {
+                  work.run();
+                } catch (PortFailure e) {
+                  LOG.warn("{}", e.getMessage());
+                } finally {
+                  running.set(false);
+                }
+                resume();
+              });
+    }
+  }
+}

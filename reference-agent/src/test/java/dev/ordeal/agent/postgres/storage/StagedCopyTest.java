@@ -1,0 +1,84 @@
+package dev.ordeal.agent.postgres.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.agent.cycle.PortFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class StagedCopyTest {
+  @TempDir Path folder;
+  private Path disk;
+  private Path link;
+  private StagedCopy staged;
+
+  @BeforeEach
+  void createLinkedDataDirectory() throws IOException {
+    disk = Files.createDirectory(folder.resolve("disk"));
+    link = Files.createSymbolicLink(folder.resolve("data"), disk);
+    fill(disk, "old");
+    staged = new StagedCopy(link);
+  }
+
+  private static void fill(Path directory, String text) {
+    try {
+      Files.writeString(Files.createDirectories(directory).resolve("PG_VERSION"), text);
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void assertOnly(String text) {
+    assertThat(link.resolve("PG_VERSION")).hasContent(text);
+    assertThat(link).isSymbolicLink();
+    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("disk", "data");
+  }
+
+  @Test
+  void the_old_data_stays_in_place_until_the_copy_is_complete() {
+    staged.replaceBy(target -> {
+      fill(target, "new");
+      assertThat(link.resolve("PG_VERSION")).hasContent("old");
+    });
+    assertOnly("new");
+  }
+
+  @Test
+  void a_copy_that_fills_the_disk_changes_nothing_and_is_not_repeated() {
+    assertThat(staged.isPossible()).isTrue();
+    assertThatThrownBy(() ->
+            staged.replaceBy(target -> {
+              fill(target, "half");
+              throw new PortFailure.Refused("could not write: No space left on device");
+            }))
+        .hasMessageContaining("No space");
+    assertOnly("old");
+    assertThat(staged.isPossible()).isFalse();
+  }
+
+  @Test
+  void a_crash_during_the_copy_leaves_the_old_data() {
+    fill(folder.resolve("disk.ordeal-copy/new"), "half");
+    staged.removeLeftovers();
+    assertOnly("old");
+  }
+
+  @Test
+  void a_crash_between_the_renames_leaves_the_new_data() throws IOException {
+    fill(folder.resolve("disk.ordeal-copy/new"), "new");
+    Files.move(disk, folder.resolve("disk.ordeal-copy/old"));
+    staged.removeLeftovers();
+    assertOnly("new");
+  }
+
+  @Test
+  void data_with_an_external_folder_cannot_be_exchanged() throws IOException {
+    Files.createSymbolicLink(disk.resolve("pg_wal"), Files.createDirectory(folder.resolve("wal")));
+    assertThat(staged.isPossible()).isFalse();
+  }
+}
