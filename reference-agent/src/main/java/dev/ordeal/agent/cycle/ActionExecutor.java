@@ -132,6 +132,7 @@ final class ActionExecutor {
         yield done(() -> postgres.setSynchronousNames(names));
       }
       case Action.Follow(var upstream) -> done(() -> postgres.follow(upstream));
+      case Action.EndRecoveryConflict() -> done(postgres::endRecoveryConflict);
       case Action.RequestRestartOfReplica() -> {
         parts.log().warning(decision.reason());
         pending.restartOfReplica();

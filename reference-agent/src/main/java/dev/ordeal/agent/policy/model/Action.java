@@ -74,6 +74,9 @@ public sealed interface Action {
   /** Sets {@code synchronous_standby_names} and reloads. */
   record SetSynchronousNames(String names) implements Action {}
 
+  /** Terminates the sessions that may hold up replay, if it waits for one. */
+  record EndRecoveryConflict() implements Action {}
+
   /** Changes the upstream of a running replica. */
   record Follow(Optional<Upstream> upstream) implements Action {}
 

@@ -17,7 +17,11 @@ public final class HaPolicy implements Policy {
   /** Each of these applies in every cycle that it concerns, before the first of the others. */
   private static final List<Rule> STANDING =
       List.of(
-          new FailsafeAgreed(), new ServerGuarded(), new ReplayNeedsRestart(), new BallotClosed());
+          new FailsafeAgreed(),
+          new ServerGuarded(),
+          new ReplayNeedsRestart(),
+          new BallotClosed(),
+          new StandbyNeeded());
 
   private static final List<Rule> RULES =
       List.of(

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StandingRulesTest {
@@ -55,5 +58,17 @@ class StandingRulesTest {
         .doesNotContain(request);
     assertThat(actions(Seen.replica().replayNeedsRestart().job(Job.Kind.REJOIN)))
         .doesNotContain(request);
+  }
+
+  @Test
+  void queries_yield_to_replay_only_on_a_needed_standby_that_does_not_stream_from_the_leader() {
+    var end = new Action.EndRecoveryConflict();
+    Seen seen = Seen.replica().mode(SynchronousMode.ON, false, 1).sync("node2", Set.of("node1"), 0);
+
+    assertThat(actions(seen)).doesNotContain(end);
+    assertThat(actions(seen.ledBy("node3").sync("node3", Set.of("node1"), 0))).contains(end);
+    assertThat(actions(seen.sync("node3", Set.of(), 0))).doesNotContain(end);
+    assertThat(actions(seen.mode(SynchronousMode.ON, true, 1))).contains(end);
+    assertThat(actions(seen.tagged(Map.of("nosync", true)))).doesNotContain(end);
   }
 }
