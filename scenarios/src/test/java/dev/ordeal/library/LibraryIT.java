@@ -135,11 +135,11 @@ class LibraryIT {
   }
 
   /**
-   * Proxies, poolers, clients and most commands do not depend on the store. Fast failover needs
-   * etcd.
+   * Proxies, poolers, clients, health checks and most commands do not depend on the store. Fast
+   * failover needs etcd.
    */
   private static boolean isForEachStore(Path file) {
-    if (file.getParent().endsWith("fast-failover")) {
+    if (file.getParent().endsWith("fast-failover") || file.getParent().endsWith("health")) {
       return false;
     }
     return file.getParent().endsWith("commands")

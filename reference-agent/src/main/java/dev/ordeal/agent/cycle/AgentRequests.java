@@ -149,8 +149,26 @@ final class AgentRequests implements Requests {
     }
   }
 
+  /**
+   * A cycle that hangs, as in a write to a frozen disk, does not notice that the guardian has
+   * killed the server. No candidate is promoted while this node calls itself a primary.
+   */
+  private synchronized void withdrawIfUnchanged(NodeSnapshot stale) {
+    if (published.last() == stale) {
+      demoted();
+    }
+  }
+
   @Override
   public NodeSnapshot snapshot() {
+    NodeSnapshot last = published.last();
+    Moment now = world.monotonic();
+    if (last.role() == MemberRole.PRIMARY
+        && !last.leads(now)
+        && now.isAfter(last.lastCycle().ended().plus(last.settings().timing().timeToLive()))
+        && !parts.postgres().mayRun()) {
+      withdrawIfUnchanged(last);
+    }
     return published.last();
   }
 

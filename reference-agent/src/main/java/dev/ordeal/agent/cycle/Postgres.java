@@ -253,6 +253,9 @@ public interface Postgres {
   /** Process id of the server, for its guardian; empty while it is down. */
   Optional<Long> process();
 
+  /** False once all its processes have exited or have been killed. */
+  boolean mayRun();
+
   /** Runs a configured callback: {@code on_role_change} and so on; returns at once. */
   void callback(String action, MemberRole role);
 

@@ -367,6 +367,11 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
+  public boolean mayRun() {
+    return parts.postmaster().mayRun();
+  }
+
+  @Override
   public Optional<Long> process() {
     return parts.postmaster().pid();
   }

@@ -2,6 +2,7 @@ package dev.ordeal.agent.processes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -9,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A live process, from {@code /proc/PID/stat}. Unlike {@code cmdline} and {@code maps}, that file
@@ -19,6 +22,8 @@ import java.util.Optional;
  */
 public record ProcessStatus(long pid, long started, long parent, String name) {
   private static final Path PROC = Path.of("/proc");
+  private static final Pattern PENDING = Pattern.compile("(?m)^ShdPnd:\\s*(\\p{XDigit}+)");
+  private static final int SIGKILL = 9;
 
   /** Fields, counted from the one after the name. */
   private static final int STATE = 0;
@@ -68,6 +73,17 @@ public record ProcessStatus(long pid, long started, long parent, String name) {
 
   public boolean isAlive() {
     return of(pid).filter(now -> now.started == started).isPresent();
+  }
+
+  /** Whether it has been sent SIGKILL but waits in the kernel, as for a disk; false if unknown. */
+  public boolean isKilled() {
+    try {
+      Matcher pending =
+          PENDING.matcher(Files.readString(file("status"), StandardCharsets.ISO_8859_1));
+      return pending.find() && new BigInteger(pending.group(1), 16).testBit(SIGKILL - 1);
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** A handle that never signals a later process with this number; empty if this one has ended. */

@@ -338,6 +338,12 @@ public final class Seen {
     return server(ServerState.STOPPED);
   }
 
+  public Seen brokenData() {
+    unfinishedData();
+    data = Server.DataDirectory.BROKEN;
+    return this;
+  }
+
   public Seen unfinishedData() {
     data = Server.DataDirectory.UNFINISHED;
     return server(ServerState.STOPPED);

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.election;
 
 import dev.ordeal.agent.policy.election.Votes.Voter;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
@@ -244,6 +245,17 @@ public final class Election {
     long priority = answer.tags().failoverPriority();
     long mine = seen.tags().failoverPriority();
     boolean goesLast = formerLeader || isHandingOver(seen, answer.name());
+    boolean impaired =
+        seen.fromServer()
+            .silentSince()
+            .impairment()
+            .filter(Impairment::preventsService)
+            .isPresent();
+    if (ahead == 0 && impaired != answer.impaired()) {
+      return impaired && !goesLast && competesDespiteMe(seen, answer)
+          ? Optional.of(answer.name() + " has the same WAL position, and my server cannot serve")
+          : Optional.empty();
+    }
     return ahead == 0 && !goesLast && priority > mine && Votes.suffice(seen, peer)
         ? Optional.of(
             answer.name()

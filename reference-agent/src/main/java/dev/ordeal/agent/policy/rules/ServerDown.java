@@ -23,6 +23,12 @@ final class ServerDown extends Rule {
 
   @Override
   public Optional<Decision> evaluate(Observation seen) {
+    if (seen.server().isDown() && seen.server().data().directory() == Server.DataDirectory.BROKEN) {
+      String why = "postgres cannot start: its data directory is unreadable or incomplete";
+      return seen.isNamedLeader()
+          ? decide("released leader key because " + why, new Action.ReleaseLeaderKey())
+          : decide(why);
+    }
     if (!seen.server().isDown() || seen.server().data().directory() != Server.DataDirectory.VALID) {
       return Optional.empty();
     }

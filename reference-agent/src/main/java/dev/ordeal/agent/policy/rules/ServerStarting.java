@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StopMode;
@@ -26,7 +27,8 @@ final class ServerStarting extends Rule {
           "demoting self because postgres did not start within primary_start_timeout",
           new Action.Demote(StopMode.IMMEDIATE, true));
     }
-    return decide("postgres is " + seen.server().state().text());
+    Optional<String> why = seen.fromServer().silentSince().impairment().map(Impairment::reason);
+    return decide("postgres is " + seen.server().state().text() + why.map("; "::concat).orElse(""));
   }
 
   /**

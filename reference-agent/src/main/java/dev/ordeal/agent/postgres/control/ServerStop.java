@@ -22,6 +22,11 @@ public final class ServerStop {
    */
   private static final Duration LOGICAL_CLIENTS = Duration.ofSeconds(3);
 
+  private static final Duration KILLED = Duration.ofSeconds(10);
+
+  /** A killed process acknowledges nothing more, so a failover need not wait for its exit. */
+  private static final Duration KILLED_URGENTLY = Duration.ofMillis(500);
+
   private final ServerComponents parts;
   private volatile boolean interrupted;
 
@@ -42,8 +47,9 @@ public final class ServerStop {
   }
 
   /**
-   * Returns when no server process is left. A fast stop that exceeds {@code limit}, or whose signal
-   * cannot be sent, becomes an immediate one, then a kill.
+   * Returns when no server process can run any more; the state is "stopping" until a killed
+   * postmaster has exited. A fast stop that exceeds {@code limit}, or whose signal cannot be sent,
+   * becomes an immediate one, then a kill.
    */
   public void halt(StopMode mode, Duration limit) {
     interrupted = false;
@@ -64,7 +70,10 @@ public final class ServerStop {
     parts.postmaster().signal(ServerProcess.Signal.QUIT);
     if (!awaitEnd(Duration.ofMillis(500), () -> false)) {
       parts.postmaster().killAll();
-      awaitEnd(Duration.ofSeconds(10), () -> false);
+      if (!awaitEnd(mode == StopMode.IMMEDIATE ? KILLED_URGENTLY : KILLED, () -> false)) {
+        LOG.warn("the killed postmaster has not exited yet; its disk may hang");
+        return;
+      }
     }
     parts.state().become(ServerState.STOPPED);
   }

@@ -220,6 +220,19 @@ public final class Postmaster implements ServerProcess {
     }
   }
 
+  @Override
+  public synchronized boolean mayRun() {
+    try {
+      if (server.flatMap(ServerIdentity::postmaster).filter(ProcessStatus::isKilled).isEmpty()) {
+        return isAlive();
+      }
+      processes().killAll(server);
+      return false;
+    } catch (UncheckedIOException unknown) {
+      return true;
+    }
+  }
+
   /** Does nothing if another server was started meanwhile. */
   private synchronized void killRemaining(ServerIdentity ended) {
     if (server.equals(Optional.of(ended))) {

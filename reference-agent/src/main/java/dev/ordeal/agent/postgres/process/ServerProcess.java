@@ -45,6 +45,11 @@ public interface ServerProcess {
 
   boolean isAlive();
 
+  /** As {@link #isAlive}, but false if it has been killed and cannot exit because a disk hangs. */
+  default boolean mayRun() {
+    return isAlive();
+  }
+
   /** Whether the server accepts connections, perhaps read-only. */
   boolean takesConnections();
 

@@ -10,6 +10,7 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
 import java.time.Duration;
 import java.util.Optional;
@@ -110,5 +111,38 @@ final class ServerSilentTest {
         impaired(Impairment.Kind.SHUTDOWN),
         "server-silent",
         new Action.Restart(true, Optional.empty()));
+  }
+
+  @Test
+  void a_leader_whose_server_has_ended_on_an_unreadable_directory_releases_the_key() {
+    decides(
+        Seen.leader().brokenData().server(ServerState.CRASHED),
+        "server-down",
+        new Action.ReleaseLeaderKey());
+  }
+
+  @Test
+  void an_agent_that_is_locked_out_from_its_start_says_so() {
+    assertThat(impaired(Impairment.Kind.WARNING).server(ServerState.STARTING).decision().reason())
+        .isEqualTo("postgres is starting; why");
+  }
+
+  private static Seen impairedCandidate() {
+    return Seen.replica()
+        .neverLed()
+        .noLeader()
+        .at(1000)
+        .referenceAgent("node3")
+        .impaired(new Impairment(Impairment.Kind.FAULT, "why"));
+  }
+
+  @Test
+  void a_candidate_that_cannot_serve_yields_only_to_a_healthy_one_with_as_much_wal() {
+    assertThat(impairedCandidate().answers("node3", false, 999).decision().takesKey()).isTrue();
+    assertThat(
+            impairedCandidate().peersImpaired().answers("node3", false, 1000).decision().takesKey())
+        .isTrue();
+    assertThat(impairedCandidate().answers("node3", false, 1000).decision().reason())
+        .isEqualTo("node3 has the same WAL position, and my server cannot serve");
   }
 }

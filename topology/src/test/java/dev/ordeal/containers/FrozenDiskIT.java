@@ -1,0 +1,95 @@
+package dev.ordeal.containers;
+
+import static dev.ordeal.containers.Started.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.containers.engine.ContainerNames;
+import dev.ordeal.environment.Operation;
+import dev.ordeal.environment.Session;
+import dev.ordeal.environment.SessionFailure;
+import dev.ordeal.environment.Sessions.Entry;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.RealWorld;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * On a frozen file system, unlike with {@code slow-disk}, the agent's own writes hang too, and
+ * killed processes do not exit.
+ */
+@Tag("container")
+@Tag("full")
+class FrozenDiskIT {
+  private static final String PLAN =
+      "{ based-on: three-nodes, nodes: 2, store: { members: 1 }, agent: { ttl: 10s } }";
+
+  private long written;
+
+  @Test
+  void a_primary_is_replaced_only_by_a_node_whose_disk_works(@TempDir Path folder)
+      throws Exception {
+    String id = ContainerNames.unique("frozen");
+    // The environment uses existing volumes of these names.
+    try (var one = new LoopDisk(id + "-node1", folder);
+        var two = new LoopDisk(id + "-node2", folder);
+        var started =
+            new Started(
+                new ContainerEnvironment(Plans.read("frozen", PLAN), RealWorld.of(1), () -> id))) {
+      NodeName first = started.leader();
+      NodeName second = started.replica();
+      boolean oneLeads = first.value().equals("node1");
+      int timeline = write(started).timeline();
+
+      try (var _ = (oneLeads ? two : one).freeze();
+          var _ = (oneLeads ? one : two).freeze()) {
+        Started.eventually(() ->
+            started
+                .environment
+                .probes()
+                .agent(first, LIMIT)
+                .primaryStatus()
+                .equals(Optional.of(503)));
+        // Three cycles in which the leader could give up.
+        Thread.sleep(Duration.ofSeconds(3));
+      }
+      started.awaitSteady();
+      assertThat(write(started)).isEqualTo(new Session.Served(first.value(), timeline));
+      assertThat(started.member(first).container().getLogs())
+          .contains("the disk of pg_wal does not complete writes")
+          .doesNotContain("demoting self");
+
+      try (var _ = (oneLeads ? one : two).freeze()) {
+        awaitWritesOn(started, second);
+      }
+      started.awaitSteady();
+
+      try (var _ = (oneLeads ? two : one).freeze()) {
+        // The leader's cycle now hangs in writing postgresql.conf.
+        var change =
+            new Operation.Reconfigure(
+                new TreeMap<>(Map.of("postgresql.parameters.work_mem", "\"5MB\"")));
+        assertThat(started.environment.operations().perform(change, LIMIT).accepted()).isTrue();
+        awaitWritesOn(started, first);
+      }
+      started.awaitSteady();
+    }
+  }
+
+  private void awaitWritesOn(Started started, NodeName node) {
+    long begun = System.nanoTime();
+    Started.eventually(() -> write(started).node().equals(Optional.of(node.value())));
+    System.out.println("writes are back after " + Duration.ofNanos(System.nanoTime() - begun));
+  }
+
+  private Session.Served write(Started started) throws SessionFailure {
+    try (Session session = started.environment.sessions().open(new Entry.Primary(), LIMIT)) {
+      return session.append("frozen", ++written, LIMIT);
+    }
+  }
+}
