@@ -77,7 +77,7 @@ public final class ContainerEnvironment
   /** The number of the application's address, below those of the members. */
   private static final int APPLICATION_HOST = 5;
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(90);
+  private static final Duration START_LIMIT = Duration.ofMinutes(3);
   private static final String STORE_NOT_WRITABLE =
       "timed out waiting for the store to accept writes; see the logs of its members";
 

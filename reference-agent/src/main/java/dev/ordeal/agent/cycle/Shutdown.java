@@ -19,8 +19,8 @@ import java.util.Optional;
 
 /** Shuts the agent down. The lease is left to expire, as users expect. */
 final class Shutdown {
-  private static final Duration STOP = Duration.ofMinutes(1);
-  private static final Duration LAST_JOB = Duration.ofSeconds(10);
+  static final Duration STOP = Duration.ofMinutes(1);
+  static final Duration LAST_JOB = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(10);
 
   private final AgentParts parts;
