@@ -154,10 +154,12 @@ class SynchronousStepsTest {
     Seen seen =
         leader().sync("node1", Set.of(), 0).namesNow("node2").standby("node2", "sync", 9000);
     for (int cycle = 1; cycle <= 3; cycle++) {
-      seen.remembers(MemoryUpdate.after(seen.now())).later(Duration.ofSeconds(cycle));
+      seen.remembers(MemoryUpdate.after(seen.now())).later(Duration.ofMillis(300L * cycle));
       assertThat(SynchronousSteps.next(seen.now())).isEmpty();
     }
-    assertThat(seen.decision().reason()).contains("waiting for the checkpointer");
+    assertThat(SynchronousSteps.awaited(seen.now())).isEmpty();
+    assertThat(SynchronousSteps.awaited(seen.later(Duration.ofSeconds(3)).now()).orElseThrow())
+        .contains("the checkpointer");
   }
 
   /** The WAL sender of node4 may still count, and confirm a commit together with that of node3. */
