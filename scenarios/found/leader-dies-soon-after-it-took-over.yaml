@@ -1,8 +1,7 @@
 scenario: a synchronous leader dies soon after it took over, and its node is waited for
 about: >-
-  The new leader has taken writes for less than a second, and `sync` names no standby yet. No other
-  node may be promoted then: it could lack writes that the dead leader acknowledged alone. So writes
-  are out until that node is back. Found by `explore` in simulation (seed 4002328).
+  No standby has caught up with the new leader, so `sync` names none. The remaining node could lack
+  writes that only the two dead ones have, so writes are out until the leader is back.
 environment: three-nodes-synchronous
 workload: { writes: 50/s }
 steps:
@@ -10,7 +9,7 @@ steps:
     for: 40s
   - await: { leader: another-node }
     within: 15s
-  - after: 500ms
+  - after: 200ms
     power-off: leader
     for: 20s
   - wait: 30s
