@@ -206,7 +206,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   @Override
   public void startAsReplica(Optional<Upstream> source, Duration limit) {
     if (!parts.postmaster().isAlive()) {
-      tools.beforeStandby(source.isPresent());
+      tools.beforeStandby(source);
     }
     serverStart.asReplica(source, limit);
   }
@@ -235,7 +235,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   public void follow(Optional<Upstream> source) {
     if (source.isEmpty()
         || parts.configuration().upstream().isPresent()
-        || tools.isSafeToFollow()) {
+        || tools.isSafeToFollow(source.get())) {
       streaming.follow(source);
     }
   }

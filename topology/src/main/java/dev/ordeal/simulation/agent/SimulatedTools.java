@@ -61,10 +61,10 @@ record SimulatedTools(
 
   /** The simulated archive has no segments. */
   @Override
-  public void beforeStandby(boolean follows) {}
+  public void beforeStandby(Optional<Upstream> source) {}
 
   @Override
-  public boolean isSafeToFollow() {
+  public boolean isSafeToFollow(Upstream source) {
     return true;
   }
 

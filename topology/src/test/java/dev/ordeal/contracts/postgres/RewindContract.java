@@ -62,6 +62,32 @@ interface RewindContract extends ServerFixture {
     });
   }
 
+  /** They have the same names as the leader's. */
+  @Test
+  default void the_files_of_a_duplicate_timeline_are_not_archived() {
+    at(place -> {
+      Node one = Cluster.primary(place);
+      RealNode two = (RealNode) place.two();
+      Node three = place.three();
+      Path archive = two.data().resolveSibling("late");
+      Cluster.replica(place, three, one);
+      two.postgres()
+          .configure(Settings.archiving(place.settings(), "cp %p " + archive + "/%f", "false"));
+      two.postgres().startAsReplica(Optional.of(one.upstream()), LIMIT);
+      Cluster.catchesUp(place, two, one);
+      two.postgres().promote(2);
+      two.postgres().checkpoint();
+      Cluster.writes(one, 1);
+      Cluster.catchesUp(place, three, one);
+      three.postgres().promote(2);
+      two.kill();
+      assertThat(two.data().resolve("pg_wal/archive_status/00000002.history.ready")).exists();
+      Files.createDirectory(archive);
+      two.postgres().startAsReplica(Optional.of(three.upstream()), LIMIT);
+      assertThat(archive).isDirectoryNotContaining("glob:**/00000002*");
+    });
+  }
+
   /** Segments that node two has received, but that node one cannot archive. */
   record Backlog(Path archive, Path status, List<String> segments) {
     static Backlog of(Place place) throws IOException {

@@ -24,12 +24,12 @@ public interface ServerTools {
   void copyBeside(Member source);
 
   /** Prepares a start as a standby; saves unarchived WAL if it will follow another server. */
-  void beforeStandby(boolean follows);
+  void beforeStandby(Optional<Upstream> source);
 
   /**
    * Whether a running standby can get an upstream without losing unarchived WAL; ask again if not.
    */
-  boolean isSafeToFollow();
+  boolean isSafeToFollow(Upstream source);
 
   boolean copiesWithoutLeader();
 

@@ -64,18 +64,17 @@ final class ArchiveBacklog {
   /**
    * Before a start as a standby.
    *
-   * @param follows whether it has an upstream; without one it may be promoted, and archive its WAL
-   *     itself
+   * @param source its upstream; without one it may be promoted, and archive its WAL itself
    */
-  void beforeStandby(boolean follows) {
+  void beforeStandby(Optional<Upstream> source) {
     restoreLostStatus();
-    if (follows) {
-      saveUnless(Set.of("off", "always"));
+    if (source.isPresent()) {
+      saveUnless(Set.of("off", "always"), source);
     }
   }
 
   /** Whether a running standby may get an upstream; if not, saves its WAL in the background. */
-  boolean isSafeToFollow() {
+  boolean isSafeToFollow(Upstream source) {
     long starts = parts.state().starts();
     if (safeAtStarts == starts || !waiting.isAny()) {
       return true;
@@ -83,7 +82,7 @@ final class ArchiveBacklog {
     inBackground(
         saving,
         () -> {
-          saveUnless(Set.of("off", "always"));
+          saveUnless(Set.of("off", "always"), Optional.of(source));
           safeAtStarts = starts;
         });
     return false;
@@ -93,8 +92,7 @@ final class ArchiveBacklog {
   void beforeOverwrite(Optional<Upstream> source) {
     if (directory.state() != Server.DataDirectory.UNFINISHED) {
       restoreLostStatus();
-      source.filter(_ -> waiting.isAny()).ifPresent(this::skipAbandonedTimelines);
-      saveUnless(Set.of("off"));
+      saveUnless(Set.of("off"), source);
     }
   }
 
@@ -140,12 +138,13 @@ final class ArchiveBacklog {
   }
 
   /** Failures are {@link PortFailure.Unavailable}: they are no reason to remove the data. */
-  private synchronized void saveUnless(Set<String> archiveModes) {
+  private synchronized void saveUnless(Set<String> archiveModes, Optional<Upstream> source) {
     try {
       if (!waiting.isAny()
           || parameter("archive_mode").filter(archiveModes::contains).isPresent()) {
         return;
       }
+      source.ifPresent(this::skipAbandonedTimelines);
       Path parent = saved.data().resolveSibling(".");
       archiveInPlace(waiting.fitInto(parent) ? DELAY_OF_REJOIN : ArchiveCommand.LIMIT);
       if (waiting.isAny() && !waiting.fitInto(parent)) {

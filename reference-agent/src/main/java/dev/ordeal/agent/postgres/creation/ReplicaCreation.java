@@ -55,16 +55,16 @@ public final class ReplicaCreation {
   /**
    * A standby without an upstream may be needed for an election, so nothing slow is done for it.
    */
-  public void beforeStandby(boolean follows) {
+  public void beforeStandby(Optional<Upstream> source) {
     directory.unfinished().endIfObsolete();
-    if (follows) {
+    if (source.isPresent()) {
       staged.removeLeftovers();
     }
-    backlog.beforeStandby(follows);
+    backlog.beforeStandby(source);
   }
 
-  public boolean isSafeToFollow() {
-    return backlog.isSafeToFollow();
+  public boolean isSafeToFollow(Upstream source) {
+    return backlog.isSafeToFollow(source);
   }
 
   /** Continues what a previous agent has left. */

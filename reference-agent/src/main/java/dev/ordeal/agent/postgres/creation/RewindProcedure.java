@@ -1,6 +1,7 @@
 package dev.ordeal.agent.postgres.creation;
 
 import dev.ordeal.agent.configuration.ServerParameters;
+import dev.ordeal.agent.cycle.Cancellation;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.Connections;
@@ -83,8 +84,16 @@ final class RewindProcedure {
         .ifPresent(restore -> restoreMissingWal(command, restore));
     PostgresTool.requireNotCanceled();
     directory.unfinished().begin("pg_rewind from " + leader.name());
+    var wrote = new AtomicBoolean();
     try {
-      rewind(leader, command, variables);
+      rewind(leader, command, variables, wrote);
+    } catch (PortFailure e) {
+      // Otherwise a part of the output may be unread.
+      boolean hasEnded = e instanceof PortFailure.Refused || Cancellation.current().isRequested();
+      if (hasEnded && !wrote.get()) {
+        directory.unfinished().end();
+      }
+      throw e;
     } finally {
       directory.unfinished().interrupted();
     }
@@ -104,8 +113,8 @@ final class RewindProcedure {
     }
   }
 
-  private void rewind(Upstream leader, List<String> command, Map<String, String> variables) {
-    var wrote = new AtomicBoolean();
+  private void rewind(
+      Upstream leader, List<String> command, Map<String, String> variables, AtomicBoolean wrote) {
     installation.slotCopies().forget();
     PostgresTool.Result result =
         PostgresTool.work(command, variables)
@@ -118,10 +127,8 @@ final class RewindProcedure {
           .ifPresent(now -> directory.undoneTimelines().removeAfter(now.latestTimeline()));
       backlog.afterRewind();
     }
-    if (result.ok() || !wrote.get()) {
-      directory.unfinished().end();
-    }
     PostgresTool.requireSuccess(command, result);
+    directory.unfinished().end();
     if (wrote.get()) {
       requestWalRecord(leader);
     }

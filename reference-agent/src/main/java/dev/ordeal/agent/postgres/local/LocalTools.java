@@ -62,13 +62,13 @@ final class LocalTools implements ServerTools {
   }
 
   @Override
-  public void beforeStandby(boolean follows) {
-    replicas.beforeStandby(follows);
+  public void beforeStandby(Optional<Upstream> source) {
+    replicas.beforeStandby(source);
   }
 
   @Override
-  public boolean isSafeToFollow() {
-    return replicas.isSafeToFollow();
+  public boolean isSafeToFollow(Upstream source) {
+    return replicas.isSafeToFollow(source);
   }
 
   @Override

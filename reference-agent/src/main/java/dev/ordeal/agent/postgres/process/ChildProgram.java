@@ -171,6 +171,8 @@ public final class ChildProgram {
     while (process.isAlive()) {
       if (cancellation.isRequested()) {
         terminate(process, output);
+        // Its last lines may tell the caller how far it got.
+        output.finish();
         throw new PortFailure.Unavailable(name + " was canceled");
       }
       Moment now = WORLD.monotonic();

@@ -44,8 +44,9 @@ public final class StagedCopy {
       if (!new LinkedFolders(data()).find().isEmpty()) {
         return false;
       }
-      // Fails across mounts, as the renaming would.
+      // Fails while leftovers remain.
       Files.createDirectory(staging(), FileTree.PRIVATE);
+      // Fails across mounts, as the renaming would.
       Files.createLink(staging().resolve("probe"), data().resolve("PG_VERSION"));
       return data().toFile().getUsableSpace() > MARGIN * Math.max(tooLittle, size(data().toFile()));
     } catch (IOException e) {
@@ -112,7 +113,10 @@ public final class StagedCopy {
       FileTree.delete(staging().resolve("old"));
       FileTree.delete(staging());
     } catch (IOException e) {
-      throw FileFailure.of("remove what a copy has left beside " + configured, e);
+      LOG.warn(
+          "could not remove what a copy has left beside {}: {}; remove it manually",
+          configured,
+          e.toString());
     }
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.configuration.CustomMethod;
 import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.ReadingLocal;
+import dev.ordeal.agent.cycle.Cancellation;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Server;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +31,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Uses scripts that print the output of the real tools. */
 final class ReplicaCreationTest {
@@ -206,6 +210,39 @@ final class ReplicaCreationTest {
     assertRewindFails("pg_rewind");
     Files.writeString(directory.path().resolve("global/pg_control"), "started");
     assertThat(directory.state()).isEqualTo(Server.DataDirectory.UNFINISHED);
+  }
+
+  @Test
+  void a_canceled_copy_deletes_nothing() throws IOException {
+    tool("pg_isready");
+    var cancellation = new Cancellation();
+    cancellation.request();
+    assertThatThrownBy(() ->
+            cancellation.applyTo(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of()))))
+        .hasMessageContaining("canceled");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, VALID", "true, UNFINISHED"})
+  void a_canceled_rewind_leaves_its_mark_only_if_it_began_to_write(
+      boolean writes, Server.DataDirectory state) throws IOException {
+    Path begun = folder.resolve("begun");
+    tool("pg_rewind", writes ? WRITES : DIVERGED, "touch " + begun, "exec sleep 60");
+    var cancellation = new Cancellation();
+    parts
+        .world()
+        .group("operator")
+        .spawn(
+            "cancel",
+            () -> {
+              for (int tries = 0; tries < 6000 && Files.notExists(begun); tries++) {
+                parts.world().sleep(Duration.ofMillis(10));
+              }
+              cancellation.request();
+            });
+    cancellation.applyTo(() -> assertRewindFails("canceled"));
+    assertThat(directory.state()).isEqualTo(state);
   }
 
   /** The first format of the mark does not identify the files. */

@@ -81,4 +81,20 @@ final class StagedCopyTest {
     Files.createSymbolicLink(disk.resolve("pg_wal"), Files.createDirectory(folder.resolve("wal")));
     assertThat(staged.isPossible()).isFalse();
   }
+
+  /** Even root cannot delete a file by a path that exceeds {@code PATH_MAX}. */
+  @Test
+  void old_data_that_cannot_be_deleted_only_prevents_the_next_staged_copy() throws IOException {
+    String half = ("d".repeat(200) + "/").repeat(12);
+    Files.createDirectories(folder.resolve("deep").resolve(half));
+    Files.move(folder.resolve("deep"), Files.createDirectories(disk.resolve(half)).resolve("deep"));
+    try {
+      staged.replaceBy(target -> fill(target, "new"));
+      staged.removeLeftovers();
+      assertThat(link.resolve("PG_VERSION")).hasContent("new");
+      assertThat(staged.isPossible()).isFalse();
+    } finally {
+      Files.move(folder.resolve("disk.ordeal-copy/old/" + half + "deep"), folder.resolve("deep"));
+    }
+  }
 }
