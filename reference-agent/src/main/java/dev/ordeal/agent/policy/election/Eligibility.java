@@ -15,9 +15,12 @@ public final class Eligibility {
   private Eligibility() {}
 
   public static boolean anotherCouldLead(Observation seen) {
-    return seen.answers().stream()
-        .anyMatch(answer ->
-            isEligible(seen, answer) || couldLeadDespiteLag(seen, seen.store().sync(), answer));
+    return seen.answers().stream().anyMatch(answer -> couldReplaceLeader(seen, answer));
+  }
+
+  /** Whether it could take over from a leader that has failed. */
+  public static boolean couldReplaceLeader(Observation seen, PeerAnswer answer) {
+    return isEligible(seen, answer) || couldLeadDespiteLag(seen, seen.store().sync(), answer);
   }
 
   /** Whether it could be elected by {@code sync} at any lag. Patroni always applies the limit. */

@@ -58,7 +58,7 @@ public final class ServerSilent extends Rule {
 
   private static boolean anotherCouldServe(Observation seen) {
     return seen.answers().stream()
-        .anyMatch(answer -> !answer.impaired() && Eligibility.isEligible(seen, answer));
+        .anyMatch(answer -> !answer.impaired() && Eligibility.couldReplaceLeader(seen, answer));
   }
 
   private static Optional<Impairment> overdue(Observation seen) {
