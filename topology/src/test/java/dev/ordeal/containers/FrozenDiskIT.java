@@ -27,7 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class FrozenDiskIT {
   private static final String PLAN =
-      "{ based-on: three-nodes, nodes: 2, store: { members: 1 }, agent: { ttl: 10s } }";
+      """
+      nodes: 2
+      store: { members: 1 }
+      proxy: { check-interval: 200ms, shutdown-sessions: on }
+      agent: { kind: reference, ttl: 10s, loop-wait: 1s, retry-timeout: 2s }
+      postgresql: { parameters: { max_wal_size: 64MB, shared_buffers: 32MB } }
+      """;
 
   private long written;
 
