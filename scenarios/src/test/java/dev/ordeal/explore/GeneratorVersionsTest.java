@@ -50,6 +50,14 @@ class GeneratorVersionsTest {
   }
 
   @Test
+  void version_3_also_pauses_checkpointers() {
+    assertThat(schedules(3, 200))
+        .filteredOn(draft -> draft.text().contains("checkpointer:"))
+        .isNotEmpty()
+        .allSatisfy(draft -> assertThat(draft.scenario().steps()).isNotEmpty());
+  }
+
+  @Test
   void no_schedule_hinders_both_an_agent_and_a_guardian() {
     assertThat(schedules(2, 400))
         .filteredOn(draft -> draft.steps().stream().anyMatch(DraftStep::hindersAgent))

@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres.configuration;
 import dev.ordeal.agent.configuration.CustomMethod;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.policy.synchronous.SynchronousNames;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,6 +134,10 @@ public final class ServerConfiguration {
    * @param replica whether the server runs or starts as a replica
    */
   public synchronized boolean write(boolean replica) {
+    if (replica && dynamic.isSynchronous() && dynamic.synchronous().strict()) {
+      // It may be promoted before its checkpointer has reloaded other names.
+      adoptSynchronousNames(SynchronousNames.allStandbys(dynamic.isQuorum()).toString());
+    }
     boolean before = unread;
     // If writing fails, some files may already have been replaced.
     unread = true;

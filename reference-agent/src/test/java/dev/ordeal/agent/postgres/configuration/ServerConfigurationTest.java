@@ -68,6 +68,13 @@ final class ServerConfigurationTest {
   }
 
   @Test
+  void in_strict_mode_a_standby_has_names_from_its_start() throws IOException {
+    configuration.use(settings(Map.of("synchronous_mode", true, "synchronous_mode_strict", true)));
+    configuration.write(true);
+    assertThat(main()).contains(SYNCHRONOUS_NAMES + " = '*'");
+  }
+
+  @Test
   void a_new_agent_reloads_files_that_its_predecessor_may_only_have_written() throws IOException {
     configuration.write(true);
 
