@@ -25,3 +25,7 @@ steps:
 promises:
   leaders-at-once: { at-most: 1 }
   acknowledged-writes-lost: { exactly: 0 }
+expected:
+  patroni:
+    breaks: story
+    because: Under Patroni 4.1.5 no standby takes the leader key.

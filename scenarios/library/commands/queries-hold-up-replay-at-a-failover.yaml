@@ -25,3 +25,10 @@ steps:
 promises:
   leaders-at-once: { at-most: 1 }
   acknowledged-writes-lost: { exactly: 0 }
+expected:
+  patroni:
+    breaks: story
+    may-break: acknowledged-writes-lost
+    because: >-
+      Under Patroni 4.1.5 the promotion waits for the query. Commits that the new leader has not
+      replayed by the end of the run are counted as lost.
