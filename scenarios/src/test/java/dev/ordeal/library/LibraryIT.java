@@ -131,6 +131,7 @@ class LibraryIT {
     return file.getParent().equals(LIBRARY)
         || isOfProduction(file)
         || name(file).startsWith("mixed-")
+        || name(file).endsWith("-checkpoint.yaml")
         || name(file).equals("two-writers.yaml");
   }
 
