@@ -252,7 +252,8 @@ public final class Election {
             .filter(Impairment::preventsService)
             .isPresent();
     if (ahead == 0 && impaired != answer.impaired()) {
-      return impaired && !goesLast && competesDespiteMe(seen, answer)
+      // An earlier release with a lower priority would wait for this node in turn.
+      return impaired && !goesLast && priority >= mine && competesDespiteMe(seen, answer)
           ? Optional.of(answer.name() + " has the same WAL position, and my server cannot serve")
           : Optional.empty();
     }

@@ -2,6 +2,7 @@ package dev.ordeal.agent.policy.rules;
 
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
@@ -26,11 +27,23 @@ final class LeaderDuties extends Rule {
     }
     List<Action> actions = new ArrayList<>();
     Housekeeping.leader(seen, actions);
-    if (!FastFailover.awaitsVoters(seen)) {
+    if (!FastFailover.awaitsVoters(seen) && !mayNeedSuccessor(seen)) {
       actions.addAll(SynchronousSteps.next(seen));
     }
     String awaited = SynchronousSteps.awaited(seen).map(what -> "; waiting for " + what).orElse("");
     return decide(
         "no action. I am (" + seen.me() + "), the leader with the lock" + awaited, actions);
+  }
+
+  /** A standby may have disconnected because of this server's fault, and must stay eligible. */
+  private static boolean mayNeedSuccessor(Observation seen) {
+    return seen.settings().isSynchronous()
+        && seen.store().sync().leader().filter(seen.me()::equals).isPresent()
+        && !seen.store().sync().standbys().isEmpty()
+        && seen.fromServer()
+            .silentSince()
+            .impairment()
+            .filter(it -> it.kind() == Impairment.Kind.FAULT && it.lasted().isPositive())
+            .isPresent();
   }
 }

@@ -73,8 +73,8 @@ final class RepeatedCheck {
   private void attempt(TaskGroup group) {
     var result = new AtomicReference<Impairment>();
     Task attempt = group.spawn("health check", () -> check.get().ifPresent(result::set));
-    while (!attempt.join(STEP)) {
-      waited();
+    for (Duration hung = STEP; !attempt.join(STEP); hung = hung.plus(STEP)) {
+      waited(hung);
     }
     Optional.ofNullable(result.get()).ifPresentOrElse(this::failed, this::passed);
   }
@@ -90,11 +90,13 @@ final class RepeatedCheck {
     return failure.filter(Impairment::preventsService).isPresent();
   }
 
-  private synchronized void waited() {
-    if (!isFailing()) {
-      failure = Optional.empty();
+  /** A wait is no evidence that a failure of another kind persists. */
+  private synchronized void waited(Duration hung) {
+    if (failure.orElse(whileHanging).kind() == whileHanging.kind()) {
+      lasted = lasted.plus(STEP);
+    } else if (!isFailing() || hung.compareTo(LONGEST_UNREPORTED) >= 0) {
+      passed();
     }
-    lasted = lasted.plus(STEP);
   }
 
   private synchronized void failed(Impairment found) {

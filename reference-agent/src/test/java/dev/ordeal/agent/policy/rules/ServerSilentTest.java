@@ -12,8 +12,11 @@ import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ServerSilentTest {
@@ -144,5 +147,24 @@ final class ServerSilentTest {
         .isTrue();
     assertThat(impairedCandidate().answers("node3", false, 1000).decision().reason())
         .isEqualTo("node3 has the same WAL position, and my server cannot serve");
+  }
+
+  @Test
+  void a_leader_that_cannot_serve_keeps_a_successor_that_cannot_reconnect() {
+    Seen seen =
+        Seen.leader()
+            .mode(SynchronousMode.ON, false, 1)
+            .sync("node1", Set.of("node2"), 0)
+            .names("node2", 10);
+    assertThat(seen.decision().actions()).hasAtLeastOneElementOfType(Action.WriteSync.class);
+    seen.impaired(new Impairment(Impairment.Kind.FAULT, "why", Duration.ofSeconds(5)));
+    assertThat(seen.decision().actions()).doesNotHaveAnyElementsOfTypes(Action.WriteSync.class);
+  }
+
+  /** An earlier release would wait for the higher priority in turn. */
+  @Test
+  void a_candidate_that_cannot_serve_does_not_wait_for_a_lower_priority() {
+    Seen preferred = impairedCandidate().tagged(Map.of("failover_priority", 2));
+    assertThat(preferred.answers("node3", false, 1000).decision().takesKey()).isTrue();
   }
 }

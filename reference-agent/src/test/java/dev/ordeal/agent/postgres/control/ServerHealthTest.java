@@ -204,4 +204,14 @@ final class ServerHealthTest {
       assertThat(node.calls).contains("close");
     });
   }
+
+  @Test
+  void a_slow_login_does_not_prolong_an_earlier_refusal() {
+    on(node -> {
+      node.refusesLogins("58030");
+      node.after(11);
+      node.hanging = "logIn";
+      assertThat(node.after(100)).map(Impairment::kind).contains(Kind.WARNING);
+    });
+  }
 }
