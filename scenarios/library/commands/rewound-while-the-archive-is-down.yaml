@@ -24,7 +24,8 @@ steps:
     within: 40s
   - heal: everything
   - sql: { on: leader, run: [select pg_switch_wal(), checkpoint] }
-  - after: 20s
+  # The agent retries at least once a minute.
+  - after: 70s
     exec:
       on: leader
       run: |
