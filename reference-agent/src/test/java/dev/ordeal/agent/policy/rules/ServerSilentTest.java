@@ -167,4 +167,14 @@ final class ServerSilentTest {
     Seen preferred = impairedCandidate().tagged(Map.of("failover_priority", 2));
     assertThat(preferred.answers("node3", false, 1000).decision().takesKey()).isTrue();
   }
+
+  @Test
+  void a_synchronous_standby_takes_over_at_any_lag() {
+    Seen seen =
+        impaired(Impairment.Kind.FAULT)
+            .mode(SynchronousMode.ON, false, 1)
+            .sync("node1", Set.of("node2"), 0)
+            .referenceAgent("node2");
+    decides(seen.answers("node2", false, -2_000_000), "server-silent", GIVE_UP);
+  }
 }
