@@ -1,17 +1,19 @@
-scenario: 'found by seed 2187: acknowledged-writes-lost broken'
-about: 'Generated and shortened by `ordeal explore`; with seed 2189 in simulation: 10 acknowledged writes
-  are missing on node2, acknowledged from 15.314 s to 15.469 s by node3, the first 160 ms before power-off
-  node3.'
-environment: three-nodes-quorum
-workload: {writes: 50/s, registers: 10/s}
+scenario: 'a new leader loses the store at once: acknowledged-writes-lost broken'
+about: >-
+  Written for this mistake; with seed 1 in simulation the former leader returns without the commits
+  of its successor. With a third node, those commits would wait for a standby.
+environment: {based-on: three-nodes-quorum, nodes: 2}
+first-leader: node1
+workload: {writes: 50/s}
 warm-up: 2s
 settle: 2m
-missing-target: skip
 steps:
-- {power-off: leader, for: 6081ms}
+- {power-off: node1}
 - await: {leader: another-node}
-  within: 6s
-- {after: 401.707201ms, power-off: node3, for: 4995ms}
-- {wait: 13s}
+  within: 10s
+- cut: {between: node2, and: every-dcs-member, by: silence}
+- {after: 2s, power-off: node2}
+- {start: node1}
+- {wait: 20s}
 promises:
   acknowledged-writes-lost: {exactly: 0}

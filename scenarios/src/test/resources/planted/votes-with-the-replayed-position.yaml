@@ -1,20 +1,19 @@
-scenario: 'found by seed 189: acknowledged-writes-lost broken'
-about: 'Generated and shortened by `ordeal explore`; with seed 191 in simulation: 1 acknowledged writes
-  are missing on node2, acknowledged from 12.289 s to 12.289 s by node1, the first 0 ms before kill node1.'
+scenario: 'a voter with replay lag restarts: acknowledged-writes-lost broken'
+about: Written for this mistake; with seed 1 in simulation the standby without the last commits wins.
 environment: three-nodes-quorum
+first-leader: node1
 workload: {writes: 50/s}
 warm-up: 2s
 settle: 2m
-missing-target: skip
 steps:
-- reconfigure: {postgresql.recovery_conf.recovery_min_apply_delay: 8333ms}
-- after: 1285ms
-  cut: {between: any-replica, and: every-node, services: postgresql, by: silence}
-  for: 5500ms
-- {kill: leader, for: 6500ms}
-- kill: {server: another-replica}
-- await: {writes: flowing}
+- reconfigure: {postgresql.recovery_conf.recovery_min_apply_delay: 1min}
+- after: 2s
+  cut: {between: node2, and: node1, services: postgresql, by: silence}
+- {after: 1s, power-off: node1}
+- kill: {server: node3}
+- await: {leader: another-node}
   within: 15s
+- {wait: 5s}
 - reconfigure: {postgresql.recovery_conf.recovery_min_apply_delay: 0}
 promises:
   acknowledged-writes-lost: {exactly: 0}

@@ -62,7 +62,7 @@ class ExploredStoreTest {
         .contains("ordeal replay SEED --generator 3 --environment three-nodes");
     Path file = folder.resolve("later/exploration.json");
     Files.writeString(
-        file, Files.readString(file).replace("\"generator\" : 2", "\"generator\" : 99"));
+        file, Files.readString(file).replace("\"generator\" : 3", "\"generator\" : 99"));
 
     assertRefused(explore("later"), "version 99 of the generator, which this release lacks");
   }

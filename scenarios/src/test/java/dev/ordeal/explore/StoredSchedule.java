@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The shrunk schedule that exposes a planted mistake, as {@link PlantedMistakesExplored} found it.
+ * The schedule that exposes a planted mistake, usually as {@link PlantedMistakesExplored} found it.
  */
 record StoredSchedule(Scenario scenario, String promise, long seed) {
-  private static final Pattern TITLE = Pattern.compile("found by seed \\d+: (\\S+) broken");
+  private static final Pattern TITLE = Pattern.compile(": (\\S+) broken");
   private static final Pattern SEED = Pattern.compile("with seed (\\d+) in simulation");
 
   static String name(Misbehaviour mistake) {
