@@ -252,7 +252,10 @@ public final class DynamicReader {
     if (quorum) {
       return SynchronousMode.QUORUM;
     }
-    return root.truth("synchronous_mode", false) ? SynchronousMode.ON : SynchronousMode.OFF;
+    return root.read("synchronous_mode", "`on`, `off` or `quorum`", LenientValues::truth)
+            .orElse(false)
+        ? SynchronousMode.ON
+        : SynchronousMode.OFF;
   }
 
   private Optional<StandbyCluster> standbyCluster() {

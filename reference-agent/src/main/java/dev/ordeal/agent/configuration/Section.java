@@ -182,7 +182,7 @@ public final class Section {
     return ConfigurationLayer.join(path, key);
   }
 
-  private <T> Optional<T> read(String key, String hint, Function<Object, Optional<T>> reader) {
+  <T> Optional<T> read(String key, String hint, Function<Object, Optional<T>> reader) {
     Object value = values.get(key);
     if (value == null) {
       return Optional.empty();

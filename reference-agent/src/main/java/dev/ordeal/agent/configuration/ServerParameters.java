@@ -131,8 +131,9 @@ public final class ServerParameters {
                 && !name.equalsIgnoreCase(CommandLineParameter.WAL_KEEP_SIZE));
     file.putIfAbsent(
         CommandLineParameter.WAL_KEEP_SIZE, CommandLineParameter.WAL_KEEP_SIZE_FALLBACK);
-    file.putIfAbsent("hba_file", hostRules.toString());
-    file.putIfAbsent("ident_file", userRules.toString());
+    // PostgreSQL compares them with its absolute paths at a reload, and would ask for a restart.
+    file.putIfAbsent("hba_file", hostRules.toAbsolutePath().normalize().toString());
+    file.putIfAbsent("ident_file", userRules.toAbsolutePath().normalize().toString());
     synchronousNames.ifPresent(names -> file.put("synchronous_standby_names", names));
     return file;
   }

@@ -74,6 +74,7 @@ final class ConfigurationReloader {
     ConfigurationReader.warnings(fresh).forEach(log::warning);
     try {
       onChange.take(fresh);
+      log.info("reloaded the configuration file");
     } catch (IOException | IllegalArgumentException e) {
       log.error(
           "could not apply the reloaded configuration: "

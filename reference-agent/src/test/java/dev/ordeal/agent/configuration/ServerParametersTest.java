@@ -82,6 +82,15 @@ class ServerParametersTest {
   }
 
   @Test
+  void a_relative_data_directory_gives_absolute_files_of_host_rules() {
+    assertThat(
+            ServerParameters.inFile(
+                effective(Map.of()), Path.of("./d/hba"), Path.of("d/ident"), Optional.empty()))
+        .containsEntry("hba_file", Path.of("d/hba").toAbsolutePath().toString())
+        .containsEntry("ident_file", Path.of("d/ident").toAbsolutePath().toString());
+  }
+
+  @Test
   void files_of_host_rules_may_be_named() {
     assertThat(inFile(effective(Map.of("hba_file", "/etc/hba")), Optional.empty()))
         .containsEntry("hba_file", "/etc/hba");

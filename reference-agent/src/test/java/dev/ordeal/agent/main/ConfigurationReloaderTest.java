@@ -59,7 +59,7 @@ final class ConfigurationReloaderTest {
     reloading.reload();
     assertThat(reloading.configuration().tags().noFailover()).isTrue();
     assertThat(taken).containsExactly(reloading.configuration());
-    assertThat(log.messages()).isEmpty();
+    assertThat(log.messages()).containsExactly("reloaded the configuration file");
   }
 
   @Test
@@ -75,7 +75,8 @@ final class ConfigurationReloaderTest {
     write(FILE + "tags: {nofailover: false, failover_priority: 0}\n");
     reloading.reload();
     assertThat(log.messages())
-        .singleElement()
+        .hasSize(2)
+        .first()
         .asString()
         .startsWith("Conflicting configuration between nofailover: False");
   }

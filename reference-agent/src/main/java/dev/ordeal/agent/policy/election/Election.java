@@ -78,7 +78,9 @@ public final class Election {
 
   /** In synchronous mode only nodes with every acknowledged write may be candidates. */
   private static Optional<String> synchronous(Observation seen) {
-    return isSynchronousEnough(seen, seen.me()) ? Optional.empty() : notAllowed();
+    return isSynchronousEnough(seen, seen.me())
+        ? Optional.empty()
+        : notAllowed().map(text -> text + ": /sync does not list this node");
   }
 
   /** A failover, other than a switchover, may name a node that is not synchronous. */

@@ -30,6 +30,10 @@ final class LeaderDuties extends Rule {
     if (!FastFailover.awaitsVoters(seen) && !mayNeedSuccessor(seen)) {
       actions.addAll(SynchronousSteps.next(seen));
     }
+    List<String> changes = actions.stream().flatMap(action -> change(action).stream()).toList();
+    if (!changes.isEmpty()) {
+      return decide(String.join("; ", changes), actions);
+    }
     String awaited = SynchronousSteps.awaited(seen).map(what -> "; waiting for " + what).orElse("");
     return decide(
         "no action. I am (" + seen.me() + "), the leader with the lock" + awaited, actions);
@@ -45,5 +49,24 @@ final class LeaderDuties extends Rule {
             .impairment()
             .filter(it -> it.kind() == Impairment.Kind.FAULT && it.lasted().isPositive())
             .isPresent();
+  }
+
+  private static Optional<String> change(Action action) {
+    return switch (action) {
+      case Action.WriteSync(var state) ->
+          Optional.of(
+              "listing "
+                  + (state.standbys().isEmpty()
+                      ? "no standby"
+                      : String.join(", ", state.standbys()))
+                  + " in /sync");
+      case Action.SetSynchronousNames(String names) ->
+          Optional.of(
+              "setting synchronous_standby_names to '"
+                  + names
+                  + "'"
+                  + (names.isEmpty() ? ": commits will wait for no standby" : ""));
+      default -> Optional.empty();
+    };
   }
 }

@@ -47,7 +47,7 @@ public final class ExpectedStandbys {
             .filter(member -> !seen.store().isLeader(member.name()))
             .sorted(
                 Comparator.comparing((Member member) -> member.tags().noFailover())
-                    .thenComparing(member -> -member.tags().syncPriority())
+                    .thenComparingLong(member -> -member.tags().syncPriority())
                     .thenComparing(Member::name))
             .map(Member::name)
             .filter(name -> !wasLeader(seen, name))

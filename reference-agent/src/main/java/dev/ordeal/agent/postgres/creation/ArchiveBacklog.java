@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +68,7 @@ final class ArchiveBacklog {
   void beforeStandby(Optional<Upstream> source) {
     restoreLostStatus();
     if (source.isPresent()) {
-      saveUnless(Set.of("off", "always"), source);
+      saveUnless(List.of("off", "always"), source);
     }
   }
 
@@ -82,7 +81,7 @@ final class ArchiveBacklog {
     inBackground(
         saving,
         () -> {
-          saveUnless(Set.of("off", "always"), Optional.of(source));
+          saveUnless(List.of("off", "always"), Optional.of(source));
           safeAtStarts = starts;
         });
     return false;
@@ -92,7 +91,7 @@ final class ArchiveBacklog {
   void beforeOverwrite(Optional<Upstream> source) {
     if (directory.state() != Server.DataDirectory.UNFINISHED) {
       restoreLostStatus();
-      saveUnless(Set.of("off"), source);
+      saveUnless(List.of("off"), source);
     }
   }
 
@@ -138,7 +137,7 @@ final class ArchiveBacklog {
   }
 
   /** Failures are {@link PortFailure.Unavailable}: they are no reason to remove the data. */
-  private synchronized void saveUnless(Set<String> archiveModes, Optional<Upstream> source) {
+  private synchronized void saveUnless(List<String> archiveModes, Optional<Upstream> source) {
     try {
       if (!waiting.isAny()
           || parameter("archive_mode").filter(archiveModes::contains).isPresent()) {

@@ -72,6 +72,12 @@ class SynchronousStepsTest {
   }
 
   @Test
+  void the_log_tells_that_the_last_standby_is_lost() {
+    assertThat(leader().sync("node1", Set.of("node2"), 0).names("node2", 10).decision().reason())
+        .contains("listing no standby in /sync", "commits will wait for no standby");
+  }
+
+  @Test
   void no_voter_of_a_quorum_stays_in_the_key_as_a_synchronous_standby() {
     Seen seen =
         leader().sync("node1", Set.of("node2", "node3"), 1).names("ANY 1 (node2,node3)", 10);
