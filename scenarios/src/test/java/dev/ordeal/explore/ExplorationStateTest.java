@@ -91,6 +91,17 @@ class ExplorationStateTest {
     assertThat(json(folder).get("schema").asInt()).isEqualTo(2);
   }
 
+  @Test
+  void a_file_of_version_three_keeps_its_generator() throws Exception {
+    Path sample = sample().resolveSibling("exploration-3");
+
+    ExplorationState state = ExplorationState.read(sample);
+    state.write(folder);
+
+    assertThat(state.generatorVersion()).isEqualTo(2);
+    assertThat(json(folder)).isEqualTo(json(sample));
+  }
+
   private static JsonNode json(Path folder) throws IOException {
     return JsonMapper.shared().readTree(Files.readString(folder.resolve("exploration.json")));
   }
