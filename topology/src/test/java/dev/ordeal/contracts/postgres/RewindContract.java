@@ -160,7 +160,10 @@ interface RewindContract extends ServerFixture {
         one.run("CHECKPOINT");
         return Files.notExists(atFork);
       });
+      place.stallArchive(true);
+      fillSegments(one);
       failOver(place);
+      place.stallArchive(false);
       assertThat(rowsAfterRewind(place)).isEmpty();
     });
   }

@@ -66,9 +66,9 @@ final class RewindProcedure {
     Optional<ControlData> crashed =
         parts.directory().control().filter(control -> !control.isCleanlyStopped());
     parts.directory().releaseReserveIfFull();
-    // A primary's configuration has no restore_command.
-    parts.configuration().write(true);
     backlog.beforeOverwrite(Optional.of(leader));
+    // A primary's configuration, which the archiving may just have written, has no restore_command.
+    parts.configuration().write(true);
     boolean needsCheckpoint = directory.majorVersion() < NEEDS_NO_CHECKPOINT;
     // Recovery writes WAL that only a rewind undoes, so it must not begin without a source.
     if (needsCheckpoint || crashed.isPresent()) {
