@@ -19,6 +19,10 @@
     <module>reference-agent</module>
     <module>docker</module>
     <module>reports</module>
+    <module>topology/model</module>
+    <module>topology/live</module>
+    <module>topology/containers</module>
+    <module>topology/simulation</module>
     <module>topology</module>
     <module>scenarios</module>
   </modules>
@@ -107,7 +111,14 @@
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reference-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-images</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-model</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-live</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-containers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-topology</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-model</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-live</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-simulation</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-scenarios</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

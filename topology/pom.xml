@@ -9,20 +9,12 @@
   </parent>
   <artifactId>ordeal-topology</artifactId>
   <name>Ordeal: environments</name>
+  <description>Depends on every kind of environment; holds the container tests and the contracts between kinds</description>
 
   <dependencies>
-    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-world</artifactId></dependency>
-    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reference-agent</artifactId></dependency>
-    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-images</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reports</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-containers</artifactId></dependency>
+    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-simulation</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
-    <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId></dependency>
-    <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
-    <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId></dependency>
-    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
 
     <!--
@@ -61,16 +53,15 @@
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
 
+    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-model</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-live</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-simulation</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.kiwiproject</groupId><artifactId>consul-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <resource><directory>environments</directory><targetPath>dev/ordeal/environments</targetPath></resource>
-    </resources>
     <plugins>
       <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>

@@ -27,9 +27,9 @@ proxy:
   idle-timeout: 30m
   retries: 3
   redispatch: on
-  configuration-file: ../../../../topology/src/test/resources/configuration/percona/haproxy.cfg
+  configuration-file: ../../../../topology/model/src/test/resources/configuration/percona/haproxy.cfg
 agent:
-  configuration-file: ../../../../topology/src/test/resources/configuration/percona/patroni.yml
+  configuration-file: ../../../../topology/model/src/test/resources/configuration/percona/patroni.yml
   kind: patroni # reference
   ttl: 20s
   loop-wait: 1s

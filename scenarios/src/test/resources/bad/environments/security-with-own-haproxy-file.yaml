@@ -1,2 +1,2 @@
 security: on
-proxy: { configuration-file: ../../../../../../topology/src/test/resources/configuration/percona/haproxy.cfg }
+proxy: { configuration-file: ../../../../../../topology/model/src/test/resources/configuration/percona/haproxy.cfg }

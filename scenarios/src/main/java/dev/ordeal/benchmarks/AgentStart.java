@@ -1,9 +1,9 @@
 package dev.ordeal.benchmarks;
 
-import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.live.machine.ExecAnswer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 

@@ -1,9 +1,9 @@
 package dev.ordeal.benchmarks;
 
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.SessionFailure;
-import dev.ordeal.environment.Sessions;
-import dev.ordeal.environment.Sessions.Entry;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;

@@ -2,13 +2,13 @@ package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.containers.addresses.AddressPlan;
-import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.configuration.HaproxyConfiguration;
 import dev.ordeal.containers.configuration.Home;
-import dev.ordeal.containers.sessions.JdbcSessions;
 import dev.ordeal.environment.ServicePorts;
-import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.sessions.JdbcSessions;
 import dev.ordeal.names.NodeName;
 import java.util.regex.Pattern;
 

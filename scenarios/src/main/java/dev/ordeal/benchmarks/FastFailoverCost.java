@@ -2,8 +2,8 @@ package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.FastFailoverSetting;
-import dev.ordeal.environment.Operation;
+import dev.ordeal.environment.plan.FastFailoverSetting;
+import dev.ordeal.environment.running.Operation;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.ordeal.benchmarks;
 
-import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
-import dev.ordeal.environment.FaultUnavailable;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.live.machine.ExecAnswer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

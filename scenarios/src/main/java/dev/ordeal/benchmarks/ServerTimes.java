@@ -1,8 +1,8 @@
 package dev.ordeal.benchmarks;
 
-import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.live.machine.ExecAnswer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -2,11 +2,11 @@ package dev.ordeal.benchmarks;
 
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.containers.SpareEnvironment;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.SessionFailure;
-import dev.ordeal.environment.Sessions.Entry;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.ordeal.engine;
 
 import dev.ordeal.engine.StepResult.Missed;
 import dev.ordeal.engine.StepResult.Unknown;
-import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Probes.ServerView;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Probes.ServerView;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;

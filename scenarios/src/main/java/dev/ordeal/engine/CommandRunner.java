@@ -1,13 +1,13 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.UserFault;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;

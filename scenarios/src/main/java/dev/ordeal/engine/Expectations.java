@@ -2,7 +2,7 @@ package dev.ordeal.engine;
 
 import dev.ordeal.engine.StepResult.Missed;
 import dev.ordeal.engine.StepResult.Unknown;
-import dev.ordeal.environment.Probes.ClusterView;
+import dev.ordeal.environment.running.Probes.ClusterView;
 import dev.ordeal.language.StepAction.Expectation;
 import dev.ordeal.language.StepAction.Expectation.Holder;
 import dev.ordeal.names.NodeName;

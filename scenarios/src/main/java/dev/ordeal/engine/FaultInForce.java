@@ -1,11 +1,11 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.Pause;
 import dev.ordeal.environment.fault.PowerOff;
 import dev.ordeal.environment.fault.Stop;
+import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

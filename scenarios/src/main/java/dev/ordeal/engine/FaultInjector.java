@@ -1,13 +1,13 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.engine.FaultMaker.Planned;
-import dev.ordeal.environment.AppliedFault;
-import dev.ordeal.environment.FaultUnavailable;
-import dev.ordeal.environment.Faults;
-import dev.ordeal.environment.NoFaultTarget;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.fault.SlowDisk;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.Faults;
+import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;

@@ -1,11 +1,11 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.Operation;
-import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.Replication;
+import dev.ordeal.environment.running.Operation;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Probes.ClusterView;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.Optional;

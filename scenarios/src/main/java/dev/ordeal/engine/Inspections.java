@@ -4,7 +4,7 @@ import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ProxyIsolated;
 import dev.ordeal.checks.TrafficFiltered;
 import dev.ordeal.checks.UnauthorizedClientsRefused;
-import dev.ordeal.environment.Inspection;
+import dev.ordeal.environment.running.Inspection;
 import dev.ordeal.language.Scenario;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepReader;

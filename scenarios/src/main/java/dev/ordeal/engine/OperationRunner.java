@@ -1,7 +1,7 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.environment.Operation;
-import dev.ordeal.environment.Operations;
+import dev.ordeal.environment.running.Operation;
+import dev.ordeal.environment.running.Operations;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.language.Target;

@@ -1,6 +1,6 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.environment.Probes.Rows;
+import dev.ordeal.environment.running.Probes.Rows;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.environment.ApplicationCalls;
-import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.running.ApplicationCalls;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;

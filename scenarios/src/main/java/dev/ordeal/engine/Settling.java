@@ -2,12 +2,12 @@ package dev.ordeal.engine;
 
 import dev.ordeal.engine.StepResult.Missed;
 import dev.ordeal.engine.StepResult.Unknown;
-import dev.ordeal.environment.Baseline;
-import dev.ordeal.environment.Baseline.Routing;
-import dev.ordeal.environment.Probes.ClusterView;
-import dev.ordeal.environment.Probes.ProxyView;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Baseline;
+import dev.ordeal.environment.running.Baseline.Routing;
+import dev.ordeal.environment.running.Probes.ClusterView;
+import dev.ordeal.environment.running.Probes.ProxyView;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;

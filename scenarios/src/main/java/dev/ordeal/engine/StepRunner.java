@@ -1,6 +1,6 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.environment.Operation;
+import dev.ordeal.environment.running.Operation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.language.Scenario;

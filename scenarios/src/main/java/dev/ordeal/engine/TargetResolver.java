@@ -2,9 +2,9 @@ package dev.ordeal.engine;
 
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Probes.ClusterView;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.language.StepAction.Part;
 import dev.ordeal.language.Target;

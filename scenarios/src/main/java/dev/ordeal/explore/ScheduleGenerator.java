@@ -2,8 +2,8 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
-import dev.ordeal.environment.FastFailoverSetting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.FastFailoverSetting;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.world.RealWorld;

@@ -2,14 +2,14 @@ package dev.ordeal.host;
 
 import static dev.ordeal.terminal.TextTable.text;
 
-import dev.ordeal.environment.Access;
-import dev.ordeal.environment.Access.Endpoint;
-import dev.ordeal.environment.Access.Login;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Access;
+import dev.ordeal.environment.running.Access.Endpoint;
+import dev.ordeal.environment.running.Access.Login;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.terminal.TextTable;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package dev.ordeal.host;
 
 import dev.ordeal.containers.SpareEnvironment;
-import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Recorder;

@@ -1,6 +1,6 @@
 package dev.ordeal.host;
 
-import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.trials.ShellCommand;
 import java.util.ArrayList;
 import java.util.List;

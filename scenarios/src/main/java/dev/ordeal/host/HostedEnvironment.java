@@ -1,8 +1,8 @@
 package dev.ordeal.host;
 
 import dev.ordeal.engine.InteractiveSession;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Probes.LeaderKey;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Probes.LeaderKey;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.NodeName;

@@ -1,12 +1,12 @@
 package dev.ordeal.junit;
 
-import dev.ordeal.containers.application.InProcessCalls;
 import dev.ordeal.engine.ScenarioEngine;
 import dev.ordeal.environment.Application;
-import dev.ordeal.environment.ApplicationCalls;
-import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.running.ApplicationCalls;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
+import dev.ordeal.live.application.InProcessCalls;
 import java.nio.file.Path;
 
 /** A preparation that starts a test's own code as the application. */

@@ -1,9 +1,9 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.LinkList;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.LinkList;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import java.util.List;

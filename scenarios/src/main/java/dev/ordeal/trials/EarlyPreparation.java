@@ -1,7 +1,7 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;

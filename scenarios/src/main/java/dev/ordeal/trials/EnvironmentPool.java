@@ -2,8 +2,8 @@ package dev.ordeal.trials;
 
 import dev.ordeal.containers.Environments;
 import dev.ordeal.engine.ScenarioEngine;
-import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.world.World;
 import org.jspecify.annotations.Nullable;
 

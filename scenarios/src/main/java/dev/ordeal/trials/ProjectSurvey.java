@@ -2,10 +2,11 @@ package dev.ordeal.trials;
 
 import dev.ordeal.adopt.Adoption;
 import dev.ordeal.adopt.ObservedEnvironment;
-import dev.ordeal.containers.discovery.Survey;
+import dev.ordeal.containers.compose.SurveyCopy;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.live.discovery.Survey;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
@@ -35,7 +36,8 @@ public final class ProjectSurvey implements AutoCloseable {
     written = LocatedYaml.read(file.toString(), text, new Problems());
     survey =
         new Survey(
-            new Survey.Request(project, Optional.of(compose.logins()), draft.diskMegabytes()),
+            new SurveyCopy(project, compose.logins(), draft.diskMegabytes()),
+            compose.logins(),
             world);
   }
 

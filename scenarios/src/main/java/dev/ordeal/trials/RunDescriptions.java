@@ -1,14 +1,14 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.environment.EffectiveSettings;
-import dev.ordeal.environment.EffectiveSettings.AgentTimes;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.FastFailoverSetting;
 import dev.ordeal.environment.configuration.ImportedProxy;
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.EffectiveSettings;
+import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.FastFailoverSetting;
 import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sha256;

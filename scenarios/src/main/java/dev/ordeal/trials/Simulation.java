@@ -1,9 +1,9 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.engine.ScenarioEngine;
-import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;

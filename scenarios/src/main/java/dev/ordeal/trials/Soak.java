@@ -4,7 +4,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.engine.Judgement;
-import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;

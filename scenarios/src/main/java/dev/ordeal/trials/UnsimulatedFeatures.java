@@ -1,8 +1,8 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.engine.Inspections;
-import dev.ordeal.environment.DynamicConfiguration;
 import dev.ordeal.environment.SynchronousCommit;
+import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;

@@ -2,10 +2,10 @@ package dev.ordeal.workload;
 
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.checks.ApplicationWrites;
-import dev.ordeal.environment.ApplicationCalls;
 import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.RowSummary;
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.running.ApplicationCalls;
+import dev.ordeal.environment.running.RowSummary;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.language.WorkloadPlan;

@@ -1,8 +1,8 @@
 package dev.ordeal.workload;
 
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.SessionFailure;
-import dev.ordeal.environment.Sessions.Entry;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event.ClientOperation;
 import dev.ordeal.workload.DueOperation.Mismatch;

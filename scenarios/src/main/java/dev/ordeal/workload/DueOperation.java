@@ -1,7 +1,7 @@
 package dev.ordeal.workload;
 
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.SessionFailure;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.workload.OperationLog.Answer;
 import dev.ordeal.workload.OperationLog.Request;

@@ -1,9 +1,9 @@
 package dev.ordeal.workload;
 
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.Session.Read;
-import dev.ordeal.environment.Session.Served;
-import dev.ordeal.environment.SessionFailure;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.Session.Read;
+import dev.ordeal.environment.running.Session.Served;
+import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.workload.DueOperation.Mismatch;
 import dev.ordeal.workload.OperationLog.Answer;
 import dev.ordeal.workload.OperationLog.Request;

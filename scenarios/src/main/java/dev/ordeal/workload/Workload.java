@@ -3,8 +3,8 @@ package dev.ordeal.workload;
 import static dev.ordeal.evidence.OperationKind.APPEND;
 import static dev.ordeal.evidence.OperationKind.READ_LATEST;
 
-import dev.ordeal.environment.Sessions;
-import dev.ordeal.environment.Sessions.Entry;
+import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.language.WorkloadPlan;

@@ -3,7 +3,6 @@ package dev.ordeal.adopt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.observed.ObservedProject;
 import dev.ordeal.environment.observed.ObservedProject.Agent;
@@ -15,6 +14,7 @@ import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.environment.plan.PortPurposes;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.plan.StoreKind;
@@ -107,7 +107,7 @@ class ObservedEnvironmentTest {
 
   private static ComposePlan.Member planned(Member member) {
     var ports = new TreeMap<>(member.ports());
-    member.other().forEach(port -> ports.put(ServicePorts.other(port), port));
+    member.other().forEach(port -> ports.put(PortPurposes.other(port), port));
     return new ComposePlan.Member(member.service(), ports);
   }
 

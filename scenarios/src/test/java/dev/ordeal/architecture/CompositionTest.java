@@ -11,7 +11,6 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -25,15 +24,12 @@ import org.junit.jupiter.api.Test;
  */
 @AnalyzeClasses(packages = "dev.ordeal", importOptions = ImportOption.DoNotIncludeTests.class)
 class CompositionTest {
-  private static final List<String> MODULES =
-      List.of("topology/world", "reference-agent", "reports", "topology", "scenarios");
-
   /**
    * The classes that choose an adapter for the kind of store: one for each world; in the agent,
    * those that read its configuration and build it.
    */
   private static final String CHOOSERS =
-      "ContainerStore|StoreLaunch|SimulatedStore|DcsSections|StoreClients|Wiring";
+      "LiveStores|StoreLaunches|SimulatedStores|DcsSections|StoreClients|Wiring";
 
   private static final String[] ADAPTERS = {"..etcd..", "..zookeeper..", "..consul.."};
 
@@ -127,8 +123,7 @@ class CompositionTest {
   private static SortedSet<String> sourcesWith(Pattern pattern, Predicate<String> included)
       throws IOException {
     SortedSet<String> found = new TreeSet<>();
-    for (String module : MODULES) {
-      Path root = Path.of(System.getProperty("ordeal.home"), module, "src/main/java");
+    for (Path root : Modules.resolve("src/main/java")) {
       try (Stream<Path> files = Files.walk(root)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           if (included.test(root.relativize(file).toString())

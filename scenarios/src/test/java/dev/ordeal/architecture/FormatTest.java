@@ -43,12 +43,7 @@ class FormatTest {
 
   private static List<Path> sources() throws IOException {
     List<Path> found = new ArrayList<>();
-    for (String module :
-        List.of("topology/world", "reference-agent", "reports", "topology", "scenarios")) {
-      Path root = HOME.resolve(module).resolve("src");
-      if (!Files.isDirectory(root)) {
-        continue;
-      }
+    for (Path root : Modules.resolve("src")) {
       try (var files = Files.walk(root)) {
         files.filter(path -> path.toString().endsWith(".java")).sorted().forEach(found::add);
       }

@@ -42,6 +42,7 @@ class TimeAndChanceTest {
           type ->
               type.getPackageName().equals("dev.ordeal.world")
                   || type.getPackageName().startsWith("dev.ordeal.containers")
+                  || type.getPackageName().startsWith("dev.ordeal.live")
                   || type.getPackageName().startsWith("dev.ordeal.cli")
                   || type.getPackageName().startsWith("dev.ordeal.host")
                   || type.getPackageName().equals("dev.ordeal.terminal")

@@ -77,7 +77,7 @@ class WallsTest {
           .layer("sensors")
           .definedBy("dev.ordeal.sensors..")
           .layer("containers")
-          .definedBy("dev.ordeal.containers..")
+          .definedBy("dev.ordeal.containers..", "dev.ordeal.live..")
           .layer("simulation")
           .definedBy("dev.ordeal.simulation..")
           .layer("language")
@@ -207,16 +207,8 @@ class WallsTest {
                   + " behind them: a simulation puts its twins there");
 
   @ArchTest
-  static final ArchRule the_policy_has_no_cycles =
-      slices().matching("dev.ordeal.agent.policy.(*)..").should().beFreeOfCycles();
-
-  @ArchTest
-  static final ArchRule the_control_of_the_server_has_no_cycles =
-      slices().matching("dev.ordeal.agent.postgres.(*)..").should().beFreeOfCycles();
-
-  @ArchTest
-  static final ArchRule the_command_line_has_no_cycles =
-      slices().matching("dev.ordeal.cli.(*)..").should().beFreeOfCycles();
+  static final ArchRule no_packages_form_a_cycle =
+      slices().matching("dev.ordeal.(**)").should().beFreeOfCycles();
 
   @Test
   void the_foundation_is_a_closed_list_of_three_packages() throws IOException {

@@ -3,6 +3,7 @@ package dev.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.ordeal.architecture.Modules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,9 +174,8 @@ class DocumentsTest {
 
   private static List<Path> sources() throws IOException {
     List<Path> found = new ArrayList<>();
-    for (String module :
-        List.of("reference-agent", "reports", "scenarios", "topology", "topology/world")) {
-      try (Stream<Path> files = Files.walk(HOME.resolve(module).resolve("src"))) {
+    for (Path root : Modules.resolve("src")) {
+      try (Stream<Path> files = Files.walk(root)) {
         files.filter(file -> file.toString().endsWith(".java")).forEach(found::add);
       }
     }

@@ -1,16 +1,16 @@
 package dev.ordeal.cli;
 
-import dev.ordeal.environment.Access;
-import dev.ordeal.environment.AppliedFault;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Faults;
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.Operations;
-import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Sessions;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Access;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Faults;
+import dev.ordeal.environment.running.Operations;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.World;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class TakenOverConfigurationTest {
   private static final Path FILES =
-      Path.of(System.getProperty("ordeal.home"), "topology/src/test/resources/configuration");
+      Path.of(System.getProperty("ordeal.home"), "topology/model/src/test/resources/configuration");
 
   @TempDir Path folder;
 

@@ -3,7 +3,7 @@ package dev.ordeal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.environment.Component;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.fault.Kill;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.language.Scenario;

@@ -3,8 +3,8 @@ package dev.ordeal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.environment.Environment;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.workload.MemoryRecorder;
 import dev.ordeal.world.SimulatedWorld;

@@ -2,15 +2,15 @@ package dev.ordeal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.environment.Baseline;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Faults;
-import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Probes.ClusterView;
-import dev.ordeal.environment.Probes.ProxyLine;
-import dev.ordeal.environment.Probes.ProxyView;
-import dev.ordeal.environment.Probes.ServerView;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Baseline;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Faults;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Probes.ClusterView;
+import dev.ordeal.environment.running.Probes.ProxyLine;
+import dev.ordeal.environment.running.Probes.ProxyView;
+import dev.ordeal.environment.running.Probes.ServerView;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;

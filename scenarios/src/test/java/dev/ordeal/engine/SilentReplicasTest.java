@@ -2,9 +2,9 @@ package dev.ordeal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Probes.ClusterView;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Probes.ClusterView;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.SimulatedEnvironment;

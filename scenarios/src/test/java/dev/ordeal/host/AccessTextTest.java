@@ -2,9 +2,9 @@ package dev.ordeal.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.environment.Access;
-import dev.ordeal.environment.Access.Endpoint;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.environment.running.Access;
+import dev.ordeal.environment.running.Access.Endpoint;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;

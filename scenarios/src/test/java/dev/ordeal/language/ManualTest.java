@@ -154,7 +154,7 @@ class ManualTest {
     Path run = HOME.resolve("scenarios/target/manual");
     Path environments = Files.createDirectories(run.resolve("environments"));
     Files.writeString(run.resolve("run.json"), "{}");
-    Path users = HOME.resolve("topology/src/test/resources/configuration/autobase");
+    Path users = HOME.resolve("topology/model/src/test/resources/configuration/autobase");
     for (String name : List.of("patroni.yml", "haproxy.cfg")) {
       Files.copy(users.resolve(name), environments.resolve(name), REPLACE_EXISTING);
     }

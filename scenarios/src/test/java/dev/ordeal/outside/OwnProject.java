@@ -26,6 +26,10 @@ final class OwnProject {
           "ordeal-reference-agent", "reference-agent",
           "ordeal-images", "docker",
           "ordeal-reports", "reports",
+          "ordeal-model", "topology/model",
+          "ordeal-live", "topology/live",
+          "ordeal-containers", "topology/containers",
+          "ordeal-simulation", "topology/simulation",
           "ordeal-topology", "topology",
           "ordeal-scenarios", "scenarios");
 

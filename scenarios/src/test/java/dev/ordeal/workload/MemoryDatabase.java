@@ -1,8 +1,8 @@
 package dev.ordeal.workload;
 
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.SessionFailure;
-import dev.ordeal.environment.Sessions;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.world.World;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.ordeal.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.SessionFailure;
-import dev.ordeal.environment.Sessions;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event.ClientOperation;
 import dev.ordeal.language.WorkloadPlan;

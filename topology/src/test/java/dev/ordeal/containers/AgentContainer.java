@@ -2,12 +2,12 @@ package dev.ordeal.containers;
 
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
-import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;

@@ -2,14 +2,13 @@ package dev.ordeal.containers;
 
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
-import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
-import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StorePlan;
+import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +63,7 @@ final class ConfiguredNode implements AutoCloseable {
     List.of("etcd1", "etcd2", "etcd3").forEach(name -> hosts.put(name, storeAddress));
     var plan = new StorePlan(List.of(STORE), Duration.ofMillis(50), Duration.ofMillis(500), true);
     store =
-        StoreLaunch.of(plan, List.of(), images, Optional.empty())
+        StoreLaunches.of(plan, List.of(), images, Optional.empty())
             .member(
                 MemberContainerPlan.bare(STORE, images.store(plan.kind()), storeAddress, Map.of()))
             .on(engine, network, id);

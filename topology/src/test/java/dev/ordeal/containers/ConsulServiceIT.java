@@ -4,7 +4,8 @@ import static dev.ordeal.containers.Started.LIMIT;
 import static dev.ordeal.containers.Started.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.engine.ExecAnswer;
+import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -4,10 +4,11 @@ import static dev.ordeal.containers.Started.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.engine.ContainerNames;
-import dev.ordeal.environment.Operation;
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.SessionFailure;
-import dev.ordeal.environment.Sessions.Entry;
+import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.running.Operation;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
 import java.nio.file.Path;

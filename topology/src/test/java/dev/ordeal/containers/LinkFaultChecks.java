@@ -3,12 +3,12 @@ package dev.ordeal.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.contracts.links.LinkContract;
-import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
 import dev.ordeal.environment.fault.Throttle;
+import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
 import java.time.Duration;

@@ -2,8 +2,9 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.engine.ExecAnswer;
-import dev.ordeal.environment.Operation;
+import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.running.Operation;
+import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;

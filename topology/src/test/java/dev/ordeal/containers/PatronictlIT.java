@@ -3,11 +3,12 @@ package dev.ordeal.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.PatronictlSteps.Step;
-import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
-import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,15 +2,16 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.addresses.Endpoint;
-import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.Operation;
-import dev.ordeal.environment.Probes;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.Pause;
+import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.Operation;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.RealWorld;

@@ -1,9 +1,9 @@
 package dev.ordeal.containers;
 
-import dev.ordeal.containers.addresses.Endpoint;
-import dev.ordeal.containers.sessions.JdbcConnector;
-import dev.ordeal.containers.sessions.JdbcConnector.Login;
 import dev.ordeal.environment.Link;
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.sessions.JdbcConnector;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

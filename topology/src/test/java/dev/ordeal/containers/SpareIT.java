@@ -2,10 +2,11 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.Sessions.Entry;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.contracts.start.StartContract;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.world.RealWorld;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;

@@ -2,16 +2,16 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.engine.MemberContainer;
-import dev.ordeal.containers.sessions.JdbcConnector;
-import dev.ordeal.environment.AppliedFault;
-import dev.ordeal.environment.FaultUnavailable;
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.Probes.ClusterView;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.Probes.ClusterView;
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.sessions.JdbcConnector;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
 import java.sql.Connection;

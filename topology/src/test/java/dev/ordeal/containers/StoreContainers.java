@@ -5,10 +5,10 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.OwnNetwork;
-import dev.ordeal.containers.engine.Parallel;
 import dev.ordeal.containers.store.StoreLaunch;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StorePlan;
+import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.names.NodeName;
 import java.net.URI;
 import java.util.HexFormat;
@@ -30,7 +30,7 @@ public final class StoreContainers implements AutoCloseable {
   /** Creates and starts them; they may not have elected a leader yet. */
   public StoreContainers(StorePlan plan) {
     this.plan = plan;
-    launch = StoreLaunch.of(plan, List.of(), Images.configured(), Optional.empty());
+    launch = StoreLaunches.of(plan, List.of(), Images.configured(), Optional.empty());
     StoreImages.buildIfNeeded(plan.kind(), Images.configured());
     launch.derivedImages(List.of()).forEach(StoreImages::buildIfNeeded);
     ContainerEngine engine = ContainerEngine.connect();

@@ -2,14 +2,8 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.probes.StoreProbes;
-import dev.ordeal.containers.probes.StoreProbes.Entry;
-import dev.ordeal.containers.store.ContainerStore;
-import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.Probes;
-import dev.ordeal.environment.Probes.LeaderKey;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.Fault;
@@ -24,8 +18,15 @@ import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.fault.Stop;
 import dev.ordeal.environment.fault.Throttle;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Probes.LeaderKey;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.live.LiveStores;
+import dev.ordeal.live.probes.StoreProbes;
+import dev.ordeal.live.probes.StoreProbes.Entry;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
 import java.time.Duration;
@@ -120,7 +121,7 @@ class StoreFaultsIT {
       started = new Started(plan);
       probes = started.environment.probes();
       store =
-          ContainerStore.of(plan.store().kind())
+          LiveStores.of(plan.store().kind())
               .probes(plan, started.environment.containers().addresses());
     }
 

@@ -5,9 +5,10 @@ import static dev.ordeal.containers.Started.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.addresses.AddressPlan;
-import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.net.URI;

@@ -2,16 +2,17 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.addresses.Endpoint;
-import dev.ordeal.containers.engine.ExecAnswer;
-import dev.ordeal.environment.AppliedFault;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.Sessions.Entry;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.Slow;
+import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.Sessions.Entry;
+import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.names.NodeName;
 import java.net.Socket;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.engine.Parallel;
+import dev.ordeal.live.machine.Parallel;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

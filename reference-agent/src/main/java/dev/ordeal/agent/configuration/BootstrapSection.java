@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.Section;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

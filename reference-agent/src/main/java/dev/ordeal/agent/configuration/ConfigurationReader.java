@@ -1,5 +1,9 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.ConfigurationLayer;
+import dev.ordeal.agent.configuration.values.DcsKind;
+import dev.ordeal.agent.configuration.values.LenientValues;
+import dev.ordeal.agent.configuration.values.Section;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;

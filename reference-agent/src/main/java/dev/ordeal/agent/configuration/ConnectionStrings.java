@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.HostAndPort;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;

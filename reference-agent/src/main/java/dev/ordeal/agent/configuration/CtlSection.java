@@ -1,5 +1,8 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.Section;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
+import dev.ordeal.agent.configuration.values.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,10 @@ package dev.ordeal.agent.configuration;
 
 import dev.ordeal.agent.configuration.consul.ConsulSection;
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
+import dev.ordeal.agent.configuration.values.DcsKind;
+import dev.ordeal.agent.configuration.values.DcsSection;
+import dev.ordeal.agent.configuration.values.LenientValues;
+import dev.ordeal.agent.configuration.values.Section;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import java.util.List;
 import java.util.Optional;

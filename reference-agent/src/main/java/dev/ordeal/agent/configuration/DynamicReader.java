@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
+import dev.ordeal.agent.configuration.values.Section;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Failover;
 import dev.ordeal.agent.policy.model.DynamicSettings.Postgresql;

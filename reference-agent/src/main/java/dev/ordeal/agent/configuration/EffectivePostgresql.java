@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
+import dev.ordeal.agent.configuration.values.Section;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.ConfigurationLayer;
 import dev.ordeal.yaml.Position;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.Units;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;

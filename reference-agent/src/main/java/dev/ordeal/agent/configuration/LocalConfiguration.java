@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.DcsSection;
+import dev.ordeal.agent.configuration.values.Section;
 import dev.ordeal.agent.policy.model.Tags;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
+import dev.ordeal.agent.configuration.values.Section;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
+import dev.ordeal.agent.configuration.values.Units;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

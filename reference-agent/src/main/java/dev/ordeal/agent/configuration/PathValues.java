@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.ConfigurationLayer;
+import dev.ordeal.agent.configuration.values.LenientValues;
 import dev.ordeal.yaml.Position;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.ConfigurationLayer;
+import dev.ordeal.agent.configuration.values.LenientValues;
 import dev.ordeal.yaml.BoundedParser;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;

@@ -1,5 +1,8 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.ListenAddress;
+import dev.ordeal.agent.configuration.values.Section;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,5 +1,10 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.ListenAddress;
+import dev.ordeal.agent.configuration.values.Section;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

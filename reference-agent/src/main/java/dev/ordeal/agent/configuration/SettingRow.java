@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
 import dev.ordeal.agent.policy.model.Tags;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.Section;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

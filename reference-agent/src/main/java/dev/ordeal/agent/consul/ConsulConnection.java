@@ -1,8 +1,8 @@
 package dev.ordeal.agent.consul;
 
 import com.google.common.net.HostAndPort;
-import dev.ordeal.agent.configuration.TlsFiles;
 import dev.ordeal.agent.configuration.consul.ConsulSection;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.tls.ClientTls;
 import dev.ordeal.agent.tls.PemFiles;
 import dev.ordeal.world.Mailbox;

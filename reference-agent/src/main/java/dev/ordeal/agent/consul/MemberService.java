@@ -1,7 +1,7 @@
 package dev.ordeal.agent.consul;
 
-import dev.ordeal.agent.configuration.HostAndPort;
 import dev.ordeal.agent.configuration.consul.ConsulSection;
+import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.consul.ConsulApi.HttpCheck;
 import dev.ordeal.agent.consul.ConsulApi.Service;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.ordeal.agent.main;
 
-import dev.ordeal.agent.configuration.DcsSection;
 import dev.ordeal.agent.configuration.LocalConfiguration;
-import dev.ordeal.agent.configuration.TlsFiles;
 import dev.ordeal.agent.configuration.consul.ConsulSection;
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
+import dev.ordeal.agent.configuration.values.DcsSection;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.consul.ConsulAccess;
 import dev.ordeal.agent.cycle.AgentMessages;

@@ -1,15 +1,15 @@
 package dev.ordeal.agent.main;
 
 import dev.ordeal.agent.configuration.BootstrapSection;
-import dev.ordeal.agent.configuration.Credentials;
 import dev.ordeal.agent.configuration.CtlSection;
-import dev.ordeal.agent.configuration.ListenAddress;
 import dev.ordeal.agent.configuration.LocalConfiguration;
 import dev.ordeal.agent.configuration.PostgresqlSection;
 import dev.ordeal.agent.configuration.RestApiSection;
 import dev.ordeal.agent.configuration.ServerUser;
-import dev.ordeal.agent.configuration.TlsFiles;
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
+import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.ListenAddress;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.etcd.EtcdSettings;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.rest.RestSettings;

@@ -3,7 +3,7 @@ package dev.ordeal.agent.zookeeper;
 import static dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.SASL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.agent.configuration.TlsFiles;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Permission;
 import dev.ordeal.agent.tls.ClientTls;

@@ -4,7 +4,7 @@ import static dev.ordeal.agent.store.MemberFailure.Kind.LEASE_GONE;
 import static dev.ordeal.agent.store.MemberFailure.Kind.REFUSED;
 import static dev.ordeal.agent.store.MemberFailure.Kind.UNREACHABLE;
 
-import dev.ordeal.agent.configuration.HostAndPort;
+import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.agent.zookeeper.ZooKeeperApi.Operation;
 import dev.ordeal.agent.zookeeper.ZooKeeperApi.Outcome;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.zookeeper;
 
-import dev.ordeal.agent.configuration.TlsFiles;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.agent.store.StoreAccess;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.zookeeper;
 
-import dev.ordeal.agent.configuration.HostAndPort;
+import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;

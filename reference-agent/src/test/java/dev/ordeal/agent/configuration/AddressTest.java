@@ -2,6 +2,8 @@ package dev.ordeal.agent.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.ListenAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

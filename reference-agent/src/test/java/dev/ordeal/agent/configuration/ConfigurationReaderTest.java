@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
+import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.ListenAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

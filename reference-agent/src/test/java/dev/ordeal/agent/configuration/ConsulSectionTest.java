@@ -3,6 +3,8 @@ package dev.ordeal.agent.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.configuration.consul.ConsulSection;
+import dev.ordeal.agent.configuration.values.DcsSection;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.yaml.Problems;
 import java.net.URI;
 import java.nio.file.Path;

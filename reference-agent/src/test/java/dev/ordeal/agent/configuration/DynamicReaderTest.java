@@ -2,6 +2,7 @@ package dev.ordeal.agent.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.SynchronousMode;

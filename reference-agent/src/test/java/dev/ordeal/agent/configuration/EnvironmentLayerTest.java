@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
+import dev.ordeal.agent.configuration.values.ConfigurationLayer;
+import dev.ordeal.agent.configuration.values.LenientValues;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

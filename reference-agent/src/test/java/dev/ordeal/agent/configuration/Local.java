@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration;
 
+import dev.ordeal.agent.configuration.values.Section;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,6 +2,7 @@ package dev.ordeal.agent.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.configuration.values.ConfigurationLayer;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.math.BigDecimal;

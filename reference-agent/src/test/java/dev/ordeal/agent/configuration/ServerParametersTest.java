@@ -2,6 +2,8 @@ package dev.ordeal.agent.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.ListenAddress;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,6 +5,7 @@ import static dev.ordeal.agent.configuration.TimingRules.LEAST_OF_REFERENCE_AGEN
 import static dev.ordeal.agent.configuration.TimingRules.corrected;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,9 @@ package dev.ordeal.agent.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.agent.configuration.values.DcsSection;
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Permission;
 import java.nio.file.Path;

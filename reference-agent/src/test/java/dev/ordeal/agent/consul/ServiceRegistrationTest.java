@@ -3,8 +3,8 @@ package dev.ordeal.agent.consul;
 import static dev.ordeal.agent.consul.PlannedConsul.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.configuration.TlsFiles;
 import dev.ordeal.agent.configuration.consul.ConsulSection;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.consul.ConsulApi.HttpCheck;
 import dev.ordeal.agent.consul.ConsulApi.Outcome.Applied;
 import dev.ordeal.agent.consul.ConsulApi.Service;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.zookeeper;
 
-import dev.ordeal.agent.configuration.HostAndPort;
+import dev.ordeal.agent.configuration.values.HostAndPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.agent.configuration.HostAndPort;
-import dev.ordeal.agent.configuration.TlsFiles;
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Permission;
 import dev.ordeal.agent.cycle.PortFailure;

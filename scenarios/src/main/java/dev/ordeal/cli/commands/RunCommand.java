@@ -16,7 +16,7 @@ import dev.ordeal.cli.results.RunResult;
 import dev.ordeal.cli.results.VerdictJson;
 import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.environment.Environment;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.host.EnvironmentHost;
 import dev.ordeal.host.EnvironmentIntroduction;
 import dev.ordeal.host.control.ControlServer;

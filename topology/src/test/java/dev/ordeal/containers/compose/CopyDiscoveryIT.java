@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.containers.Environments;
 import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.environment.EffectiveSettings.AgentTimes;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Operation;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.Copies;
+import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Operation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.ProxyChecks;

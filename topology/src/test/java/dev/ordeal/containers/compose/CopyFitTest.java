@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.containers.inspection.InventedService;
-import dev.ordeal.containers.inspection.RunningService;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.Copies;
+import dev.ordeal.live.inspection.InventedService;
+import dev.ordeal.live.inspection.RunningService;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

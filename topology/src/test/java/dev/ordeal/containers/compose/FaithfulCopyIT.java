@@ -3,15 +3,16 @@ package dev.ordeal.containers.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordeal.containers.addresses.Endpoint;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
-import dev.ordeal.containers.engine.ExecAnswer;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.links.Links;
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.plan.ComposePlans;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;

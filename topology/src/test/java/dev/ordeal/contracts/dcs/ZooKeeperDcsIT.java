@@ -1,6 +1,6 @@
 package dev.ordeal.contracts.dcs;
 
-import dev.ordeal.agent.configuration.HostAndPort;
+import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.store.KeyValueDcs;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.containers.AgentContainer;
-import dev.ordeal.containers.engine.ExecAnswer;
+import dev.ordeal.live.machine.ExecAnswer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -3,13 +3,13 @@ package dev.ordeal.contracts.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.Component;
-import dev.ordeal.environment.Environment;
-import dev.ordeal.environment.Session;
-import dev.ordeal.environment.SessionFailure;
-import dev.ordeal.environment.Sessions.Entry;
 import dev.ordeal.environment.fault.Restart;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;

@@ -1,10 +1,10 @@
 package dev.ordeal.agent.configuration.zookeeper;
 
-import dev.ordeal.agent.configuration.DcsKind;
-import dev.ordeal.agent.configuration.DcsSection;
-import dev.ordeal.agent.configuration.HostAndPort;
-import dev.ordeal.agent.configuration.Section;
-import dev.ordeal.agent.configuration.TlsFiles;
+import dev.ordeal.agent.configuration.values.DcsKind;
+import dev.ordeal.agent.configuration.values.DcsSection;
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.Section;
+import dev.ordeal.agent.configuration.values.TlsFiles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;

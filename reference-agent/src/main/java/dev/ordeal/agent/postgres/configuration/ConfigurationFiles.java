@@ -2,11 +2,11 @@ package dev.ordeal.agent.postgres.configuration;
 
 import dev.ordeal.agent.configuration.ConnectionStrings;
 import dev.ordeal.agent.configuration.CustomMethod;
-import dev.ordeal.agent.configuration.HostAndPort;
-import dev.ordeal.agent.configuration.ListenAddress;
 import dev.ordeal.agent.configuration.RecoveryParameters;
 import dev.ordeal.agent.configuration.ServerParameters;
 import dev.ordeal.agent.configuration.ServerUser;
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.ListenAddress;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.process.FileFailure;

@@ -1,7 +1,0 @@
-package dev.ordeal.agent.configuration;
-
-/** The section of the configuration that says how to reach the DCS. */
-public interface DcsSection {
-
-  DcsKind kind();
-}

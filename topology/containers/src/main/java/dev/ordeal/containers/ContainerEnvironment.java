@@ -1,0 +1,439 @@
+package dev.ordeal.containers;
+
+import dev.ordeal.containers.application.ApplicationHost;
+import dev.ordeal.containers.audit.ProcessAudit;
+import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
+import dev.ordeal.containers.configuration.PatroniConfiguration;
+import dev.ordeal.containers.engine.AgentUse;
+import dev.ordeal.containers.engine.AgentUses;
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.ContainerNames;
+import dev.ordeal.containers.engine.FileDescriptors;
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.engine.MemberContainerPlan;
+import dev.ordeal.containers.engine.MemberReach;
+import dev.ordeal.containers.engine.PartUse;
+import dev.ordeal.containers.engine.PartUses;
+import dev.ordeal.containers.engine.ProcessStates;
+import dev.ordeal.containers.faults.NetworkPlug;
+import dev.ordeal.containers.faults.NodeProcesses;
+import dev.ordeal.containers.faults.Processes;
+import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.HttpApplication;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.fault.DeleteKeys;
+import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.ProxyOptions;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.running.Access;
+import dev.ordeal.environment.running.Inspection;
+import dev.ordeal.environment.steady.ObservedStart;
+import dev.ordeal.evidence.Recorder;
+import dev.ordeal.live.Logins;
+import dev.ordeal.live.application.ConnectionVariables;
+import dev.ordeal.live.audit.AccessAudit;
+import dev.ordeal.live.audit.FilterAudit;
+import dev.ordeal.live.machine.Parallel;
+import dev.ordeal.live.network.Addresses;
+import dev.ordeal.live.probes.ProxyProbe;
+import dev.ordeal.live.probes.RuntimeSocket;
+import dev.ordeal.live.security.Secrets;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.World;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.lifecycle.Startables;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * An environment of containers on one engine, started through Testcontainers: one container for
+ * each node, store member and proxy, and a Toxiproxy container that carries every link between
+ * them.
+ *
+ * <p>Limits: the data volumes are tmpfs of a fixed size, so there is no latency of a real disk, no
+ * disk that ignores fsync, and no loss of unsynced writes at a power failure; all nodes share one
+ * kernel and one clock; there is no network but that of the links.
+ */
+public final class ContainerEnvironment
+    extends AbstractContainerEnvironment<EnvironmentContainers> {
+  /** The number of the application's address, below those of the members. */
+  private static final int APPLICATION_HOST = 5;
+
+  private static final Duration START_LIMIT = Duration.ofMinutes(3);
+  private static final String STORE_NOT_WRITABLE =
+      "timed out waiting for the store to accept writes; see the logs of its members";
+
+  private final Supplier<String> prefix;
+
+  /** The first start of the store and the proxies, which overlaps with opening the links. */
+  private CompletableFuture<Void> othersStarted = new CompletableFuture<>();
+
+  public ContainerEnvironment(EnvironmentPlan plan, World world) {
+    this(plan, world, () -> ContainerNames.unique(plan.name()));
+  }
+
+  /**
+   * @param prefix gives the name that those of its containers and volumes begin with
+   */
+  ContainerEnvironment(EnvironmentPlan plan, World world, Supplier<String> prefix) {
+    super(plan, world, startLimit(plan));
+    this.prefix = prefix;
+  }
+
+  /** The checks of a user's proxy may be slow, and the start waits until they change no more. */
+  private static Duration startLimit(EnvironmentPlan plan) {
+    return ObservedStart.isNeeded(plan)
+        ? START_LIMIT.plus(ObservedStart.routeCheckTime(plan).multipliedBy(2))
+        : START_LIMIT;
+  }
+
+  @Override
+  protected Map<NodeName, ProxyProbe> proxyProbes() {
+    return OwnProxyProbes.of(plan, containers().addresses());
+  }
+
+  @Override
+  public void start() {
+    // Fails before anything is created if a user's file is not available.
+    plan.route().proxies().forEach(proxy -> ImportedHaproxyConfiguration.of(plan, proxy));
+    MemberReach.require(plan.images().toxiproxy());
+    plan.route().proxies().stream()
+        .map(proxy -> proxy.options().maximumConnections())
+        .filter(connections -> connections > ProxyOptions.USUAL.maximumConnections())
+        .findFirst()
+        .ifPresent(connections ->
+            FileDescriptors.requireInContainers(
+                plan.images().haproxy(),
+                connections,
+                "the proxy's " + connections + " `maximum-connections`"));
+    buildImages();
+    super.start();
+  }
+
+  private void buildImages() {
+    Images images = plan.images();
+    Set<AgentPlan.Kind> agents =
+        plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet());
+    ReferenceImage.buildIfNeeded(agents, images);
+    StoreImages.buildIfNeeded(plan.store().kind(), images);
+    var members = new MemberImages(plan);
+    members.derived(agents).forEach(StoreImages::buildIfNeeded);
+    EnvironmentContainers.storeLaunch(plan, Optional.empty())
+        .derivedImages(agents.stream().sorted().map(members::node).toList())
+        .forEach(StoreImages::buildIfNeeded);
+  }
+
+  @Override
+  protected EnvironmentContainers createContainerSet(ContainerEngine engine) {
+    // Fails if an image is missing.
+    versions();
+    Optional<Secrets> secrets =
+        plan.security()
+            .tls()
+            .map(tls ->
+                new Secrets(plan, tls, PatroniConfiguration.prefix(plan), world.wallClock()));
+    return new EnvironmentContainers(engine, plan, secrets, prefix.get());
+  }
+
+  @Override
+  protected void startInfrastructure() {
+    MemberReach.confirm(containers().network(), plan.images().toxiproxy());
+    CompletableFuture<Void> toxiproxyStarted = starting(List.of(containers().toxiproxy()));
+    othersStarted = starting(others());
+    join(toxiproxyStarted);
+  }
+
+  @Override
+  protected void createMembers() {
+    join(othersStarted);
+  }
+
+  /**
+   * Starts the nodes last: an agent that cannot reach the store waits five seconds before it
+   * retries, and one that finds no dynamic configuration starts its server without it.
+   */
+  @Override
+  protected void startMembers(Wait wait, boolean recycled) {
+    if (recycled) {
+      resetOthers(wait);
+    } else {
+      plan.route().proxies().forEach(proxy -> awaitImportedFile(proxy, wait));
+      containers().secrets().ifPresent(store()::connectAs);
+    }
+    containers()
+        .secrets()
+        .ifPresent(secrets ->
+            wait.until(
+                () -> store().createAccounts(secrets, CALL_LIMIT),
+                "timed out creating the store's accounts; see the logs of its members"));
+    String key = PatroniConfiguration.prefix(plan) + "config";
+    String value = JsonMapper.shared().writeValueAsString(PatroniConfiguration.dynamic(plan));
+    wait.until(() -> store().put(key, value, CALL_LIMIT), STORE_NOT_WRITABLE);
+    checkAbandoned();
+    if (recycled) {
+      Parallel.forEach(nodes(), MemberContainer::start);
+      toxiproxyLinks().up(plan.members());
+    } else {
+      join(starting(nodes()));
+    }
+  }
+
+  private void awaitImportedFile(ProxyPlan proxy, Wait wait) {
+    var socket = new RuntimeSocket(containers().addresses().of(proxy.name()));
+    ImportedHaproxyConfiguration.of(plan, proxy)
+        .ifPresent(file ->
+            ImportedProxyStart.await(containers().member(proxy.name()), socket, file, wait));
+  }
+
+  @Override
+  protected void clearMembers() {
+    toxiproxyLinks().down(plan.nodes());
+    Parallel.forEach(
+        nodes(),
+        node -> {
+          node.markFresh();
+          node.kill();
+        });
+    if (plan.hasArchive()) {
+      containers()
+          .toxiproxy()
+          .exec(
+              "root",
+              START_LIMIT,
+              "find",
+              volumeFolder(EnvironmentContainers.ARCHIVE),
+              "-mindepth",
+              "1",
+              "-delete");
+    }
+  }
+
+  /** Starts store members and proxies that are down, empties the store and resets the counters. */
+  private void resetOthers(Wait wait) {
+    Parallel.forEach(others(), MemberContainer::start);
+    for (String prefix : List.of(PatroniConfiguration.prefix(plan), "/ordeal/")) {
+      wait.until(() -> store().deleteBelow(prefix, CALL_LIMIT).isPresent(), STORE_NOT_WRITABLE);
+    }
+    // A revocation whose answer was lost has not been healed.
+    containers()
+        .secrets()
+        .map(Secrets::cluster)
+        .filter(account -> !account.isUnlimited())
+        .ifPresent(account ->
+            wait.until(
+                () ->
+                    store()
+                        .setWritable(
+                            account,
+                            account.prefix() + DeleteKeys.Keys.LEADER.path(),
+                            true,
+                            CALL_LIMIT),
+                STORE_NOT_WRITABLE));
+    for (NodeName proxy : plan.proxyNames()) {
+      var socket = new RuntimeSocket(containers().addresses().of(proxy));
+      wait.until(
+          () -> socket.clearCounters(CALL_LIMIT),
+          "timed out waiting for " + proxy + " to start; see its log");
+    }
+  }
+
+  /** The containers of the PostgreSQL nodes, in the order of the plan. */
+  public List<MemberContainer> nodes() {
+    return plan.nodes().stream().map(containers()::member).toList();
+  }
+
+  private List<MemberContainer> others() {
+    return containers().members().stream()
+        .filter(member -> !plan.nodes().contains(member.name()))
+        .toList();
+  }
+
+  private static CompletableFuture<Void> starting(List<MemberContainer> containers) {
+    return Startables.deepStart(
+        containers.stream().<GenericContainer<?>>map(MemberContainer::container).toList());
+  }
+
+  private static void join(CompletableFuture<Void> started) {
+    try {
+      started.join();
+    } catch (CompletionException e) {
+      throw new EnvironmentFailed(
+          "could not start a container: "
+              + e.getCause()
+              + "; run `ordeal doctor` to check the container engine",
+          e);
+    }
+  }
+
+  @Override
+  public void prepareNextTrial() {
+    super.prepareNextTrial();
+    plan.proxyNames()
+        .forEach(proxy ->
+            new RuntimeSocket(containers().addresses().of(proxy)).clearCounters(CALL_LIMIT));
+    Login superuser = clients().logins().superuser().orElseThrow();
+    probes()
+        .cluster(CALL_LIMIT)
+        .leader()
+        .ifPresent(
+            leader -> OldWal.remove(leader, plan.nodes(), containers().addresses(), superuser));
+  }
+
+  @Override
+  public void inspect(Inspection inspection, Recorder recorder) {
+    Addresses addresses = containers().addresses();
+    switch (inspection) {
+      case Inspection.AccessControl _ ->
+          containers()
+              .secrets()
+              .ifPresent(secrets ->
+                  new AccessAudit(
+                          plan,
+                          addresses,
+                          secrets,
+                          PatroniConfiguration.prefix(plan),
+                          clients().logins().workload())
+                      .run(recorder));
+      case Inspection.Filters filters ->
+          new FilterAudit(plan, addresses).run(filters.connectionsPerClient(), recorder);
+      case Inspection.ProxyProcesses _ ->
+          plan.proxyNames()
+              .forEach(proxy -> ProcessAudit.run(containers().member(proxy), recorder));
+      case Inspection.ProxyCounters _ -> super.inspect(inspection, recorder);
+    }
+  }
+
+  @Override
+  public void require(HttpApplication application) {
+    if (application.container() instanceof HttpApplication.Image image) {
+      ContainerEngine engine = ContainerEngine.connect();
+      try {
+        engine.versions(image.name());
+      } catch (EnvironmentFailed missing) {
+        throw new UnsupportedProject(
+            "could not find the application's image '%1$s'; run docker pull %1$s, or build it"
+                .formatted(image.name()));
+      }
+    }
+  }
+
+  @Override
+  protected ApplicationHost host(HttpApplication.Container container) {
+    if (!(container instanceof HttpApplication.Image image)) {
+      throw new UnsupportedProject(
+          "only a Compose environment has services; name an `image` for the application");
+    }
+    ContainerEngine engine = ContainerEngine.connect();
+    String address = containers().addresses().subnet().container(APPLICATION_HOST);
+    var name = new NodeName("ordeal-application");
+    var declared =
+        MemberContainerPlan.bare(name, image.name(), address, Map.of())
+            .withCommand(image.command())
+            .withVariables(ConnectionVariables.with(image.variables(), database().orElseThrow()))
+            .with(MemberContainerPlan.Privileges.APPLICATION);
+    try {
+      MemberContainer started = containers().start(engine, declared);
+      return new ApplicationHost(address, started, true, () -> containers().remove(name));
+    } catch (RuntimeException e) {
+      containers().remove(name);
+      throw new UnsupportedProject(
+          "could not start the application: %s; check its `image` and `command`"
+              .formatted(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+    }
+  }
+
+  @Override
+  protected Logins readLogins() {
+    return Passwords.readFrom(nodes().getFirst()).logins(plan.security());
+  }
+
+  @Override
+  protected List<Access.Login> users() {
+    return Passwords.USERS;
+  }
+
+  @Override
+  protected Optional<String> keyPrefix() {
+    return Optional.of(PatroniConfiguration.prefix(plan));
+  }
+
+  @Override
+  protected Processes processes(NodeName node) {
+    return new NodeProcesses(containers().member(node));
+  }
+
+  @Override
+  protected NetworkPlug plug(NodeName member) {
+    return NetworkPlug.ENDS_WITH_CONTAINER;
+  }
+
+  @Override
+  protected String volumeFolder(NodeName node) {
+    return EnvironmentContainers.volumeFolder(node);
+  }
+
+  @Override
+  public SortedMap<String, String> versions() {
+    Images images = plan.images();
+    var members = new MemberImages(plan);
+    List<String> names =
+        new ArrayList<>(List.of(images.toxiproxy(), members.store(), images.haproxy()));
+    plan.nodes().stream()
+        .map(plan.agent()::imageOf)
+        .distinct()
+        .forEach(kind -> names.add(members.node(kind)));
+    ContainerEngine engine = ContainerEngine.connect();
+    SortedMap<String, String> versions = new TreeMap<>();
+    names.forEach(image -> versions.putAll(engine.versions(image)));
+    if (plan.pooler().isEmpty()) {
+      versions.remove("pgbouncer");
+    }
+    return versions;
+  }
+
+  @Override
+  protected void writeLogs(Path folder, Instant since) {
+    ContainerEngine engine = ContainerEngine.connect();
+    Parallel.forEach(
+        created(),
+        container -> engine.log(container.id(), since, folder.resolve(container.name() + ".log")));
+  }
+
+  @Override
+  public void collectStates(Path folder) {
+    Parallel.forEach(created(), container -> ProcessStates.write(container, folder));
+  }
+
+  private List<MemberContainer> created() {
+    return containers().all().stream().filter(MemberContainer::wasCreated).toList();
+  }
+
+  /** What every container uses now. */
+  public List<PartUse> uses() {
+    return PartUses.now(ContainerEngine.connect(), containers().all());
+  }
+
+  /** What the agents' own processes use now, in the order of the nodes. */
+  public List<AgentUse> agentUses() {
+    return AgentUses.now(nodes());
+  }
+}

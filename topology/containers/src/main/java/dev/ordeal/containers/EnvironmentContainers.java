@@ -1,0 +1,226 @@
+package dev.ordeal.containers;
+
+import dev.ordeal.containers.addresses.AddressPlan;
+import dev.ordeal.containers.configuration.CertificateFiles;
+import dev.ordeal.containers.configuration.HaproxyConfiguration;
+import dev.ordeal.containers.configuration.Home;
+import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
+import dev.ordeal.containers.configuration.PatroniConfiguration;
+import dev.ordeal.containers.configuration.PoolerConfiguration;
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.DataVolume;
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.engine.MemberContainerPlan;
+import dev.ordeal.containers.engine.MemberContainerPlan.Privileges;
+import dev.ordeal.containers.engine.OwnNetwork;
+import dev.ordeal.containers.runtime.ContainerSet;
+import dev.ordeal.containers.store.StoreLaunch;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.live.machine.Parallel;
+import dev.ordeal.live.security.Secrets;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.yaml.Scalars;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The containers of one environment with their network and volumes. */
+public final class EnvironmentContainers implements ContainerSet {
+  private static final NodeName TOXIPROXY = new NodeName("toxiproxy");
+
+  /** Stands for the archive among the owners of volumes. */
+  static final NodeName ARCHIVE = new NodeName("ordeal-wal-archive");
+
+  private static final String DATA = "/var/lib/postgresql/data";
+
+  private final OwnNetwork network;
+  private final AddressPlan addresses;
+  private final Map<NodeName, DataVolume> volumes = new LinkedHashMap<>();
+  private final Map<NodeName, MemberContainer> members =
+      Collections.synchronizedMap(new LinkedHashMap<>());
+  private final MemberContainer toxiproxy;
+  private final Optional<Secrets> secrets;
+  private final Optional<CertificateFiles> certificates;
+  private final StoreLaunch store;
+
+  /** Creates the network and the volumes; the containers are created when they start. */
+  EnvironmentContainers(
+      ContainerEngine engine, EnvironmentPlan plan, Optional<Secrets> secrets, String id) {
+    this.secrets = secrets;
+    certificates = secrets.map(each -> new CertificateFiles(each, plan.nodes()));
+    Map<String, String> labels = ContainerEngine.labels(id);
+    network = OwnNetwork.create(engine, id, labels);
+    addresses =
+        new AddressPlan(network.subnet(), plan, secrets.map(each -> each.harness().context()));
+    for (NodeName node : plan.nodes()) {
+      String name = id + "-" + node;
+      volumes.put(node, DataVolume.create(engine, name, plan.diskMegabytes(), labels));
+    }
+    if (plan.hasArchive()) {
+      volumes.put(
+          ARCHIVE, DataVolume.create(engine, id + "-" + ARCHIVE, plan.diskMegabytes(), labels));
+    }
+    toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
+    store = storeLaunch(plan, secrets);
+    for (NodeName member : plan.store().members()) {
+      members.put(
+          member,
+          store.member(bare(member, new MemberImages(plan).store())).on(engine, network, id));
+    }
+    for (ProxyPlan proxy : plan.route().proxies()) {
+      members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
+    }
+    for (NodeName node : plan.nodes()) {
+      members.put(node, store.node(nodePlan(plan, node)).on(engine, network, id));
+    }
+  }
+
+  private MemberContainerPlan toxiproxyPlan(Images images) {
+    Map<String, String> mounts = new LinkedHashMap<>();
+    // A volume in memory is lost when no running container mounts it: this mount keeps it while its
+    // node is down.
+    volumes.forEach((node, volume) -> mounts.put(volumeFolder(node), volume.name()));
+    return MemberContainerPlan.bare(TOXIPROXY, images.toxiproxy(), addresses.toxiproxy(), Map.of())
+        .withVariables(Map.of("ORDEAL_LINK_RANGE", addresses.subnet().linkRange()))
+        .withVolumes(mounts)
+        .with(Privileges.NETWORK_ADMIN);
+  }
+
+  /** Where the Toxiproxy container mounts the data volume of {@code node}. */
+  static String volumeFolder(NodeName node) {
+    return "/volumes/" + node;
+  }
+
+  static StoreLaunch storeLaunch(EnvironmentPlan plan, Optional<Secrets> secrets) {
+    Images images =
+        plan.images().with(plan.store().kind().product(), new MemberImages(plan).store());
+    return StoreLaunches.of(plan.store(), plan.nodes(), images, secrets);
+  }
+
+  /** A member with its addresses, and its certificates if it needs any. */
+  private MemberContainerPlan bare(NodeName member, String image) {
+    var plain =
+        MemberContainerPlan.bare(member, image, addresses.of(member), addresses.hostsOf(member));
+    return certificates.map(each -> each.addedTo(plain, addresses)).orElse(plain);
+  }
+
+  private MemberContainerPlan proxyPlan(EnvironmentPlan plan, ProxyPlan proxy) {
+    String configuration =
+        ImportedHaproxyConfiguration.of(plan, proxy)
+            .map(ImportedHaproxyConfiguration::text)
+            .orElseGet(() ->
+                HaproxyConfiguration.of(
+                    Home.haproxyTemplate(), plan, proxy, addresses.toxiproxy()));
+    MemberContainerPlan usual =
+        bare(proxy.name(), plan.images().haproxy())
+            .withFile("/etc/haproxy/haproxy.cfg", configuration);
+    // Only root may enter a chroot; HAProxy changes its user afterwards.
+    return proxy.options().isolated() ? usual.with(Privileges.ISOLATED).withUser("root") : usual;
+  }
+
+  private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node) {
+    Map<String, String> environment = new LinkedHashMap<>();
+    environment.put(
+        "PATRONI_CONFIGURATION",
+        PatroniConfiguration.of(
+            plan, node, addresses.subnet(), secrets.map(store::agentLogin).orElse(Map.of())));
+    if (plan.skewableClocks()) {
+      environment.put("ORDEAL_SKEWABLE", "1");
+    }
+    if (!plan.agent().later().isEmpty()) {
+      environment.put("ORDEAL_AGENT", Scalars.word(plan.agent().kindOf(node)));
+    }
+    Map<String, String> mounts = new LinkedHashMap<>();
+    Optional.ofNullable(volumes.get(node)).ifPresent(volume -> mounts.put(DATA, volume.name()));
+    Optional.ofNullable(volumes.get(ARCHIVE))
+        .ifPresent(volume -> mounts.put("/var/lib/wal-archive", volume.name()));
+    MemberContainerPlan usual =
+        bare(node, new MemberImages(plan).node(plan.agent().imageOf(node)))
+            .withVariables(environment)
+            .withVolumes(mounts);
+    return plan.pooler()
+        .map(pooler ->
+            usual.withFile(
+                PoolerConfiguration.FILE, PoolerConfiguration.of(pooler, plan.security())))
+        .orElse(usual);
+  }
+
+  @Override
+  public Optional<Secrets> secrets() {
+    return secrets;
+  }
+
+  @Override
+  public Map<String, String> storeClientVariables() {
+    return secrets.map(store::clientVariables).orElse(Map.of());
+  }
+
+  @Override
+  public String id() {
+    return network.name();
+  }
+
+  /** Starts a further container in the network. */
+  MemberContainer start(ContainerEngine engine, MemberContainerPlan further) {
+    MemberContainer container = further.on(engine, network, id());
+    members.put(further.name(), container);
+    container.container().start();
+    return container;
+  }
+
+  /** Removes a container of {@link #start}. */
+  void remove(NodeName further) {
+    Optional.ofNullable(members.remove(further)).ifPresent(MemberContainer::remove);
+  }
+
+  /** The network's ID in the engine. */
+  String network() {
+    return network.getId();
+  }
+
+  @Override
+  public AddressPlan addresses() {
+    return addresses;
+  }
+
+  @Override
+  public MemberContainer toxiproxy() {
+    return toxiproxy;
+  }
+
+  @Override
+  public MemberContainer member(NodeName name) {
+    MemberContainer container = members.get(name);
+    if (container == null) {
+      throw new IllegalArgumentException("no member '" + name + "' in this environment");
+    }
+    return container;
+  }
+
+  /** All containers but Toxiproxy's. */
+  List<MemberContainer> members() {
+    return List.copyOf(members.values());
+  }
+
+  List<MemberContainer> all() {
+    List<MemberContainer> all = new ArrayList<>(members.values());
+    all.add(toxiproxy);
+    return all;
+  }
+
+  /**
+   * Removes containers, volumes and network; the containers in parallel, as far as their network
+   * allows.
+   */
+  @Override
+  public void remove() {
+    Parallel.forEach(all(), MemberContainer::remove);
+    Parallel.forEach(List.copyOf(volumes.values()), DataVolume::remove);
+    network.close();
+  }
+}

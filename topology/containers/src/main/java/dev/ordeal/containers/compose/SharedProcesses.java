@@ -1,0 +1,151 @@
+package dev.ordeal.containers.compose;
+
+import com.github.dockerjava.api.exception.DockerException;
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.engine.ProcessStates;
+import dev.ordeal.containers.faults.Processes;
+import dev.ordeal.environment.running.NoFaultTarget;
+import dev.ordeal.live.machine.ExecAnswer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The processes of a node, identified by their command lines from a container that shares their
+ * namespace.
+ *
+ * @param helper that container; it ends with the node's and is started again when needed
+ */
+record SharedProcesses(MemberContainer node, MemberContainer helper) implements Processes {
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final String FIRST = "1";
+
+  @Override
+  public String agent() throws NoFaultTarget {
+    return table()
+        .agent()
+        .orElseThrow(() ->
+            new NoFaultTarget(
+                "found no process of Patroni or another known agent in " + node.name()))
+        .pid();
+  }
+
+  @Override
+  public String server() throws NoFaultTarget {
+    return table()
+        .server()
+        .orElseThrow(() -> new NoFaultTarget("PostgreSQL is not running in " + node.name()))
+        .pid();
+  }
+
+  @Override
+  public String guardian() throws NoFaultTarget {
+    throw new NoFaultTarget(
+        node.name() + " has no guardian process; only the reference agent has one");
+  }
+
+  @Override
+  public boolean runs(String pid) {
+    return isUp() && table().find(pid).isPresent();
+  }
+
+  @Override
+  public String state(String pid) throws IOException {
+    return table()
+        .find(pid)
+        .orElseThrow(() -> new IOException("process " + pid + " has ended"))
+        .state();
+  }
+
+  /** The first process of a namespace ignores SIGKILL unless it comes from outside. */
+  @Override
+  public void signal(String name, String pid) throws IOException {
+    if (name.equals("KILL") && pid.equals(FIRST)) {
+      node.crash();
+    } else {
+      kill(name, List.of(pid));
+    }
+  }
+
+  @Override
+  public void signalServer(String name) throws IOException {
+    List<String> tree = table().serverTree();
+    if (tree.isEmpty()) {
+      throw new IOException("PostgreSQL is not running in " + node.name());
+    }
+    if (name.equals("KILL") && tree.getFirst().equals(FIRST)) {
+      node.crash();
+      return;
+    }
+    kill(name, tree);
+    if (!name.equals("KILL")) {
+      kill(name, table().serverTree());
+    }
+  }
+
+  /** SIGINT requests a fast shutdown from the postmaster. */
+  @Override
+  public void stopServer() throws IOException {
+    kill("INT", table().serverTree().stream().limit(1).toList());
+  }
+
+  /**
+   * Restarts the container, since only it knows how to start its agent, unless the agent is already
+   * running again.
+   */
+  @Override
+  public String startAgent() {
+    if (isUp() && table().agent().isPresent()) {
+      return "the container had already restarted the agent";
+    }
+    if (isUp()) {
+      node.kill();
+    }
+    node.start();
+    return "container started";
+  }
+
+  /** Writes the states of the node's processes; the helper has ended if the node was restarted. */
+  void writeStates(Path folder) {
+    try {
+      if (isUp()) {
+        helper.start();
+      }
+    } catch (DockerException ended) {
+      // The node has just ended, which the file then says.
+    }
+    ProcessStates.write(node.name(), helper, folder);
+  }
+
+  private boolean isUp() {
+    return node.status().equals("running");
+  }
+
+  private void kill(String name, List<String> pids) throws IOException {
+    // The first must be there; its children may end meanwhile.
+    String script = "kill -\"$1\" \"$2\" || exit; shift 2; kill -\"$0\" \"$@\" 2>/dev/null; true";
+    List<String> command = new ArrayList<>(List.of("bash", "-c", script, name, name));
+    command.addAll(pids);
+    ExecAnswer answer = exec(command.toArray(String[]::new));
+    if (!answer.ok()) {
+      throw new IOException(answer.describe());
+    }
+  }
+
+  private ProcessTable table() {
+    return isUp()
+        ? ProcessTable.parse(exec("bash", "-c", ProcessTable.SCRIPT).output())
+        : new ProcessTable(List.of());
+  }
+
+  private ExecAnswer exec(String... command) {
+    try {
+      return helper.exec("root", LIMIT, command);
+    } catch (DockerException ended) {
+      helper.start();
+      return helper.exec("root", LIMIT, command);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.ordeal.containers.configuration;
+
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.environment.plan.PoolerPlan;
+import dev.ordeal.live.security.Secrets;
+import dev.ordeal.yaml.Scalars;
+
+/** The {@code pgbouncer.ini} of a node. */
+public final class PoolerConfiguration {
+  /** A node runs PgBouncer if it has this file. */
+  public static final String FILE = "/etc/ordeal/pgbouncer.ini";
+
+  /**
+   * By default it waits 15 s after a failed login, which would outlast the restart of a server, and
+   * logs every connection.
+   */
+  private static final String SETTINGS =
+      """
+      [databases]
+      ordeal = host=127.0.0.1 port=%d
+      [pgbouncer]
+      listen_addr = 0.0.0.0
+      listen_port = %d
+      listen_backlog = 4096
+      unix_socket_dir =
+      pidfile = /run/ordeal/pooler.pid
+      auth_type = scram-sha-256
+      auth_file = /opt/ordeal/pooler-users
+      pool_mode = %s
+      default_pool_size = %d
+      max_client_conn = 1000000
+      ignore_startup_parameters = extra_float_digits
+      server_login_retry = 0.2
+      log_connections = 0
+      log_disconnections = 0
+      """;
+
+  private static final String TLS =
+      """
+      client_tls_sslmode = require
+      client_tls_cert_file = %1$s
+      client_tls_key_file = %1$s
+      server_tls_sslmode = verify-ca
+      server_tls_ca_file = %2$s
+      """;
+
+  private PoolerConfiguration() {}
+
+  public static String of(PoolerPlan pooler, ConnectionSecurity security) {
+    return SETTINGS.formatted(
+            ServicePorts.POSTGRESQL,
+            ServicePorts.POOLER,
+            Scalars.word(pooler.mode()),
+            pooler.size())
+        + security
+            .tls()
+            .map(_ -> TLS.formatted(Secrets.MEMBER_FILE, Secrets.AUTHORITY_FILE))
+            .orElse("");
+  }
+}

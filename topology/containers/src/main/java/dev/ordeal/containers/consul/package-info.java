@@ -1,0 +1,5 @@
+/** Starts Consul in containers. */
+@NullMarked
+package dev.ordeal.containers.consul;
+
+import org.jspecify.annotations.NullMarked;

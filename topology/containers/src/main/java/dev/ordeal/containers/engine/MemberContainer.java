@@ -1,0 +1,260 @@
+package dev.ordeal.containers.engine;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.InternalServerErrorException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.exception.NotModifiedException;
+import com.github.dockerjava.api.model.RestartPolicy;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.live.machine.Machine;
+import dev.ordeal.names.NodeName;
+import java.time.Duration;
+import java.util.Locale;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.images.builder.Transferable;
+import org.testcontainers.utility.DockerImageName;
+
+/** Controls a container of an environment after Testcontainers has created and started it. */
+public final class MemberContainer implements Machine {
+  private static final int FREEZE_ATTEMPTS = 5;
+
+  private final ContainerEngine engine;
+  private final OwnNetwork network;
+  private final NodeName name;
+  private final GenericContainer<?> container;
+
+  MemberContainer(
+      ContainerEngine engine, OwnNetwork network, NodeName name, GenericContainer<?> container) {
+    this.engine = engine;
+    this.network = network;
+    this.name = name;
+    this.container = container;
+  }
+
+  /**
+   * A container that something else creates.
+   *
+   * @param id its ID, or its name in the engine
+   */
+  public static MemberContainer existing(
+      ContainerEngine engine, OwnNetwork network, NodeName name, String id) {
+    return new MemberContainer(engine, network, name, new ExistingContainer(id));
+  }
+
+  private static final class ExistingContainer extends GenericContainer<ExistingContainer> {
+    private final String id;
+
+    ExistingContainer(String id) {
+      super(DockerImageName.parse("none"));
+      this.id = id;
+    }
+
+    @Override
+    public String getContainerId() {
+      return id;
+    }
+  }
+
+  @Override
+  public NodeName name() {
+    return name;
+  }
+
+  public GenericContainer<?> container() {
+    return container;
+  }
+
+  public String id() {
+    return container.getContainerId();
+  }
+
+  /** Whether the container was ever created. */
+  public boolean wasCreated() {
+    return container.getContainerId() != null;
+  }
+
+  /** {@code running}, {@code paused}, {@code exited}; {@code gone} when there is none. */
+  public String status() {
+    try {
+      ContainerState state = client().inspectContainerCmd(id()).exec().getState();
+      String status = state.getStatus();
+      return status == null ? "unknown" : status.toLowerCase(Locale.ROOT);
+    } catch (NotFoundException e) {
+      return "gone";
+    }
+  }
+
+  /** Sends SIGKILL to all its processes; does nothing when it is not running. */
+  public void kill() {
+    network.lock().leave(this::killLocked);
+  }
+
+  /**
+   * As if its first process crashed. The engine takes a kill for the user's wish to stop it, so its
+   * restart policy is applied here.
+   */
+  public void crash() {
+    var before = client().inspectContainerCmd(id()).exec();
+    kill();
+    Integer restarts = before.getRestartCount();
+    RestartPolicy policy = before.getHostConfig().getRestartPolicy();
+    if (policy != null && restartsAfterCrash(policy, restarts == null ? 0 : restarts)) {
+      start();
+    }
+  }
+
+  static boolean restartsAfterCrash(RestartPolicy policy, int restarts) {
+    Integer most = policy.getMaximumRetryCount();
+    return switch (String.valueOf(policy.getName())) {
+      case "always", "unless-stopped" -> true;
+      case "on-failure" -> most == null || most == 0 || restarts < most;
+      default -> false;
+    };
+  }
+
+  /** When it was last started; a restart changes this text. */
+  public String startedAt() {
+    return String.valueOf(client().inspectContainerCmd(id()).exec().getState().getStartedAt());
+  }
+
+  private void killLocked() {
+    network.lock().markEnding(id());
+    try {
+      client().killContainerCmd(id()).exec();
+    } catch (ConflictException e) {
+      // It is not running, or it is paused and its cgroup version holds SIGKILL back.
+      if (status().equals("paused")) {
+        resume();
+        client().killContainerCmd(id()).exec();
+      }
+    }
+  }
+
+  /** Starts it again; does nothing when it runs, resumes it when it is paused. */
+  public void start() {
+    if (status().equals("paused")) {
+      resume();
+    }
+    network.lock().join(this::startLocked);
+  }
+
+  private void startLocked() {
+    try {
+      client().startContainerCmd(id()).exec();
+    } catch (NotModifiedException e) {
+      // It runs already.
+    }
+  }
+
+  /**
+   * Sends SIGTERM, and SIGKILL after {@code limit}. Does not hold the network's lock, so that
+   * members that are stopped together shut down in parallel, as they would on separate machines.
+   */
+  public void stop(Duration limit) {
+    try {
+      client().stopContainerCmd(id()).withTimeout((int) limit.toSeconds()).exec();
+    } catch (NotModifiedException e) {
+      // It has stopped already.
+    }
+    network.lock().markEnding(id());
+  }
+
+  /**
+   * Freezes every process in it. The freezer of cgroup v1 gives up when a process is busy in the
+   * kernel, and thaws all again; then this tries again.
+   */
+  public void pause() {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        client().pauseContainerCmd(id()).exec();
+        return;
+      } catch (InternalServerErrorException e) {
+        boolean gaveUp = String.valueOf(e.getMessage()).contains("unable to freeze");
+        if (!gaveUp || attempt == FREEZE_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Idempotent. */
+  public void resume() {
+    try {
+      client().unpauseContainerCmd(id()).exec();
+    } catch (DockerException e) {
+      if (status().equals("paused")) {
+        throw e;
+      }
+    }
+  }
+
+  /** Makes its next start begin with new data; works on a stopped container too. */
+  public void markFresh() {
+    write("/var/lib/ordeal/fresh", "fresh\n");
+  }
+
+  /** Writes a file into it, whether it runs or not. */
+  public void write(String path, String text) {
+    container.copyFileToContainer(Transferable.of(text), path);
+  }
+
+  /** Replaces a file in an existing folder; no process sees it half written. */
+  public void replace(String path, ContainerFile file) {
+    boolean runs = status().equals("running");
+    String written = runs ? path + ".new" : path;
+    file.copyTo(client(), id(), MemberContainerPlan.folderOf(path), written);
+    if (runs) {
+      ExecAnswer moved = exec("root", Duration.ofSeconds(20), "mv", "-f", written, path);
+      if (!moved.ok()) {
+        throw new EnvironmentFailed(
+            "could not replace %s in %s: %s".formatted(path, name, moved.describe()));
+      }
+    }
+  }
+
+  @Override
+  public ExecAnswer exec(String user, Duration limit, String... command) {
+    return engine.exec(id(), user, limit, command);
+  }
+
+  public void execDetached(String user, String... command) {
+    engine.execDetached(id(), user, command);
+  }
+
+  /**
+   * Kills and removes it with its anonymous volumes. Idempotent. Holds the network's lock only to
+   * disconnect, so that several can be removed in parallel.
+   */
+  public void remove() {
+    if (!wasCreated()) {
+      return;
+    }
+    leave();
+    engine.remove(id());
+  }
+
+  /** Disconnects it from its network. Idempotent. */
+  public void leave() {
+    network.lock().leave(this::disconnect);
+  }
+
+  private void disconnect() {
+    try {
+      client()
+          .disconnectFromNetworkCmd()
+          .withNetworkId(network.getId())
+          .withContainerId(id())
+          .exec();
+    } catch (DockerException e) {
+      // Not connected, or gone.
+    }
+  }
+
+  private DockerClient client() {
+    return engine.client();
+  }
+}

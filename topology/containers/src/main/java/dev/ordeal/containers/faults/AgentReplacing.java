@@ -1,0 +1,74 @@
+package dev.ordeal.containers.faults;
+
+import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.live.probes.StoreProbes;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.yaml.Scalars;
+import java.io.IOException;
+import java.time.Duration;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Replaces one agent by another, as in a migration: a clean stop, which also stops the server
+ * except in maintenance mode, and a start on the same data.
+ */
+public final class AgentReplacing {
+  private static final String KIND_FILE = "/run/ordeal/agent-kind";
+  private static final String PURPOSE = "replace an agent";
+  private static final Duration STORE_LIMIT = Duration.ofSeconds(2);
+
+  private final FaultContext context;
+
+  public AgentReplacing(FaultContext context) {
+    this.context = context;
+  }
+
+  /**
+   * Whether the store answers and has maintenance mode on, which agents learn in their next cycle.
+   */
+  public boolean isMaintenanceConfigured() throws FaultUnavailable {
+    context.requireOwnImages(PURPOSE);
+    return context
+        .store()
+        .get(context.agentKeys().prefix() + "config", STORE_LIMIT)
+        .flatMap(StoreProbes.Entry::value)
+        .filter(AgentReplacing::hasPause)
+        .isPresent();
+  }
+
+  /** Whether {@code text} is a JSON object with {@code pause} set: a configuration or a status. */
+  public static boolean hasPause(String text) {
+    try {
+      return JsonMapper.shared().readTree(text).path("pause").asBoolean(false);
+    } catch (JacksonException _) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns as soon as the new agent was started.
+   *
+   * @throws FaultUnavailable where no agent runs, or the node's image lacks the new one
+   * @throws IOException when the old agent does not end
+   */
+  public void replace(NodeName node, AgentPlan.Kind by) throws IOException, FaultUnavailable {
+    context.requireOwnImages(PURPOSE);
+    var processes = new NodeProcesses(context.container(node));
+    String pid = processes.agent();
+    String program = "/opt/ordeal/agents/" + Scalars.word(by) + "/agent";
+    if (!processes.run("test", "-x", program).ok()) {
+      throw new FaultUnavailable(
+          "the image of "
+              + node
+              + " does not contain the "
+              + Scalars.word(by)
+              + " agent; use the image of the reference agent");
+    }
+    processes.signal("TERM", pid);
+    Stopping.awaitEnd(context, processes, pid);
+    new ControlFile(processes.node(), KIND_FILE).write(Scalars.word(by));
+    processes.startAgent();
+  }
+}

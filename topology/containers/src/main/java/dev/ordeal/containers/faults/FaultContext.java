@@ -1,0 +1,113 @@
+package dev.ordeal.containers.faults;
+
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.links.Links;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.evidence.LeaderSource;
+import dev.ordeal.live.network.Addresses;
+import dev.ordeal.live.probes.AgentKeys;
+import dev.ordeal.live.probes.StoreProbes;
+import dev.ordeal.live.security.Secrets;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.World;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * What faults need to be applied, checked and healed.
+ *
+ * @param keys the agents' keys in the store, if they have any there
+ * @param member the container of a node, store member or proxy
+ * @param volumeFolder where the Toxiproxy container mounts a node's data volume; throws an
+ *     IllegalArgumentException when the node has none
+ * @param superuser empty if its login is unknown
+ * @param secrets empty unless Ordeal has generated certificates and accounts
+ */
+public record FaultContext(
+    EnvironmentPlan plan,
+    World world,
+    Addresses addresses,
+    Links links,
+    Probes probes,
+    StoreProbes store,
+    Optional<AgentKeys> keys,
+    Function<NodeName, MemberContainer> member,
+    Function<NodeName, Processes> nodeProcesses,
+    Function<NodeName, NetworkPlug> plug,
+    Function<NodeName, String> volumeFolder,
+    Optional<Login> superuser,
+    Optional<Secrets> secrets) {
+  private static final AtomicInteger FAULTS = new AtomicInteger();
+
+  /** A name that no other fault of this process has. */
+  String uniqueName(String word) {
+    return word + FAULTS.incrementAndGet();
+  }
+
+  Processes processes(NodeName node) {
+    return nodeProcesses.apply(node);
+  }
+
+  /** The agents' keys in the store. */
+  AgentKeys agentKeys() throws FaultUnavailable {
+    if (keys.isPresent() && probes.leaderSource() != LeaderSource.STORE) {
+      throw new FaultUnavailable(
+          "cannot change the agents' keys: Ordeal cannot read this store; choose a scenario without"
+              + " that fault");
+    }
+    return keys.orElseThrow(() ->
+        new FaultUnavailable(
+            "the agents' key prefix is unknown; set `compose.keys` in the environment file"));
+  }
+
+  /** Fails unless the nodes run Ordeal's own images, which have what {@code purpose} needs. */
+  void requireOwnImages(String purpose) throws FaultUnavailable {
+    if (plan.compose().isPresent()) {
+      throw new FaultUnavailable(
+          "cannot "
+              + purpose
+              + " in a Compose environment: that needs Ordeal's own images; choose another scenario"
+              + " or environment");
+    }
+  }
+
+  Secrets requireSecrets() throws FaultUnavailable {
+    return secrets.orElseThrow(() ->
+        new FaultUnavailable(
+            "the environment has no certificates or accounts of Ordeal's; set `security: on`"));
+  }
+
+  /** An action that fails while a member is not ready. */
+  interface Attempt {
+    void run() throws IOException;
+  }
+
+  /**
+   * Repeats {@code attempt}, since faults are healed in parallel, and it may need another to end.
+   */
+  void repeatUntilDone(Duration limit, Attempt attempt) throws IOException {
+    Moment deadline = world.monotonic().plus(limit);
+    while (true) {
+      try {
+        attempt.run();
+        return;
+      } catch (IOException e) {
+        if (world.monotonic().isAfter(deadline)) {
+          throw e;
+        }
+        world.sleep(Duration.ofMillis(100));
+      }
+    }
+  }
+
+  MemberContainer container(NodeName name) {
+    return member.apply(name);
+  }
+}

@@ -1,0 +1,104 @@
+package dev.ordeal.containers.faults;
+
+import static dev.ordeal.environment.running.InjectedFault.effectIf;
+
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.environment.Component;
+import dev.ordeal.environment.fault.Fault;
+import dev.ordeal.environment.fault.Kill;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.InjectedFault;
+import dev.ordeal.environment.running.NoFaultTarget;
+import dev.ordeal.names.NodeName;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Sends SIGKILL to a whole container, or to single processes in a node's container. */
+final class Killing {
+  private static final String CLIENT_BACKEND =
+      "select pid from pg_stat_activity where backend_type = 'client backend'"
+          + " and application_name = 'ordeal' and pid <> pg_backend_pid()"
+          + " order by backend_start, pid";
+
+  private Killing() {}
+
+  static AppliedFault apply(FaultContext context, Kill fault) throws IOException, FaultUnavailable {
+    NodeName host = fault.component().host();
+    return switch (fault.component()) {
+      case Component.Node _, Component.StoreMember _, Component.Proxy _ ->
+          container(context, fault, host);
+      case Component.Agent _ -> {
+        Processes processes = context.processes(host);
+        String pid = processes.agent();
+        InjectedFault.Check gone = goneFromNow(processes, pid);
+        processes.signal("KILL", pid);
+        yield InjectedFault.lasting(context.world(), fault, "SIGKILL", gone, processes::startAgent);
+      }
+      case Component.Server _ -> {
+        Processes processes = context.processes(host);
+        String pid = processes.server();
+        InjectedFault.Check gone = goneFromNow(processes, pid);
+        processes.signalServer("KILL");
+        yield InjectedFault.momentary(
+            context.world(),
+            fault,
+            "SIGKILL to the postmaster and all its children",
+            gone,
+            "the agent starts the server");
+      }
+      case Component.Postmaster _, Component.Replay _, Component.Checkpointer _ ->
+          throw new FaultUnavailable(
+              fault.component() + " can only be paused; target `server` instead");
+      case Component.Guardian _ -> {
+        Processes processes = context.processes(host);
+        String pid = processes.guardian();
+        InjectedFault.Check gone = goneFromNow(processes, pid);
+        processes.signal("KILL", pid);
+        yield InjectedFault.momentary(
+            context.world(), fault, "SIGKILL", gone, "the agent replaces the guardian");
+      }
+      case Component.Backend _ -> {
+        Processes processes = context.processes(host);
+        String pid =
+            SuperuserSession.query(context, host, CLIENT_BACKEND)
+                .orElseThrow(() -> new NoFaultTarget("no client backend runs on " + host));
+        InjectedFault.Check gone = goneFromNow(processes, pid);
+        processes.signal("KILL", pid);
+        yield InjectedFault.momentary(
+            context.world(),
+            fault,
+            "SIGKILL to a client backend",
+            gone,
+            "the server recovers from the crash");
+      }
+    };
+  }
+
+  private static AppliedFault container(FaultContext context, Fault fault, NodeName host) {
+    MemberLifecycle life = MemberLifecycle.of(context, host);
+    life.kill();
+    return InjectedFault.lasting(
+        context.world(), fault, "SIGKILL", () -> exited(life.container()), life::start);
+  }
+
+  static Optional<String> exited(MemberContainer container) {
+    return effectIf(
+        container.status().equals("exited"), "the container of " + container.name() + " has ended");
+  }
+
+  /** A container that is restarted numbers its processes from 1 again. */
+  private static InjectedFault.Check goneFromNow(Processes processes, String pid) {
+    String startedAt = processes.node().startedAt();
+    return () ->
+        processes.node().startedAt().equals(startedAt)
+            ? gone(processes, pid)
+            : Optional.of("the container of " + processes.node().name() + " was restarted");
+  }
+
+  static Optional<String> gone(Processes processes, String pid) {
+    return processes.runs(pid)
+        ? Optional.empty()
+        : Optional.of("process " + pid + " of " + processes.node().name() + " has ended");
+  }
+}

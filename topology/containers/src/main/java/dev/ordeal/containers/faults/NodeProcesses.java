@@ -1,0 +1,111 @@
+package dev.ordeal.containers.faults;
+
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.environment.running.NoFaultTarget;
+import dev.ordeal.live.machine.ExecAnswer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** The processes of a node of Ordeal's own images, whose scripts know them. */
+public record NodeProcesses(MemberContainer node) implements Processes {
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final String USER = "postgres";
+
+  /** Prints the process IDs of the postmaster and its children. */
+  private static final String TREE =
+      """
+      tree() {
+        local postmaster stat pid name state parent rest
+        postmaster=$(server-pid) || exit 3
+        echo "$postmaster"
+        for stat in /proc/[0-9]*/stat; do
+          read -r pid name state parent rest 2>/dev/null <"$stat" || continue
+          [[ $parent == "$postmaster" ]] && echo "$pid"
+        done
+        return 0
+      }
+      """;
+
+  @Override
+  public String agent() throws NoFaultTarget {
+    return processId("no agent runs", "agent-pid");
+  }
+
+  @Override
+  public String server() throws NoFaultTarget {
+    return processId("no server runs", "server-pid");
+  }
+
+  @Override
+  public String guardian() throws NoFaultTarget {
+    return processId("no guardian runs", "guardian-pid");
+  }
+
+  @Override
+  public boolean runs(String pid) {
+    String script = "read -r _ _ state _ <\"/proc/$1/stat\" && [[ $state != Z ]]";
+    return node.exec(USER, LIMIT, "bash", "-c", script, "runs", pid).ok();
+  }
+
+  @Override
+  public String state(String pid) throws IOException {
+    String script = "read -r _ _ state _ <\"/proc/$1/stat\" && echo \"$state\"";
+    return checked(node.exec(USER, LIMIT, "bash", "-c", script, "state", pid)).output().strip();
+  }
+
+  @Override
+  public void signal(String name, String pid) throws IOException {
+    checked(node.exec(USER, LIMIT, "bash", "-c", "kill -\"$1\" \"$2\"", "signal", name, pid));
+  }
+
+  @Override
+  public void signalServer(String name) throws IOException {
+    String script =
+        TREE
+            + "tree | while read -r pid; do kill -\"$1\" \"$pid\" 2>/dev/null; done\n"
+            + "[[ $1 == KILL ]] || tree | while read -r pid; do"
+            + " kill -\"$1\" \"$pid\" 2>/dev/null; done\n"
+            + "true";
+    checked(node.exec(USER, LIMIT, "bash", "-c", script, "signal", name));
+  }
+
+  @Override
+  public void stopServer() throws IOException {
+    checked(
+        node.exec(
+            USER,
+            LIMIT,
+            "bash",
+            "-c",
+            "pg_ctl stop --pgdata=\"$PGDATA\" --mode=fast --no-wait --silent"));
+  }
+
+  @Override
+  public String startAgent() {
+    node.execDetached(USER, "start-agent");
+    return "agent started";
+  }
+
+  ExecAnswer run(String... command) {
+    return node.exec(USER, LIMIT, command);
+  }
+
+  private String processId(String problem, String command) throws NoFaultTarget {
+    if (!node.status().equals("running")) {
+      throw new NoFaultTarget(problem + " in " + node.name() + ", which is " + node.status());
+    }
+    ExecAnswer answer = node.exec(USER, LIMIT, command);
+    if (!answer.ok()) {
+      throw new NoFaultTarget(problem + " in " + node.name());
+    }
+    return List.of(answer.output().strip().split("\\s+", -1)).getFirst();
+  }
+
+  private static ExecAnswer checked(ExecAnswer answer) throws IOException {
+    if (!answer.ok()) {
+      throw new IOException(answer.describe());
+    }
+    return answer;
+  }
+}

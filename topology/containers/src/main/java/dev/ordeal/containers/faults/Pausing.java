@@ -1,0 +1,166 @@
+package dev.ordeal.containers.faults;
+
+import static dev.ordeal.environment.running.InjectedFault.effectIf;
+
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.environment.Component;
+import dev.ordeal.environment.fault.Pause;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.InjectedFault;
+import dev.ordeal.environment.running.NoFaultTarget;
+import dev.ordeal.evidence.Reach;
+import dev.ordeal.names.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Pauses a container by the cgroup freezer; an agent, a guardian, a startup process, or a
+ * postmaster with or without its children by SIGSTOP.
+ */
+final class Pausing {
+  private static final Duration PROBE_LIMIT = Duration.ofMillis(400);
+  private static final String GONE = "the process has ended; there is nothing to resume";
+
+  private static final String CHECKPOINTER =
+      "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'";
+  private static final String STARTUP_PROCESS =
+      "select pid from pg_stat_activity where backend_type = 'startup'";
+
+  private Pausing() {}
+
+  static AppliedFault apply(FaultContext context, Pause fault)
+      throws IOException, FaultUnavailable {
+    NodeName host = fault.component().host();
+    return switch (fault.component()) {
+      case Component.Node _, Component.StoreMember _, Component.Proxy _ ->
+          container(context, fault, host);
+      case Component.Agent _ -> {
+        Processes processes = context.processes(host);
+        String pid = processes.agent();
+        processes.signal("STOP", pid);
+        yield InjectedFault.lasting(
+            context.world(),
+            fault,
+            "SIGSTOP",
+            () -> silent(context.probes().agent(host, PROBE_LIMIT).reach(), processes, pid),
+            () -> resume(processes, pid));
+      }
+      case Component.Server _ -> {
+        Processes processes = context.processes(host);
+        processes.server();
+        processes.signalServer("STOP");
+        yield InjectedFault.lasting(
+            context.world(),
+            fault,
+            "SIGSTOP to the postmaster and all its children",
+            () ->
+                effectIf(
+                    context.probes().server(host, PROBE_LIMIT).reach() == Reach.SILENT,
+                    "the server does not answer"),
+            () -> resumeServer(processes));
+      }
+      case Component.Postmaster _ -> {
+        Processes processes = context.processes(host);
+        yield process(
+            context, fault, "SIGSTOP to the postmaster alone", processes, processes.server());
+      }
+      case Component.Checkpointer _ -> {
+        Processes processes = context.processes(host);
+        processes.server();
+        String pid =
+            SuperuserSession.query(context, host, CHECKPOINTER)
+                .orElseThrow(() -> new NoFaultTarget(host + " has no checkpointer"));
+        yield process(context, fault, "SIGSTOP to the checkpointer", processes, pid);
+      }
+      case Component.Replay _ -> {
+        Processes processes = context.processes(host);
+        processes.server();
+        String pid =
+            SuperuserSession.query(context, host, STARTUP_PROCESS)
+                .orElseThrow(() -> new NoFaultTarget(host + " is not a running replica"));
+        yield process(context, fault, "SIGSTOP to the startup process", processes, pid);
+      }
+      case Component.Guardian _ -> {
+        Processes processes = context.processes(host);
+        yield process(context, fault, "SIGSTOP", processes, processes.guardian());
+      }
+      case Component.Backend _ ->
+          throw new FaultUnavailable(
+              "a client backend cannot be paused alone: " + host + "; target `server` instead");
+    };
+  }
+
+  private static AppliedFault process(
+      FaultContext context, Pause fault, String means, Processes processes, String pid)
+      throws IOException {
+    processes.signal("STOP", pid);
+    return InjectedFault.lasting(
+        context.world(), fault, means, () -> stopped(processes, pid), () -> resume(processes, pid));
+  }
+
+  /**
+   * An agent that was paused while it started does not listen yet, so the state of its process
+   * decides.
+   */
+  private static Optional<String> silent(Reach reach, Processes processes, String pid)
+      throws IOException {
+    return reach == Reach.REFUSED && processes.runs(pid)
+        ? stopped(processes, pid)
+        : effectIf(reach == Reach.SILENT, "the agent does not answer");
+  }
+
+  /**
+   * A process that was replaced meanwhile counts as stopped: only that makes its agent replace it.
+   */
+  private static Optional<String> stopped(Processes processes, String pid) throws IOException {
+    if (!processes.runs(pid)) {
+      return Optional.of("process " + pid + " has been replaced");
+    }
+    return effectIf(processes.state(pid).equals("T"), "process " + pid + " is stopped");
+  }
+
+  /** A process that was killed meanwhile, even during this call, needs no SIGCONT. */
+  private static String resume(Processes processes, String pid) throws IOException {
+    if (!processes.node().status().equals("running")) {
+      return GONE;
+    }
+    try {
+      processes.signal("CONT", pid);
+      return "SIGCONT";
+    } catch (IOException e) {
+      if (processes.runs(pid)) {
+        throw e;
+      }
+      return GONE;
+    }
+  }
+
+  private static String resumeServer(Processes processes) throws IOException {
+    try {
+      processes.server();
+    } catch (FaultUnavailable none) {
+      return GONE;
+    }
+    processes.signalServer("CONT");
+    return "SIGCONT";
+  }
+
+  private static AppliedFault container(FaultContext context, Pause fault, NodeName host) {
+    MemberContainer container = context.container(host);
+    container.pause();
+    return InjectedFault.lasting(
+        context.world(),
+        fault,
+        "freezer",
+        () ->
+            container.status().equals("paused")
+                ? Optional.of("every process of " + host + " is frozen")
+                : Optional.empty(),
+        () -> {
+          container.resume();
+          return "thawed";
+        });
+  }
+}

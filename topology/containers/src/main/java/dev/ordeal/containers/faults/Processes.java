@@ -1,0 +1,55 @@
+package dev.ordeal.containers.faults;
+
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.NoFaultTarget;
+import java.io.IOException;
+
+/**
+ * Finds and signals single processes of a node's container, by their process IDs in its own
+ * namespace.
+ */
+public interface Processes {
+  /** The container in which they run. */
+  MemberContainer node();
+
+  /**
+   * The process ID of the agent.
+   *
+   * @throws NoFaultTarget when none runs
+   */
+  String agent() throws FaultUnavailable;
+
+  /**
+   * The process ID of the postmaster.
+   *
+   * @throws NoFaultTarget when none runs
+   */
+  String server() throws FaultUnavailable;
+
+  /**
+   * The process ID of the guardian.
+   *
+   * @throws NoFaultTarget when none runs
+   */
+  String guardian() throws FaultUnavailable;
+
+  boolean runs(String pid);
+
+  /** The state letter of a process, as {@code ps} shows it: T when it is stopped. */
+  String state(String pid) throws IOException;
+
+  void signal(String name, String pid) throws IOException;
+
+  /**
+   * Sends signal {@code name} to the postmaster first and then to all its children. Signals but
+   * SIGKILL are sent twice, for children that were forked meanwhile.
+   */
+  void signalServer(String name) throws IOException;
+
+  /** Asks the server for a fast shutdown and does not wait for it. */
+  void stopServer() throws IOException;
+
+  /** Starts the agent again, which ended; does nothing if one runs. Returns a description. */
+  String startAgent();
+}

@@ -1,0 +1,79 @@
+package dev.ordeal.containers.faults;
+
+import dev.ordeal.environment.Component;
+import dev.ordeal.environment.fault.Fault;
+import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.InjectedFault;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.Moment;
+import java.io.IOException;
+import java.time.Duration;
+
+/** Stops a component cleanly: a container or an agent by SIGTERM, a server by a fast shutdown. */
+final class Stopping {
+  private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
+
+  private Stopping() {}
+
+  /** Stops the component; healing starts it again. */
+  static AppliedFault apply(FaultContext context, Fault.OnComponent fault)
+      throws IOException, FaultUnavailable {
+    NodeName host = fault.component().host();
+    return switch (fault.component()) {
+      case Component.Node _, Component.StoreMember _, Component.Proxy _ ->
+          container(context, fault, host);
+      case Component.Agent _ -> {
+        Processes processes = context.processes(host);
+        String pid = processes.agent();
+        processes.signal("TERM", pid);
+        awaitEnd(context, processes, pid);
+        yield InjectedFault.lasting(
+            context.world(),
+            fault,
+            "SIGTERM",
+            () -> Killing.gone(processes, pid),
+            processes::startAgent);
+      }
+      case Component.Server _ -> {
+        Processes processes = context.processes(host);
+        String pid = processes.server();
+        processes.stopServer();
+        awaitEnd(context, processes, pid);
+        yield InjectedFault.momentary(
+            context.world(),
+            fault,
+            "fast shutdown",
+            () -> Killing.gone(processes, pid),
+            "the agent starts the server");
+      }
+      case Component.Postmaster _, Component.Replay _, Component.Checkpointer _ ->
+          throw new FaultUnavailable(
+              fault.component() + " can only be paused; target `server` instead");
+      case Component.Guardian _ ->
+          throw new FaultUnavailable(
+              "a guardian cannot be stopped, only killed or paused: " + host);
+      case Component.Backend _ ->
+          throw new FaultUnavailable("a client backend cannot be stopped, only killed: " + host);
+    };
+  }
+
+  /** Waits until the process is gone. */
+  static void awaitEnd(FaultContext context, Processes processes, String pid) throws IOException {
+    Moment deadline = context.world().monotonic().plus(STOP_LIMIT);
+    while (processes.runs(pid)) {
+      if (context.world().monotonic().isAfter(deadline)) {
+        throw new IOException(
+            "process " + pid + " did not stop within " + STOP_LIMIT.toSeconds() + " s");
+      }
+      context.world().sleep(Duration.ofMillis(50));
+    }
+  }
+
+  private static AppliedFault container(FaultContext context, Fault fault, NodeName host) {
+    MemberLifecycle life = MemberLifecycle.of(context, host);
+    life.stop(STOP_LIMIT);
+    return InjectedFault.lasting(
+        context.world(), fault, "SIGTERM", () -> Killing.exited(life.container()), life::start);
+  }
+}

@@ -1,0 +1,112 @@
+package dev.ordeal.containers.runtime;
+
+import com.github.dockerjava.api.exception.DockerException;
+import dev.ordeal.containers.application.ShellCommand;
+import dev.ordeal.environment.Command;
+import dev.ordeal.environment.Database;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.ClientRoute;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.live.application.SqlCommand;
+import dev.ordeal.live.network.Addresses;
+import dev.ordeal.live.sessions.ClientAddresses;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.live.sessions.WorkloadTables;
+import dev.ordeal.names.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** How the applications and commands of users reach a running environment. */
+record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClients clients) {
+  static Database database(EnvironmentPlan plan, Addresses addresses, Login login) {
+    Function<Link, String> host =
+        link ->
+            (ClientAddresses.areSentOn(plan, link)
+                    ? addresses.upstream(link)
+                    : addresses.listen(link))
+                .toString();
+    return new Database(
+        plan.writeLinks().stream().map(host).toList(),
+        plan.readLinks().stream().map(host).toList(),
+        plan.route() instanceof ClientRoute.Direct,
+        new Sessions.Entry.Primary().database(plan).orElse(login.database()),
+        login.user(),
+        login.password());
+  }
+
+  /** Runs a query on the leader. */
+  List<Long> numbers(String query, Duration limit) {
+    NodeName leader =
+        clients
+            .probes()
+            .cluster(limit)
+            .leader()
+            .orElseThrow(() -> new EnvironmentFailed("no node holds the leader key"));
+    return SqlCommand.numbers(
+        containers.addresses().of(leader, ServicePorts.POSTGRESQL), mightiest(), query, limit);
+  }
+
+  /**
+   * A script needs no options for {@code psql} in a node, nor for the store's client in a member.
+   */
+  Command.Running start(Command command, NodeName member, Map<String, String> variables) {
+    Login login = mightiest();
+    if (command.language() == Command.Language.SQL) {
+      return new SqlCommand(
+          containers.addresses().of(member, ServicePorts.POSTGRESQL), login, command);
+    }
+    Map<String, String> all = new TreeMap<>(variables);
+    if (plan.nodes().contains(member)) {
+      int port = containers.addresses().of(member, ServicePorts.POSTGRESQL).port();
+      all.putAll(
+          Map.of(
+              "PGHOST",
+              "127.0.0.1",
+              "PGPORT",
+              "" + port,
+              "PGUSER",
+              login.user(),
+              "PGPASSWORD",
+              login.password(),
+              "PGDATABASE",
+              login.database()));
+    }
+    if (plan.store().members().contains(member)) {
+      all.putAll(containers.storeClientVariables());
+    }
+    try {
+      return new ShellCommand(containers.member(member), command, all);
+    } catch (DockerException e) {
+      throw new EnvironmentFailed(
+          "could not run the command in "
+              + member
+              + ", which is "
+              + containers.member(member).status(),
+          e);
+    }
+  }
+
+  String masked(String text) {
+    String password = mightiest().password();
+    String masked = password.isEmpty() ? text : text.replace(password, "***");
+    return containers.masked(
+        containers
+            .secrets()
+            .map(secrets -> masked.replace(secrets.administrator().login().password(), "***"))
+            .orElse(masked));
+  }
+
+  private Login mightiest() {
+    Login login = clients.logins().superuser().orElse(clients.logins().probes());
+    // In a copy, Ordeal's own sessions see only its schema; the user's need the usual search path.
+    var properties = new TreeMap<>(login.properties());
+    properties.remove(WorkloadTables.SCHEMA);
+    return new Login(login.database(), login.user(), login.password(), properties);
+  }
+}

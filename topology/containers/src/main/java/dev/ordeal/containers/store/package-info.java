@@ -1,0 +1,5 @@
+/** Starts a store in containers. */
+@NullMarked
+package dev.ordeal.containers.store;
+
+import org.jspecify.annotations.NullMarked;

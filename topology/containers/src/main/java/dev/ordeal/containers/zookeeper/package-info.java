@@ -1,0 +1,5 @@
+/** Starts ZooKeeper in containers. */
+@NullMarked
+package dev.ordeal.containers.zookeeper;
+
+import org.jspecify.annotations.NullMarked;

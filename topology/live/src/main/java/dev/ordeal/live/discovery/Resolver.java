@@ -1,0 +1,56 @@
+package dev.ordeal.live.discovery;
+
+import dev.ordeal.live.inspection.RunningService;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the services behind the host names in the configuration of {@code service}.
+ *
+ * @param known the addresses by name that earlier looks at the service have found
+ */
+record Resolver(RunningService service, AddressBook book, Map<String, List<String>> known) {
+  private static final Pattern HOST =
+      Pattern.compile("(?:\\w+://)?(?:[^@]*@)?(?<host>[^:/]*)(?::(?<port>\\d{1,5}))?.*");
+
+  /** For {@code host}, {@code host:port} or a URL. */
+  List<Target> targets(String address) {
+    Matcher parts = HOST.matcher(address);
+    if (!parts.matches()) {
+      return List.of();
+    }
+    String port = parts.group("port");
+    return targets(parts.group("host"), port == null ? Target.UNKNOWN : Integer.parseInt(port));
+  }
+
+  /** None if {@code host} is no service of the project. */
+  List<Target> targets(String host, int port) {
+    if (book.isOmitted(host)) {
+      return List.of(new Target(host, port));
+    }
+    return addresses(host).stream()
+        .flatMap(address -> book.service(address, service.name()).stream())
+        .distinct()
+        .map(name -> new Target(name, port))
+        .toList();
+  }
+
+  /** Whether {@code host} is a virtual address, or a name that no service has now. */
+  boolean isFloating(String host) {
+    return !book.isOmitted(host)
+        && (addresses(host).isEmpty() || addresses(host).stream().anyMatch(book::isVirtual));
+  }
+
+  /** No host, or a path, stands for a Unix socket. */
+  private List<String> addresses(String host) {
+    if (host.isEmpty() || host.startsWith("/") || host.startsWith("@")) {
+      return List.of("127.0.0.1");
+    }
+    if (known.getOrDefault(host, List.of()).isEmpty()) {
+      known.put(host, service.resolve(host));
+    }
+    return known.getOrDefault(host, List.of());
+  }
+}

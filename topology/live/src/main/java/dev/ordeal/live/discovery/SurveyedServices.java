@@ -1,0 +1,63 @@
+package dev.ordeal.live.discovery;
+
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.live.inspection.FoundLogins;
+import dev.ordeal.live.inspection.LoginSearch;
+import dev.ordeal.live.inspection.RunningService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The services that a {@link Survey} looks at. */
+public interface SurveyedServices extends AutoCloseable {
+  /**
+   * Creates the containers, and returns while the services start in the order of their
+   * dependencies.
+   *
+   * @throws UnsupportedProject when the project cannot be copied
+   */
+  void start(Duration limit);
+
+  /**
+   * Whether every service was started or given up.
+   *
+   * @throws EnvironmentFailed if that has failed, or the copy is closed
+   */
+  boolean hasStarted();
+
+  /** All services of the project, in the order of their names. */
+  List<ServiceState> states();
+
+  /** The running services that {@code wanted} accepts, by their names. */
+  SortedMap<String, RunningService> inspect(Predicate<String> wanted);
+
+  /**
+   * Runs {@code search}, and repeats it from the addresses of the services if {@code pg_hba.conf}
+   * admits only these.
+   *
+   * @param port that of the server in {@code service}
+   */
+  LoginSearch.Outcome fromAdmittedAddress(
+      String service, int port, Supplier<LoginSearch.Outcome> search);
+
+  /** Masks the passwords of {@code found} from now on. */
+  void hide(FoundLogins found);
+
+  /** {@code text} without passwords. */
+  String masked(String text);
+
+  /**
+   * The last error in a service's log, or else the last line of a service that has exited; masked.
+   */
+  Optional<String> lastError(String service);
+
+  /** A refusal of the project, at the place of {@code service} in its files. */
+  UnsupportedProject refusal(Optional<String> service, String reason, String hint);
+
+  @Override
+  void close();
+}

@@ -1,0 +1,188 @@
+package dev.ordeal.live.sessions;
+
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.ClientRoute;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Session;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.live.network.Addresses;
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.sessions.HostList.Target;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.DurationText;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Opens sessions of clients, normally through the clients' links. */
+public final class JdbcSessions implements Sessions {
+  private final Function<Entry, HostList> hostsOf;
+  private final Map<Entry, HostList> hosts = new ConcurrentHashMap<>();
+  private final ServingNodes nodes;
+  private final WorkloadStatements onPrimary;
+  private final WorkloadStatements onReplicas;
+  private final Optional<String> readerAddress;
+
+  /**
+   * Sessions at one endpoint for each entry, served by nodes that have addresses of their own.
+   *
+   * @param endpoints the endpoint of each entry; may throw an IllegalArgumentException for an entry
+   */
+  public JdbcSessions(Addresses addresses, Function<Entry, Endpoint> endpoints, Login login) {
+    this(
+        entry -> new HostList(List.of(endpoints.apply(entry)), Target.ANY, login),
+        new ServingNodes(addresses::memberAt, List.of(), _ -> Optional.empty()),
+        login,
+        Optional.empty());
+  }
+
+  private JdbcSessions(
+      Function<Entry, HostList> hostsOf,
+      ServingNodes nodes,
+      Login login,
+      Optional<String> readerAddress) {
+    this.hostsOf = hostsOf;
+    this.nodes = nodes;
+    this.readerAddress = readerAddress;
+    String schema = login.properties().get(WorkloadTables.SCHEMA);
+    String prefix = schema == null ? "" : schema + ".";
+    onPrimary = new WorkloadStatements(prefix, true);
+    onReplicas = new WorkloadStatements(prefix, false);
+  }
+
+  /** Sessions through the clients' links. Those for a port that the route lacks are refused. */
+  public static Sessions throughLinks(EnvironmentPlan plan, Addresses addresses, Login login) {
+    var nodes =
+        new ServingNodes(
+            addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login));
+    return new Route(plan, addresses, login, nodes).sessions(0, addresses::listen);
+  }
+
+  private record Route(EnvironmentPlan plan, Addresses addresses, Login login, ServingNodes nodes) {
+    boolean hasClientAddresses() {
+      return plan.readLinks().stream().anyMatch(link -> ClientAddresses.areSentOn(plan, link));
+    }
+
+    Sessions sessions(int client, Function<Link, Endpoint> endpoints) {
+      Optional<String> address =
+          Optional.of(ClientAddresses.of(client)).filter(_ -> hasClientAddresses());
+      Function<Entry, HostList> hostsOf =
+          entry -> {
+            Login usual = onRoute(plan, entry, login);
+            return new HostList(
+                entry.links(plan).stream().map(endpoints).toList(),
+                target(plan, entry),
+                address
+                    .filter(_ -> entry instanceof Entry.Replicas)
+                    .map(own -> ClientAddresses.from(own, usual))
+                    .orElse(usual));
+          };
+      return new OfRoute(this, new JdbcSessions(hostsOf, nodes, login, address));
+    }
+  }
+
+  private record OfRoute(Route route, Sessions sessions) implements Sessions {
+    @Override
+    public Session open(Entry entry, Duration limit) throws SessionFailure {
+      if (entry instanceof Entry.Replicas && !route.plan.takesReads()) {
+        throw new SessionFailure(
+            ClientOutcome.DEFINITE, "no-port", "the proxy has no port for reads", null);
+      }
+      return sessions.open(entry, limit);
+    }
+
+    @Override
+    public boolean areScarce() {
+      return route.plan.compose().isPresent();
+    }
+
+    @Override
+    public Sessions ofClient(int number) {
+      return route.hasClientAddresses() ? route.sessions(number, route.addresses::listen) : this;
+    }
+
+    @Override
+    public Sessions ofIdleClients() {
+      return route.plan.route() instanceof ClientRoute.Proxied
+          ? route.sessions(0, route.addresses::upstream)
+          : this;
+    }
+  }
+
+  /** The login as clients use it on {@code link}, which may lead to a pooler. */
+  public static Login onLink(EnvironmentPlan plan, Link link, Login login) {
+    return switch (link.port()) {
+      case ServicePorts.PROXY_PRIMARY -> onRoute(plan, new Entry.Primary(), login);
+      case ServicePorts.PROXY_REPLICAS -> onRoute(plan, new Entry.Replicas(), login);
+      default -> login;
+    };
+  }
+
+  private static Target target(EnvironmentPlan plan, Entry entry) {
+    boolean isDirect = plan.route() instanceof ClientRoute.Direct;
+    return switch (entry) {
+      case Entry.Primary _ when isDirect -> Target.PRIMARY;
+      case Entry.Replicas _ when isDirect -> Target.REPLICA;
+      default -> Target.ANY;
+    };
+  }
+
+  /**
+   * Any hop of a copy may be a pooler. PgBouncer refuses {@code search_path} as a startup
+   * parameter, and in transaction mode it may not know a statement that was prepared by name.
+   */
+  private static Login onRoute(EnvironmentPlan plan, Entry entry, Login login) {
+    if (plan.compose().isEmpty() && plan.pooler().isEmpty()) {
+      return login;
+    }
+    Map<String, String> properties = new HashMap<>(login.properties());
+    properties.remove(WorkloadTables.SCHEMA);
+    properties.put("prepareThreshold", "0");
+    return new Login(
+        entry.database(plan).orElse(login.database()), login.user(), login.password(), properties);
+  }
+
+  private static Optional<Long> startTime(Addresses addresses, NodeName node, Login login) {
+    try {
+      return SingleStatement.execute(
+              addresses.of(node, ServicePorts.POSTGRESQL),
+              login,
+              "select " + Sql.START_TIME,
+              ServingNodes.LIMIT.multipliedBy(2))
+          .map(Long::parseLong);
+    } catch (SQLException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Session open(Entry entry, Duration limit) throws SessionFailure {
+    HostList list = hosts.computeIfAbsent(entry, hostsOf);
+    try {
+      return new JdbcSession(
+          list.open(limit),
+          entry instanceof Entry.Replicas ? onReplicas : onPrimary,
+          nodes,
+          readerAddress.filter(_ -> entry instanceof Entry.Replicas));
+    } catch (SQLTimeoutException e) {
+      throw new SessionFailure(
+          ClientErrors.ofOpening(),
+          ClientErrors.TIMEOUT,
+          "no session within " + DurationText.of(limit),
+          e);
+    } catch (SQLException e) {
+      throw new SessionFailure(
+          ClientErrors.ofOpening(), ClientErrors.name(e), String.valueOf(e.getMessage()), e);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.ordeal.live.sessions;
+
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.names.Lsn;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Properties;
+
+/** The tables of the workload and the probes, and the function by which a probe writes. */
+public final class WorkloadTables {
+  private static final String DEFINITIONS =
+      """
+      create table if not exists append (
+        id bigint generated always as identity primary key,
+        writer text not null,
+        number bigint not null,
+        at timestamptz not null default clock_timestamp());
+      create index if not exists append_by_writer on append (writer, number);
+      create table if not exists register (key text primary key, value bigint not null);
+      create table if not exists probe (
+        id bigint generated always as identity,
+        at timestamptz not null default clock_timestamp());
+      -- A row of its own each time: an update would wait for one that hangs.
+      create or replace function write_probe() returns int language plpgsql as $$
+        declare timeline int;
+        begin
+          insert into probe default values returning %s into timeline;
+          return timeline;
+        end $$;
+      """
+              .formatted(Sql.WRITTEN_TIMELINE)
+          + Sql.SERVER_VIEW
+          + "truncate append, register, probe;";
+
+  /** Clients may log in as another user, whom a connection pooler may replace again. */
+  private static final String GRANTS =
+      "grant usage on schema SCHEMA to public; grant all on all tables in schema SCHEMA to public";
+
+  /** The driver's property for the schema in which the tables are. */
+  public static final String SCHEMA = "currentSchema";
+
+  private WorkloadTables() {}
+
+  /**
+   * Creates the login's schema, if it names one, and the tables that are missing, and empties all
+   * of them.
+   *
+   * @return the WAL position after that
+   */
+  public static Lsn create(Endpoint endpoint, Login login, Duration limit) throws SQLException {
+    try (Connection connection = JdbcConnector.open(endpoint, login, new Properties(), limit);
+        Statement statement = connection.createStatement()) {
+      connection.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
+      String schema = login.properties().get(SCHEMA);
+      if (schema != null) {
+        createSchema(statement, schema);
+      }
+      statement.execute(DEFINITIONS);
+      if (schema != null) {
+        statement.execute(GRANTS.replace("SCHEMA", schema));
+      }
+      try (ResultSet row = statement.executeQuery("select pg_current_wal_insert_lsn()")) {
+        row.next();
+        return Lsn.parse(row.getString(1));
+      }
+    }
+  }
+
+  /** {@code if not exists} would need the right to create it even if it exists. */
+  private static void createSchema(Statement statement, String schema) throws SQLException {
+    try (ResultSet row = statement.executeQuery("select current_schema()")) {
+      if (row.next() && schema.equals(row.getString(1))) {
+        return;
+      }
+    }
+    statement.execute("create schema " + schema);
+  }
+}

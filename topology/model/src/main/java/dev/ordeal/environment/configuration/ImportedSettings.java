@@ -1,0 +1,146 @@
+package dev.ordeal.environment.configuration;
+
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.Position;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+
+/**
+ * What was imported from one configuration file: settings under the keys of environment files, each
+ * with its position in the configuration file, and what a user should know about the rest.
+ */
+final class ImportedSettings {
+  private final Position start;
+  private final SequencedMap<String, LocatedNode> settings = new LinkedHashMap<>();
+  private final SequencedMap<String, String> taken = new LinkedHashMap<>();
+  private final SequencedMap<String, SequencedSet<String>> others = new LinkedHashMap<>();
+  private Optional<ImportedProxy> proxy = Optional.empty();
+  private final SequencedSet<String> stores = new LinkedHashSet<>();
+
+  /**
+   * @param start where the configuration file begins
+   */
+  ImportedSettings(Position start) {
+    this.start = start;
+    replace(List.of());
+  }
+
+  /**
+   * Imports a setting.
+   *
+   * @param path its keys in an environment file, {@code agent.ttl}
+   * @param description the setting as the configuration file names it; empty if another one covers
+   *     it
+   */
+  void take(String path, LocatedNode value, String description) {
+    settings.put(path, value);
+    taken.put(path, description);
+  }
+
+  /** The same for a scalar. */
+  void take(String path, Position position, String value, String description) {
+    take(path, new LocatedNode.Scalar(position, value, true), description);
+  }
+
+  /** Imports a proxy's file, which has its settings itself. */
+  void take(ImportedProxy file) {
+    proxy = Optional.of(file);
+  }
+
+  /** Names a setting of that file, unless the environment file sets {@code path}. */
+  void describe(String path, String description) {
+    taken.put(path, description);
+  }
+
+  /** Notes names for which Ordeal has values of its own. */
+  void replace(Collection<String> names) {
+    add("replaced by Ordeal's own", names);
+  }
+
+  /** Notes the section for a store, which does not choose the environment's. */
+  void replaceStore(String section) {
+    stores.add(section);
+    replace(List.of(section));
+  }
+
+  /** Notes names without a counterpart in Ordeal's environments. */
+  void ignore(Collection<String> names) {
+    add("ignored", names);
+  }
+
+  /** Adds {@code names} to the note that begins with {@code heading}. */
+  void add(String heading, Collection<String> names) {
+    others.computeIfAbsent(heading, _ -> new LinkedHashSet<>()).addAll(names);
+  }
+
+  Optional<ImportedProxy> proxy() {
+    return proxy;
+  }
+
+  /** The settings as part of an environment file. */
+  LocatedNode.Mapping settings() {
+    return inner("");
+  }
+
+  private LocatedNode.Mapping inner(String prefix) {
+    SequencedMap<String, LocatedNode> values = new LinkedHashMap<>();
+    settings.forEach((path, value) -> {
+      if (path.startsWith(prefix)) {
+        String key = path.substring(prefix.length());
+        int end = key.indexOf('.');
+        if (end < 0) {
+          values.put(key, value);
+        } else {
+          String group = key.substring(0, end);
+          values.computeIfAbsent(group, _ -> inner(prefix + group + "."));
+        }
+      }
+    });
+    List<LocatedNode.Entry> entries = new ArrayList<>();
+    values.forEach((key, value) ->
+        entries.add(
+            new LocatedNode.Entry(new LocatedNode.Scalar(value.position(), key, false), value)));
+    return new LocatedNode.Mapping(start, entries);
+  }
+
+  /**
+   * One line for what was imported, and one for each other heading.
+   *
+   * @param environment the environment file, whose own keys win
+   * @param storeKinds the values of {@code store.kind}, the default first
+   */
+  List<String> notes(WrittenEnvironment environment, List<String> storeKinds) {
+    List<String> lines = new ArrayList<>();
+    String kind = environment.text("store.kind").or(storeKinds.stream()::findFirst).orElse("");
+    if (stores.stream().noneMatch(section -> section.startsWith(kind))) {
+      storeKinds.stream()
+          .filter(other -> stores.stream().anyMatch(section -> section.startsWith(other)))
+          .forEach(other ->
+              lines.add(
+                  "%s: it is written for %s, but the environment file has %s; set `store: { kind: %s }` there"
+                      .formatted(start.file(), other, kind, other)));
+    }
+    add(
+        lines,
+        "imported",
+        taken.entrySet().stream()
+            .filter(entry -> !entry.getValue().isEmpty() && !environment.sets(entry.getKey()))
+            .map(Map.Entry::getValue)
+            .toList());
+    others.forEach((heading, names) -> add(lines, heading, names));
+    return lines;
+  }
+
+  private void add(List<String> lines, String what, Collection<String> names) {
+    if (!names.isEmpty()) {
+      lines.add(start.file() + ": " + what + ": " + String.join(", ", names));
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.ordeal.environment.plan;
+
+import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.names.NodeName;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The user's compose file of which an environment is a copy: its services are the members.
+ *
+ * @param files the Compose files, as with {@code -f}: at least one, and later ones override
+ * @param profiles the profiles that are active in the copy
+ * @param variableFiles the files with variables for Compose, its {@code --env-file}
+ * @param members the service behind every node, store member, gateway and proxy, by the member's
+ *     name
+ * @param keyPrefix the prefix of the agents' keys in the store, with a slash at its end, such as
+ *     {@code /service/demo/}; empty if there are none or they are unknown
+ * @param logins the logins that the environment file gives; a run discovers the others
+ * @param database the workload's database on the nodes; empty if the file names none
+ * @param draft whether the environment was derived from files alone, and not observed
+ * @param storeGateways the members that pass requests on to the store
+ */
+public record ComposePlan(
+    List<Path> files,
+    List<String> profiles,
+    List<Path> variableFiles,
+    SortedMap<String, Member> members,
+    Optional<String> keyPrefix,
+    Logins logins,
+    Optional<String> database,
+    boolean draft,
+    List<NodeName> storeGateways) {
+  public ComposePlan {
+    if (files.isEmpty()) {
+      throw new IllegalArgumentException("a Compose project needs at least one file");
+    }
+    files = List.copyOf(files);
+    profiles = List.copyOf(profiles);
+    variableFiles = List.copyOf(variableFiles);
+    storeGateways = List.copyOf(storeGateways);
+    members = new TreeMap<>(members);
+  }
+
+  /** A project of one file that is no draft. */
+  public ComposePlan(
+      Path file,
+      List<String> profiles,
+      Optional<Path> variables,
+      SortedMap<String, Member> members,
+      Optional<String> keyPrefix,
+      Logins logins) {
+    this(
+        List.of(file),
+        profiles,
+        variables.stream().toList(),
+        members,
+        keyPrefix,
+        logins,
+        logins.workload().map(DatabaseLogin::database),
+        false,
+        List.of());
+  }
+
+  /** The project as Compose reads it. */
+  public ComposeProject project() {
+    return new ComposeProject(files, profiles, variableFiles);
+  }
+
+  /** The first Compose file; paths in all of them are relative to its folder. */
+  public Path file() {
+    return files.getFirst();
+  }
+
+  /**
+   * The first file with variables.
+   *
+   * @deprecated there may be several {@link #variableFiles}
+   */
+  @Deprecated
+  public Optional<Path> variables() {
+    return variableFiles.stream().findFirst();
+  }
+
+  /**
+   * A service of the compose file.
+   *
+   * @param service its name there
+   * @param ports the port on which it serves a purpose, by the port that {@link
+   *     dev.ordeal.environment.ServicePorts} has for the same purpose; without those purposes that
+   *     it does not serve. Ports without a known purpose are at {@link
+   *     dev.ordeal.environment.plan.PortPurposes#other}.
+   */
+  public record Member(String service, SortedMap<Integer, Integer> ports) {
+    public Member {
+      ports = new TreeMap<>(ports);
+    }
+  }
+
+  /**
+   * @param workload the login of the clients, which is the superuser unless they have their own
+   * @param superuser for faults that need one
+   * @param restApi for changes through the agents' REST API
+   */
+  public record Logins(
+      Optional<DatabaseLogin> workload,
+      Optional<DatabaseLogin> superuser,
+      Optional<ApiLogin> restApi) {
+    /** Leaves every login to discovery. */
+    public static final Logins NONE =
+        new Logins(Optional.<DatabaseLogin>empty(), Optional.empty(), Optional.empty());
+
+    /** With a login for the clients. */
+    public Logins(
+        DatabaseLogin clients, Optional<DatabaseLogin> superuser, Optional<ApiLogin> restApi) {
+      this(Optional.of(clients), superuser, restApi);
+    }
+
+    /**
+     * The login of the clients.
+     *
+     * @throws java.util.NoSuchElementException if none is given
+     * @deprecated the {@link #workload} may be left to discovery
+     */
+    @Deprecated
+    public DatabaseLogin clients() {
+      return workload.orElseThrow();
+    }
+  }
+
+  /** A user of PostgreSQL, and the database to which it connects. */
+  public record DatabaseLogin(String database, String user, String password) {}
+
+  /** A user of the agents' REST API. */
+  public record ApiLogin(String user, String password) {}
+}

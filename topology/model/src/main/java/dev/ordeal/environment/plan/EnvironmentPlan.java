@@ -1,0 +1,258 @@
+package dev.ordeal.environment.plan;
+
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.configuration.ImportedProxy;
+import dev.ordeal.names.NodeName;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * An environment as it is declared in {@code topology/environments/*.yaml}: the configuration, not
+ * the running members.
+ *
+ * @param name the name of its file without the extension
+ * @param nodes the PostgreSQL nodes, {@code node1} first
+ * @param parameters PostgreSQL parameters beyond the defaults, as text
+ * @param diskMegabytes the size of each data volume, so that {@code fill-disk} can fill it
+ * @param skewableClocks whether the nodes run under libfaketime, which {@code skew} needs
+ * @param compose the Compose project of which this is a copy; empty for an environment that Ordeal
+ *     builds itself
+ * @param pooler on each node of an environment that Ordeal builds itself
+ */
+public record EnvironmentPlan(
+    String name,
+    List<NodeName> nodes,
+    Replication replication,
+    StorePlan store,
+    ClientRoute route,
+    AgentPlan agent,
+    SortedMap<String, String> parameters,
+    int diskMegabytes,
+    boolean skewableClocks,
+    Optional<ComposePlan> compose,
+    Images images,
+    ConnectionSecurity security,
+    Optional<PoolerPlan> pooler) {
+  public EnvironmentPlan {
+    nodes = List.copyOf(nodes);
+    parameters = new TreeMap<>(parameters);
+  }
+
+  /**
+   * @deprecated use the canonical constructor, which takes a route, images and security settings
+   */
+  @Deprecated
+  public EnvironmentPlan(
+      String name,
+      List<NodeName> nodes,
+      Replication replication,
+      StorePlan store,
+      ProxyPlan proxy,
+      AgentPlan agent,
+      SortedMap<String, String> parameters,
+      int diskMegabytes,
+      boolean skewableClocks,
+      Optional<ComposePlan> compose) {
+    this(
+        name,
+        nodes,
+        replication,
+        store,
+        ClientRoute.through(List.of(proxy)),
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        compose,
+        Images.configured(),
+        ConnectionSecurity.NONE,
+        Optional.empty());
+  }
+
+  /**
+   * @deprecated use the canonical constructor, which takes a route, images and security settings
+   */
+  @Deprecated
+  public EnvironmentPlan(
+      String name,
+      List<NodeName> nodes,
+      Replication replication,
+      StorePlan store,
+      ProxyPlan proxy,
+      AgentPlan agent,
+      SortedMap<String, String> parameters,
+      int diskMegabytes,
+      boolean skewableClocks) {
+    this(
+        name,
+        nodes,
+        replication,
+        store,
+        proxy,
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        Optional.empty());
+  }
+
+  /**
+   * The first proxy.
+   *
+   * @throws java.util.NoSuchElementException if the route has none
+   * @deprecated a {@link #route} has any number of proxies
+   */
+  @Deprecated
+  public ProxyPlan proxy() {
+    return route.proxies().getFirst();
+  }
+
+  /** Whether the nodes archive their WAL with Ordeal's own command. */
+  public boolean hasArchive() {
+    return parameters.getOrDefault("archive_command", "").startsWith("wal-archive ");
+  }
+
+  /** The names of the route's proxies. */
+  public List<NodeName> proxyNames() {
+    return route.proxies().stream().map(ProxyPlan::name).toList();
+  }
+
+  /**
+   * The nodes, then the members of the store, then those of the route, then the store's gateways.
+   */
+  public List<NodeName> members() {
+    return Stream.of(nodes, store.members(), route.members(), storeGateways())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** The services of a copy that pass requests on to the store. */
+  public List<NodeName> storeGateways() {
+    return compose.map(ComposePlan::storeGateways).orElse(List.of());
+  }
+
+  /** The member that a scenario means by {@code name}; see {@link StorePlan#meantBy}. */
+  public String meantBy(String name) {
+    return members().stream().anyMatch(member -> member.value().equals(name))
+        ? name
+        : store.meantBy(name);
+  }
+
+  /** The links on which clients can connect for writes, in order of preference. */
+  public List<Link> writeLinks() {
+    return PortPurposes.served(this, route.writes(nodes));
+  }
+
+  /** The links on which clients can connect for reads from replicas, in order of preference. */
+  public List<Link> readLinks() {
+    return PortPurposes.served(this, route.reads(nodes));
+  }
+
+  /** Whether clients can reach replicas; a user's own proxy may have no port for that. */
+  public boolean takesReads() {
+    return !readLinks().isEmpty();
+  }
+
+  /**
+   * Whether reads are meant to reach the primary too: without a proxy, where the route says so, and
+   * where clients connect for reads just as they do for writes.
+   */
+  public boolean readsIncludePrimary() {
+    return switch (route) {
+      case ClientRoute.Direct _ -> true;
+      case ClientRoute.Proxied proxied ->
+          readsShareAPort()
+              || proxied.proxies().stream()
+                  .flatMap(proxy -> proxy.imported().stream())
+                  .anyMatch(ImportedProxy::readsIncludePrimary);
+      case ClientRoute.Hops hops ->
+          hops.readsIncludePrimary()
+              || (readsShareAPort()
+                  && hops.forReads().database().equals(hops.forWrites().database()));
+    };
+  }
+
+  private boolean readsShareAPort() {
+    return readLinks().stream()
+        .flatMap(link -> compose.map(copy -> copy.members().get(link.destination())).stream())
+        .map(ComposePlan.Member::ports)
+        .anyMatch(ports ->
+            Objects.equals(
+                ports.get(ServicePorts.PROXY_REPLICAS), ports.get(ServicePorts.PROXY_PRIMARY)));
+  }
+
+  /** The same plan as a copy of {@code file}. */
+  EnvironmentPlan copyOf(ComposePlan file) {
+    return with(route, agent, skewableClocks, Optional.of(file), images);
+  }
+
+  /** The same plan with clocks that {@code skew} can change. */
+  public EnvironmentPlan withSkewableClocks() {
+    return with(route, agent, true, compose, images);
+  }
+
+  /** The same plan for nodes whose agent may be replaced by one of {@code kinds}. */
+  public EnvironmentPlan withAgentsReplaceableBy(Set<AgentPlan.Kind> kinds) {
+    return withAgent(agent.replaceableBy(kinds));
+  }
+
+  EnvironmentPlan withAgent(AgentPlan other) {
+    return with(route, other, skewableClocks, compose, images);
+  }
+
+  /** The same plan with another route for clients. */
+  public EnvironmentPlan withRoute(ClientRoute other) {
+    return with(other, agent, skewableClocks, compose, images);
+  }
+
+  /** The same plan with another store. */
+  public EnvironmentPlan withStore(StorePlan other) {
+    return new EnvironmentPlan(
+        name,
+        nodes,
+        replication,
+        other,
+        route,
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        compose,
+        images,
+        security,
+        pooler);
+  }
+
+  /** The same plan with other images. */
+  public EnvironmentPlan withImages(Images other) {
+    return with(route, agent, skewableClocks, compose, other);
+  }
+
+  private EnvironmentPlan with(
+      ClientRoute route,
+      AgentPlan agent,
+      boolean skewableClocks,
+      Optional<ComposePlan> compose,
+      Images images) {
+    return new EnvironmentPlan(
+        name,
+        nodes,
+        replication,
+        store,
+        route,
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        compose,
+        images,
+        security,
+        pooler);
+  }
+}

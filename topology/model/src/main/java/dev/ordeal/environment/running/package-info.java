@@ -1,0 +1,5 @@
+/** The interfaces of a running environment, which each kind implements. */
+@NullMarked
+package dev.ordeal.environment.running;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package dev.ordeal.sensors;
+
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.Recorder;
+import dev.ordeal.names.Lsn;
+import dev.ordeal.names.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The probe of each kind of sensor, with the event that records its result. */
+record SensorProbes(Probes probes, Recorder clock, Duration silence) {
+  SensorProbe server(NodeName node) {
+    return () -> {
+      long sent = clock.nowNs();
+      var view = probes.server(node, silence);
+      return List.of(
+          new Event.ServerSample(
+              clock.nowNs(),
+              sent,
+              node.value(),
+              view.reach(),
+              view.role().map(Enum::name),
+              view.timeline(),
+              view.lsn().map(Lsn::toString),
+              view.reach() == Reach.ANSWERED ? Optional.of(view.streaming()) : Optional.empty()));
+    };
+  }
+
+  SensorProbe commit(NodeName node) {
+    return () -> {
+      long sent = clock.nowNs();
+      var view = probes.commit(node, silence);
+      return List.of(
+          new Event.CommitProbe(clock.nowNs(), sent, node.value(), view.result(), view.timeline()));
+    };
+  }
+
+  SensorProbe agent(NodeName node) {
+    return () -> {
+      long sent = clock.nowNs();
+      var view = probes.agent(node, silence);
+      long at = clock.nowNs();
+      var sample =
+          new Event.AgentSample(
+              at,
+              sent,
+              node.value(),
+              view.reach(),
+              view.primaryStatus(),
+              view.replicaStatus(),
+              view.state(),
+              view.role(),
+              view.timeline());
+      return view.fastFailover()
+          .map(feature ->
+              List.<Event>of(
+                  sample,
+                  new Event.FastFailoverSample(
+                      at, node.value(), feature.obstacle(), feature.timeout())))
+          .orElse(List.of(sample));
+    };
+  }
+
+  SensorProbe store(NodeName member) {
+    return () -> {
+      long sent = clock.nowNs();
+      Reach reach = probes.storeWrite(member, silence);
+      return List.of(new Event.StoreProbe(clock.nowNs(), sent, member.value(), reach));
+    };
+  }
+
+  SensorProbe proxy(NodeName proxy) {
+    return () -> {
+      long sent = clock.nowNs();
+      var view = probes.proxy(proxy, silence);
+      long at = clock.nowNs();
+      if (view.reach() != Reach.ANSWERED) {
+        return List.of(new Event.ProxySilent(at, sent, proxy.value(), view.reach()));
+      }
+      return view.lines().stream()
+          .<Event>map(line ->
+              new Event.ProxySample(
+                  at,
+                  proxy.value(),
+                  line.backend(),
+                  line.node().value(),
+                  line.up(),
+                  line.sessions(),
+                  line.totalSessions()))
+          .toList();
+    };
+  }
+}

@@ -1,0 +1,119 @@
+package dev.ordeal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Operation;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.Recorder;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.sensors.SamplingIntervals;
+import dev.ordeal.sensors.Sensors;
+import dev.ordeal.world.World;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Sensors sample often after a fault or a leader change, and rarely otherwise. */
+final class SensorSamplingTest {
+  private static final long SECOND_NS = 1_000_000_000;
+
+  /** The events of the sensors. */
+  private record RecordedEvents(World world, List<Event> events) implements Recorder {
+    @Override
+    public void record(Event event) {
+      events.add(event);
+    }
+
+    @Override
+    public long nowNs() {
+      return world.monotonic().nanos();
+    }
+
+    /** The longest time between two commit probes of a node. */
+    long longestGapNs(String node, long fromNs, long toNs) {
+      long last = fromNs;
+      long longest = 0;
+      for (Event event : events) {
+        boolean within = fromNs < event.atNs() && event.atNs() <= toNs;
+        if (within && event instanceof Event.CommitProbe probe && probe.node().equals(node)) {
+          longest = Math.max(longest, probe.atNs() - last);
+          last = probe.atNs();
+        }
+      }
+      return Math.max(longest, toNs - last);
+    }
+  }
+
+  private interface Trigger {
+    void run(Environment environment, Sensors sensors, long nowNs);
+  }
+
+  /** The longest intervals between probes before the trigger, right after it, and later. */
+  private static List<Long> longest(Trigger trigger) {
+    List<Long> longest = new ArrayList<>();
+    SimulationTestSupport.run(
+        "three-nodes",
+        (world, environment) -> {
+          NodeName leader = SimulationTestSupport.leader(environment);
+          String replica = SimulationTestSupport.others(environment, leader).getFirst().value();
+          var recorded = new RecordedEvents(world, new ArrayList<>());
+          var sensors =
+              new Sensors(
+                  world,
+                  recorded,
+                  environment.probes(),
+                  environment.plan(),
+                  SamplingIntervals.USUAL);
+          sensors.start();
+          world.sleep(Duration.ofSeconds(15));
+          long idleNs = recorded.nowNs();
+          longest.add(recorded.longestGapNs(replica, idleNs - 2 * SECOND_NS, idleNs));
+          trigger.run(environment, sensors, recorded.nowNs());
+          long triggeredNs = recorded.nowNs();
+          world.sleep(Duration.ofSeconds(5));
+          longest.add(recorded.longestGapNs(replica, triggeredNs, recorded.nowNs()));
+          world.sleep(Duration.ofSeconds(10));
+          longest.add(
+              recorded.longestGapNs(replica, recorded.nowNs() - 2 * SECOND_NS, recorded.nowNs()));
+          sensors.stop();
+        });
+    return longest;
+  }
+
+  @Test
+  void a_fault_raises_the_sampling_rate_at_once_and_for_a_while() {
+    List<Long> longest =
+        longest((_, sensors, nowNs) ->
+            sensors.onEvent(
+                new Event.FaultMarked(
+                    nowNs, 1, "pause", List.of("node1"), FaultMark.ASKED, "", "")));
+    assertThat(longest.get(0)).isBetween(75_000_000L, 85_000_000L);
+    assertThat(longest.get(1)).isLessThan(25_000_000L);
+    assertThat(longest.get(2)).isBetween(75_000_000L, 85_000_000L);
+  }
+
+  @Test
+  void so_does_any_change_of_the_leader_key() {
+    List<Long> longest =
+        longest((environment, _, _) ->
+            environment
+                .operations()
+                .perform(
+                    new Operation.Switchover(
+                        SimulationTestSupport.leader(environment), Optional.empty()),
+                    Duration.ofSeconds(30)));
+    assertThat(longest.get(1)).isLessThan(25_000_000L);
+  }
+
+  @Test
+  void other_events_do_not_raise_the_sampling_rate() {
+    List<Long> longest =
+        longest(
+            (_, sensors, nowNs) -> sensors.onEvent(new Event.StepStarted(nowNs, 0, "wait: 1s")));
+    assertThat(longest.get(1)).isBetween(75_000_000L, 85_000_000L);
+  }
+}

@@ -1,5 +1,0 @@
-/** Tests of a running environment's protection: access control, traffic filters and isolation. */
-@NullMarked
-package dev.ordeal.containers.audit;
-
-import org.jspecify.annotations.NullMarked;

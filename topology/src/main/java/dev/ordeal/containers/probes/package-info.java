@@ -1,5 +1,0 @@
-/** Probes of the components, over connections that bypass the links. */
-@NullMarked
-package dev.ordeal.containers.probes;
-
-import org.jspecify.annotations.NullMarked;

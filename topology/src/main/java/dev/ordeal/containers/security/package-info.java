@@ -1,5 +1,0 @@
-/** The keys, certificates and store accounts of an environment with {@code security: on}. */
-@NullMarked
-package dev.ordeal.containers.security;
-
-import org.jspecify.annotations.NullMarked;
