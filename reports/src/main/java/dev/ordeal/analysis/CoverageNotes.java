@@ -1,0 +1,48 @@
+package dev.ordeal.analysis;
+
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
+import java.util.List;
+
+/** The texts of the {@link Event.Note}s in which a run records what it cannot show. */
+public final class CoverageNotes {
+
+  private CoverageNotes() {}
+
+  /**
+   * A part of the user's system that the run leaves out.
+   *
+   * @param part a short noun phrase: {@code the virtual address 10.0.0.5}
+   */
+  public static String notTested(String part) {
+    return "not tested: " + part;
+  }
+
+  /**
+   * A fact about which the run proves nothing, even if its evidence looks complete.
+   *
+   * @param reason a clause in lower case, without a period
+   */
+  public static String notObservable(SafetyFact fact, String reason) {
+    return fact.title() + " cannot be observed: " + reason;
+  }
+
+  public static List<String> untestedParts(Evidence evidence) {
+    return after(notTested(""), evidence);
+  }
+
+  /** Why {@code fact} cannot be observed; empty if it can. */
+  public static List<String> obstacles(SafetyFact fact, Evidence evidence) {
+    return after(notObservable(fact, ""), evidence);
+  }
+
+  private static List<String> after(String prefix, Evidence evidence) {
+    return evidence
+        .of(Event.Note.class)
+        .map(Event.Note::words)
+        .filter(words -> words.startsWith(prefix))
+        .map(words -> words.substring(prefix.length()))
+        .distinct()
+        .toList();
+  }
+}
