@@ -16,17 +16,15 @@ public final class PublishedPasswords {
   /** Notes each password that a certificate of {@code sets} would publish. */
   public static void check(List<TrialSet> sets, Problems problems) {
     for (TrialSet set : sets) {
-      if (set.scenario().plan().compose().isPresent()) {
-        TestedFiles.environment(set)
-            .flatMap(file -> LocatedYaml.read(file.path(), file.text(), new Problems()))
-            .ifPresent(root ->
-                EnvironmentReader.plainPasswords(root)
-                    .forEach(place ->
-                        problems.add(
-                            place,
-                            "this password would be published in the certificate",
-                            "use `${NAME}` to read it from a variable, or `{ file: ... }`")));
-      }
+      TestedFiles.environment(set)
+          .flatMap(file -> LocatedYaml.read(file.path(), file.text(), new Problems()))
+          .ifPresent(root ->
+              EnvironmentReader.plainPasswords(root)
+                  .forEach(place ->
+                      problems.add(
+                          place,
+                          "this password would be published in the certificate",
+                          "use `${NAME}` to read it from a variable, or `{ file: ... }`")));
     }
   }
 }

@@ -11,6 +11,7 @@ import dev.ordeal.environment.running.Probes.ProxyView;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
@@ -179,7 +180,7 @@ final class Settling {
 
   /** A standby of a copy may also answer, but hide its status. */
   private String unconfirmed() {
-    return plan().compose().isPresent()
+    return !plan().offers(Capability.FULL_ACCESS)
         ? " does not show in time whether it streams"
         : " does not answer in time";
   }

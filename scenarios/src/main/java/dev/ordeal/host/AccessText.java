@@ -10,6 +10,7 @@ import dev.ordeal.environment.running.Access.Endpoint;
 import dev.ordeal.environment.running.Access.Login;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.TextTable;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,7 @@ final class AccessText {
   }
 
   static List<String> of(Access access, EnvironmentPlan plan) {
-    boolean isCopy = plan.compose().isPresent();
+    boolean hasTools = plan.offers(Capability.INSTRUMENTED_MEMBERS);
     List<String> lines = new ArrayList<>();
     lines.addAll(
         TextTable.plain(
@@ -58,12 +59,12 @@ final class AccessText {
                 text("for", Login::where),
                 text(
                     "password",
-                    login -> login.password() + (isCopy ? "" : " in " + secretsFile())))));
+                    login -> login.password() + (hasTools ? " in " + secretsFile() : "")))));
     lines.add("");
     String container = access.name() + "-" + plan.nodes().getFirst();
-    (isCopy ? psqlCommandOfCopy(access, plan) : psqlCommand(access, plan)).ifPresent(lines::add);
-    lines.add("Containers are named " + container + " and so on" + (isCopy ? "." : ":"));
-    if (!isCopy) {
+    (hasTools ? psqlCommand(access, plan) : psqlCommandOfCopy(access, plan)).ifPresent(lines::add);
+    lines.add("Containers are named " + container + " and so on" + (hasTools ? ":" : "."));
+    if (hasTools) {
       lines.add("  docker exec -it " + container + " patronictl list");
     }
     return lines;

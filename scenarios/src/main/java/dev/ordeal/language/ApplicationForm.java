@@ -4,6 +4,7 @@ import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Check;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Position;
@@ -208,7 +209,8 @@ final class ApplicationForm {
       return;
     }
     Position place = workload.orElseThrow().keyOf(ScenarioForm.APPLICATION);
-    if (http.get().container() instanceof HttpApplication.Service && plan.compose().isEmpty()) {
+    if (http.get().container() instanceof HttpApplication.Service
+        && !plan.offers(Capability.COMPOSE_PROJECT)) {
       problems.add(
           place,
           "`service` needs a Compose environment",

@@ -8,6 +8,7 @@ import dev.ordeal.checks.UnauthorizedClientsRefused;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
@@ -25,7 +26,7 @@ final class FeatureRules {
     if (action instanceof StepAction.Injection fault
         && List.of(FaultType.CUT_ARCHIVE, FaultType.SLOW_ARCHIVE).contains(fault.type())
         && !plan.hasArchive()
-        && plan.compose().isEmpty()) {
+        && plan.offers(Capability.MANAGED_SETTINGS)) {
       problems.add(
           place,
           "`" + fault.type().yamlName() + "` needs a WAL archive",
@@ -44,7 +45,8 @@ final class FeatureRules {
   }
 
   static void check(Values promises, EnvironmentPlan plan, Problems problems) {
-    boolean hasOwnProxy = plan.compose().isEmpty() && !plan.route().proxies().isEmpty();
+    boolean hasOwnProxy =
+        plan.offers(Capability.MANAGED_SETTINGS) && !plan.route().proxies().isEmpty();
     for (Field<Check> field : PromiseSyntax.ALL) {
       if (promises.get(field).isEmpty()) {
         continue;

@@ -4,6 +4,7 @@ import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.PoolerPlan;
 import dev.ordeal.environment.plan.ProxyOptions;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Values;
 import java.time.Duration;
@@ -27,7 +28,7 @@ record IdleClientRules(Values workload, int clients, EnvironmentPlan plan, Probl
         .ifPresent(clients -> {
           var rules = new IdleClientRules(workload, clients, plan, problems);
           rules.checkRate();
-          if (plan.compose().isEmpty()) {
+          if (plan.offers(Capability.MANAGED_SETTINGS)) {
             rules.checkServer();
             plan.route().proxies().stream()
                 .findFirst()

@@ -4,6 +4,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.LinkList;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import java.util.List;
@@ -74,7 +75,7 @@ final class LinkRules {
                   TargetSyntax.written(links.from()),
                   TargetSyntax.written(links.to()),
                   links.oneWay() ? "" : " or back"),
-          plan.compose().isPresent() ? LINKS_OF_COPY : ALL_LINKS);
+          !plan.offers(Capability.KNOWN_CONNECTIONS) ? LINKS_OF_COPY : ALL_LINKS);
     } else if (!links.services().isEmpty()
         && between.stream()
             .noneMatch(link ->
@@ -96,7 +97,7 @@ final class LinkRules {
   /** In a copy, traffic to a store such as Consul passes no link. */
   private static boolean leavesStoreReachable(
       StepAction.Links links, EnvironmentPlan plan, PossibleMembers possible) {
-    return plan.compose().isPresent()
+    return !plan.offers(Capability.KNOWN_CONNECTIONS)
         && plan.store().members().isEmpty()
         && plan.agent().kind() != AgentPlan.Kind.OTHER
         && (links.services().isEmpty() || links.services().contains(StepAction.Service.DCS))

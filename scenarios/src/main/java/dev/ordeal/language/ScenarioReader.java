@@ -11,6 +11,7 @@ import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
@@ -70,7 +71,7 @@ public final class ScenarioReader {
   private static boolean suits(
       EnvironmentPlan plan, LocatedNode root, EnvironmentLibrary library, Problems problems) {
     int before = problems.size();
-    if (plan.compose().isPresent()) {
+    if (!plan.offers(Capability.MANAGED_SETTINGS)) {
       root.at(ENVIRONMENT.name())
           .ifPresent(own ->
               plan(own, library, new Problems())

@@ -5,6 +5,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.GuardianRule;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
@@ -66,7 +67,7 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
    * times or lacks a process that a step kills or pauses.
    */
   public Optional<Scenario> of(Scenario scenario, Problems problems) {
-    if (scenario.plan().compose().isPresent()) {
+    if (!scenario.plan().offers(Capability.MANAGED_SETTINGS)) {
       return problems.none(
           PLACE,
           OPTION + " is not supported for Compose environments",

@@ -5,6 +5,7 @@ import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public final class RepeatCommand {
 
   /** Empty if it is the scenario's own. */
   private static Optional<String> environment(RunDescription run, Path scenario) {
-    if (run.environmentFile().isPresent() || isOnCopy(run, scenario)) {
+    if (run.environmentFile().isPresent() || hasFixedAgents(run, scenario)) {
       // A compose file or haproxy.cfg is found from the user's environment file, not from the copy.
       return run.environmentFile()
           .map(Path::of)
@@ -96,7 +97,7 @@ public final class RepeatCommand {
 
   /** Empty for an environment that mixes agents or brings its own: no option selects them. */
   private static Optional<String> agent(RunDescription run, Path scenario) {
-    return run.agent().equals("mixed") || isOnCopy(run, scenario)
+    return run.agent().equals("mixed") || hasFixedAgents(run, scenario)
         ? Optional.empty()
         : Optional.of(agentWithTimes(run));
   }
@@ -114,11 +115,11 @@ public final class RepeatCommand {
   }
 
   /** Whether it ran on a Compose environment, whose agents no option selects. */
-  private static boolean isOnCopy(RunDescription run, Path scenario) {
+  private static boolean hasFixedAgents(RunDescription run, Path scenario) {
     Path kept = kept(run, scenario);
     return Files.exists(kept)
         && EnvironmentReader.read(kept, new Problems())
-            .flatMap(EnvironmentPlan::compose)
+            .filter(plan -> !plan.offers(Capability.MANAGED_SETTINGS))
             .isPresent();
   }
 

@@ -16,6 +16,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
 import java.lang.management.ManagementFactory;
@@ -42,7 +43,8 @@ final class RunDescriptions {
     boolean simulated = world instanceof SimulatedWorld;
     Optional<ImportedProxy> imported =
         plan.route().proxies().stream().findFirst().flatMap(ProxyPlan::imported);
-    boolean runsUsersFiles = plan.compose().isPresent() || (imported.isPresent() && !simulated);
+    boolean runsUsersFiles =
+        !plan.offers(Capability.MANAGED_SETTINGS) || (imported.isPresent() && !simulated);
     return new RunDescription(
         Event.SCHEMA,
         scenario.title(),

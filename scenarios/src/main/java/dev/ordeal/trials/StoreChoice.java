@@ -7,6 +7,7 @@ import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
@@ -78,7 +79,7 @@ public record StoreChoice(StoreKind kind, boolean hasProductTimers) {
   public static Optional<StoreChoice> chosenFor(RunDescription run, EnvironmentPlan own) {
     StoreChoice ran = of(run);
     boolean isOwn =
-        own.compose().isPresent()
+        !own.offers(Capability.MANAGED_SETTINGS)
             || ran.equals(of(own))
             || (!ran.hasProductTimers && ran.kind == own.store().kind());
     return isOwn ? Optional.empty() : Optional.of(ran);
@@ -91,7 +92,7 @@ public record StoreChoice(StoreKind kind, boolean hasProductTimers) {
 
   /** {@code plan} with this store; empty, with a problem reported, if that is not possible. */
   public Optional<EnvironmentPlan> of(EnvironmentPlan plan, Problems problems) {
-    if (plan.compose().isPresent()) {
+    if (!plan.offers(Capability.MANAGED_SETTINGS)) {
       return problems.none(
           PLACE,
           OPTION + " is not supported for Compose environments",

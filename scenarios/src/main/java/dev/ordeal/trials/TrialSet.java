@@ -1,6 +1,7 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.language.Scenario;
+import dev.ordeal.promises.Capability;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +67,9 @@ public record TrialSet(
 
   /** The command that repeats {@code count} trials, starting with {@code seed}. */
   public String again(int count, long seed) {
-    var agent = Optional.of(agent().toString()).filter(_ -> scenario.plan().compose().isEmpty());
+    var agent =
+        Optional.of(agent().toString())
+            .filter(_ -> scenario.plan().offers(Capability.MANAGED_SETTINGS));
     var arguments =
         ShellCommand.arguments("trials", file, environment, agent, store, delays.isPresent());
     delays

@@ -6,6 +6,7 @@ import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.cli.output.SoakPrinter;
 import dev.ordeal.explore.Exploration;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.Soak;
@@ -66,7 +67,7 @@ public final class SoakCommand extends Subcommand {
     var problems = new Problems();
     Optional<ChosenEnvironment> chosen = ChosenEnvironment.read(environment, problems);
     InputErrors.addAll(problems, errors);
-    if (chosen.filter(found -> found.plan().compose().isPresent()).isPresent()) {
+    if (chosen.filter(found -> !found.plan().offers(Capability.RECYCLING)).isPresent()) {
       errors.add(
           ChosenEnvironment.OPTION
               + ": `soak` does not support Compose environments; use `ordeal trials` instead");

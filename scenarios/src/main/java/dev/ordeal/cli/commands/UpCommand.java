@@ -14,6 +14,7 @@ import dev.ordeal.host.EnvironmentHost;
 import dev.ordeal.host.EnvironmentIntroduction;
 import dev.ordeal.host.control.ControlServer;
 import dev.ordeal.host.control.ControlSocketFolder;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
@@ -81,7 +82,7 @@ public final class UpCommand extends Subcommand {
       InputErrors.addAll(problems, errors);
       throw invalidInput();
     }
-    if (spare && plan.get().compose().isPresent()) {
+    if (spare && !plan.get().offers(Capability.RECYCLING)) {
       throw invalidInput("--spare is not supported for Compose environments; omit it");
     }
     TerminalText.notes(problems).forEach(out()::println);

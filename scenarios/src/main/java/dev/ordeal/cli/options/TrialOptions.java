@@ -6,6 +6,7 @@ import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.AgentDescription;
@@ -227,7 +228,7 @@ public final class TrialOptions {
       Optional<ChosenEnvironment> environment,
       List<Optional<StoreChoice>> chosenStores,
       List<Optional<AgentChoice>> chosenAgents) {
-    if (environment.filter(TrialOptions::isCopy).isPresent()
+    if (environment.filter(TrialOptions::hasFixedSettings).isPresent()
         && ((agents.isEmpty() && stores.isEmpty()) || environments.size() > 1)) {
       return List.of(new Variant(Optional.empty(), Optional.empty()));
     }
@@ -236,8 +237,8 @@ public final class TrialOptions {
         .toList();
   }
 
-  private static boolean isCopy(ChosenEnvironment environment) {
-    return environment.plan().compose().isPresent();
+  private static boolean hasFixedSettings(ChosenEnvironment environment) {
+    return !environment.plan().offers(Capability.MANAGED_SETTINGS);
   }
 
   private Optional<TrialSet> readSet(
@@ -246,7 +247,7 @@ public final class TrialOptions {
       Variant variant,
       Optional<SimulationDelays> delaysOfSet,
       Problems problems) {
-    if (files.size() > 1 && environment.filter(TrialOptions::isCopy).isPresent()) {
+    if (files.size() > 1 && environment.filter(TrialOptions::hasFixedSettings).isPresent()) {
       var unsupported = new Problems();
       if (LibraryNames.read(file, environment, unsupported).isEmpty()
           && LibraryNames.read(file, problems).isPresent()) {

@@ -3,6 +3,7 @@ package dev.ordeal.containers;
 import dev.ordeal.containers.compose.ComposeEnvironment;
 import dev.ordeal.containers.engine.MemberReach;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.running.Environment;
@@ -19,7 +20,7 @@ public final class Environments {
    */
   public static Environment of(EnvironmentPlan plan, World world) {
     MemberReach.require(plan.images().toxiproxy());
-    return plan.compose().isPresent()
+    return plan.kind() == EnvironmentKind.COPY
         ? new ComposeEnvironment(plan, world)
         : new ContainerEnvironment(plan, world);
   }

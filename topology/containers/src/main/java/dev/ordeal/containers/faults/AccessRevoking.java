@@ -19,9 +19,6 @@ final class AccessRevoking {
   static AppliedFault apply(FaultContext context, RevokeAccess fault)
       throws IOException, FaultUnavailable {
     StoreAccount account = context.requireSecrets().cluster();
-    if (account.isUnlimited()) {
-      throw new FaultUnavailable("the store has no access control; remove `access-control: off`");
-    }
     setWritable(context, account, false);
     return InjectedFault.lasting(
         context.world(),

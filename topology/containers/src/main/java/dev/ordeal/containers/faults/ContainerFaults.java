@@ -32,6 +32,7 @@ import dev.ordeal.environment.fault.WriteKey;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.Faults;
+import dev.ordeal.promises.Capability;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,6 +51,10 @@ public final class ContainerFaults implements Faults {
 
   @Override
   public AppliedFault apply(Fault fault) throws FaultUnavailable {
+    Capability need = fault.type().need();
+    if (!context.plan().offers(need)) {
+      throw new FaultUnavailable(fault.yamlName() + " needs " + need.text() + "; " + need.hint());
+    }
     try {
       AppliedFault result = dispatch(fault);
       synchronized (applied) {

@@ -5,6 +5,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -19,7 +20,7 @@ record DatagramCut(FaultContext context, String holder, List<Cut.Flow> flows) {
   /** {@code cut} with the datagrams dropped too; if that fails, {@code cut} is healed. */
   static Cutting.Interruption extend(
       FaultContext context, List<Cut.Flow> flows, Cutting.Interruption cut) throws IOException {
-    if (context.plan().compose().isEmpty()) {
+    if (context.plan().offers(Capability.KNOWN_CONNECTIONS)) {
       return cut;
     }
     var datagrams = new DatagramCut(context, context.uniqueName("cut"), flows);

@@ -12,6 +12,7 @@ import dev.ordeal.environment.fault.Throttle;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
+import dev.ordeal.promises.Capability;
 import java.io.IOException;
 import java.sql.Connection;
 import java.time.Duration;
@@ -145,7 +146,7 @@ final class ToxicFaults {
         SuperuserSession.query(context, link, sql, QUERY_LIMIT);
       }
     } catch (IOException e) {
-      if (link.port() == ServicePorts.POSTGRESQL || context.plan().compose().isEmpty()) {
+      if (link.port() == ServicePorts.POSTGRESQL || context.plan().offers(Capability.FULL_ACCESS)) {
         throw e;
       }
       return answered(context, link);

@@ -27,7 +27,6 @@ final class Wiping {
   }
 
   AppliedFault apply(Wipe fault) throws IOException, FaultUnavailable {
-    context.requireOwnImages("wipe a member");
     NodeName member = fault.component().host();
     boolean isNode = context.plan().nodes().contains(member);
     MemberLifecycle life = MemberLifecycle.of(context, member);

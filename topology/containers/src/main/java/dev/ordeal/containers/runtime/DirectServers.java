@@ -15,6 +15,7 @@ import dev.ordeal.live.sessions.SingleStatement;
 import dev.ordeal.live.sessions.WorkloadTables;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.io.IOException;
 import java.net.Socket;
 import java.sql.SQLException;
@@ -55,7 +56,7 @@ record DirectServers(EnvironmentPlan plan, Addresses addresses, EnvironmentClien
   @Override
   public Lsn createTables(NodeName primary, boolean switchWal) throws SessionFailure {
     Logins logins = clients.logins();
-    Login owner = plan.compose().isPresent() ? logins.probes() : logins.workload();
+    Login owner = !plan.offers(Capability.FULL_ACCESS) ? logins.probes() : logins.workload();
     try {
       Lsn created = WorkloadTables.create(server(primary), owner, LIMIT);
       if (switchWal && logins.superuser().isPresent()) {

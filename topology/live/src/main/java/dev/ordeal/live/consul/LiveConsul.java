@@ -11,6 +11,7 @@ import dev.ordeal.live.store.LiveStore;
 import dev.ordeal.live.store.MemberClient;
 import dev.ordeal.live.store.Metrics;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,8 @@ public final class LiveConsul implements LiveStore {
   /** In Ordeal's own containers a relay listens on the peer ports, and answers this too. */
   @Override
   public Optional<byte[]> ping(EnvironmentPlan plan, int port) {
-    return plan.compose().isPresent() && StoreKind.CONSUL.peerPorts().contains(port)
+    return !plan.offers(Capability.INSTRUMENTED_MEMBERS)
+            && StoreKind.CONSUL.peerPorts().contains(port)
         ? Optional.empty()
         : Optional.of(FirstMessages.httpGet("/v1/status/leader"));
   }

@@ -5,6 +5,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.HttpService;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class AgentNames {
   public AgentNames(EnvironmentPlan plan, Addresses addresses) {
     this.plan = plan;
     this.addresses = addresses;
-    if (plan.compose().isEmpty()) {
+    if (plan.offers(Capability.KNOWN_NAMES)) {
       plan.nodes().forEach(node -> known.put(node, node.value()));
     }
   }

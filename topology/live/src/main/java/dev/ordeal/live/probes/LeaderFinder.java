@@ -8,6 +8,7 @@ import dev.ordeal.live.probes.ReportedLeader.Reports;
 import dev.ordeal.live.probes.ReportedLeader.Result;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -48,7 +49,7 @@ final class LeaderFinder {
     this.store = store;
     this.keys = keys;
     this.names = names;
-    this.source = plan.compose().isEmpty() ? LeaderSource.STORE : LeaderSource.SERVERS;
+    this.source = plan.offers(Capability.FULL_ACCESS) ? LeaderSource.STORE : LeaderSource.SERVERS;
   }
 
   LeaderSource source() {

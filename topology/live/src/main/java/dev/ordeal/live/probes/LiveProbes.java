@@ -15,6 +15,7 @@ import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.HttpService;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -218,7 +219,8 @@ public final class LiveProbes implements Probes, AutoCloseable {
     if (leaders.source() == LeaderSource.STORE) {
       Optional<StoreProbes.Entry> key =
           keys.flatMap(all -> store.get(all.prefix() + "sync", limit));
-      if (plan.compose().isEmpty() || key.filter(sync -> sync.value().isEmpty()).isEmpty()) {
+      if (plan.offers(Capability.MANAGED_SETTINGS)
+          || key.filter(sync -> sync.value().isEmpty()).isEmpty()) {
         return key.flatMap(sync -> SyncKey.standbys(sync.value()))
             .map(all -> all.stream().map(name -> names.nodeOrName(name.value())).toList());
       }
@@ -241,7 +243,7 @@ public final class LiveProbes implements Probes, AutoCloseable {
 
   private Optional<ReplicationTree> replication(NodeName leader, Duration limit) {
     List<NodeName> nodes = plan.nodes();
-    if (plan.compose().isEmpty()) {
+    if (plan.offers(Capability.KNOWN_NAMES)) {
       return ReplicationTree.of(
           leader, nodes, node -> of(servers, node).streaming(limit), node -> server(node, limit));
     }

@@ -4,6 +4,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +32,7 @@ final class SensorSight {
   boolean canSee(Sensor sensor, NodeName target) {
     return switch (sensor) {
       case AGENT, STORE, PROXY ->
-          plan.compose().isEmpty() || seen.contains(new Target(sensor, target));
+          plan.offers(Capability.FULL_ACCESS) || seen.contains(new Target(sensor, target));
       case SERVER, COMMIT, LEADER_KEY -> true;
     };
   }

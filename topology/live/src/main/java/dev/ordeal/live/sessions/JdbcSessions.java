@@ -13,6 +13,7 @@ import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.HostList.Target;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.DurationText;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -103,7 +104,7 @@ public final class JdbcSessions implements Sessions {
 
     @Override
     public boolean areScarce() {
-      return route.plan.compose().isPresent();
+      return !route.plan.offers(Capability.MANAGED_SETTINGS);
     }
 
     @Override
@@ -142,7 +143,7 @@ public final class JdbcSessions implements Sessions {
    * parameter, and in transaction mode it may not know a statement that was prepared by name.
    */
   private static Login onRoute(EnvironmentPlan plan, Entry entry, Login login) {
-    if (plan.compose().isEmpty() && plan.pooler().isEmpty()) {
+    if (plan.offers(Capability.KNOWN_CONNECTIONS) && plan.pooler().isEmpty()) {
       return login;
     }
     Map<String, String> properties = new HashMap<>(login.properties());

@@ -1,5 +1,8 @@
 package dev.ordeal.environment.fault;
 
+import dev.ordeal.environment.plan.EnvironmentKind;
+import dev.ordeal.names.Internal;
+import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Optional;
 
@@ -111,13 +114,31 @@ public enum FaultType {
     return !ends.contains(End.ITSELF) && !ends.contains(End.AGENTS);
   }
 
+  /** What an environment has to offer for it. */
+  @Internal
+  public Capability need() {
+    return switch (this) {
+      case POWER_OFF, KILL, STOP, RESTART, PAUSE -> Capability.PROCESS_CONTROL;
+      case CUT, SLOW, THROTTLE, RESET, SLICE -> Capability.NETWORK_CONTROL;
+      case FILL_DISK -> Capability.DISK_SPACE;
+      case SLOW_DISK, SKEW, WIPE -> Capability.INSTRUMENTED_MEMBERS;
+      case PROMOTE_SERVER -> Capability.SERVERS;
+      case REVOKE_LEASE, DELETE_KEYS, WRITE_KEY -> Capability.STORE_KEYS;
+      case EXPIRE_CERTIFICATE, ROTATE_CERTIFICATE -> Capability.SECURITY;
+      case REVOKE_ACCESS -> Capability.ACCESS_CONTROL;
+      case CUT_ARCHIVE, SLOW_ARCHIVE -> Capability.ARCHIVE;
+      case SQL, EXEC -> Capability.REAL_PROGRAMS;
+      case DISTURB_CALLS, STORE_SNAPSHOT -> Capability.SIMULATION;
+    };
+  }
+
   /** Whether it needs an environment with {@code security: on}. */
   public boolean needsSecurity() {
-    return this == EXPIRE_CERTIFICATE || this == ROTATE_CERTIFICATE || this == REVOKE_ACCESS;
+    return need() == Capability.SECURITY || need() == Capability.ACCESS_CONTROL;
   }
 
   /** Whether the simulation can apply it. */
   public boolean isSimulated() {
-    return !needsSecurity() && this != SQL && this != EXEC;
+    return EnvironmentKind.SIMULATED.supports(need());
   }
 }

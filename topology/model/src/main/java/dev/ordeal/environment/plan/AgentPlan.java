@@ -70,6 +70,10 @@ public record AgentPlan(
         new TreeSet<>(kinds));
   }
 
+  boolean isOn(String setting) {
+    return isTrue(configuration.getOrDefault(setting, ""));
+  }
+
   /** The tags of {@code node}, as in Patroni's configuration. */
   public SortedMap<String, String> tagsOf(NodeName node) {
     return tags.getOrDefault(node.value(), new TreeMap<>());

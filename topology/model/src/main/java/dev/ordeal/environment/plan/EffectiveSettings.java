@@ -1,6 +1,7 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.evidence.ProxyChecks;
+import dev.ordeal.promises.Capability;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,7 @@ public record EffectiveSettings(Optional<AgentTimes> agent, Optional<ProxyChecks
 
   /** The same with {@code security} in place of the plan's. */
   public static EffectiveSettings of(EnvironmentPlan plan, ConnectionSecurity security) {
-    if (plan.compose().isPresent()) {
+    if (!plan.offers(Capability.MANAGED_SETTINGS)) {
       return new EffectiveSettings(Optional.empty(), Optional.empty());
     }
     return new EffectiveSettings(

@@ -3,7 +3,9 @@ package dev.ordeal.environment.plan;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.configuration.ImportedProxy;
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -111,6 +113,17 @@ public record EnvironmentPlan(
   @Deprecated
   public ProxyPlan proxy() {
     return route.proxies().getFirst();
+  }
+
+  /** What runs this plan, unless it is simulated. */
+  @Internal
+  public EnvironmentKind kind() {
+    return compose.isPresent() ? EnvironmentKind.COPY : EnvironmentKind.BUILT;
+  }
+
+  @Internal
+  public boolean offers(Capability capability) {
+    return kind().offers(capability, this);
   }
 
   /** Whether the nodes archive their WAL with Ordeal's own command. */

@@ -5,6 +5,7 @@ import static dev.ordeal.environment.plan.EnvironmentForm.*;
 
 import dev.ordeal.environment.configuration.ConfigurationFiles;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
@@ -269,7 +270,7 @@ public final class EnvironmentReader {
   }
 
   private static ClientRoute route(EnvironmentPlan base, Values file, boolean pooled) {
-    if (base.compose().isPresent()) {
+    if (!base.offers(Capability.MANAGED_SETTINGS)) {
       return base.route();
     }
     List<ProxyPlan> proxies = base.route().proxies();

@@ -6,6 +6,7 @@ import static dev.ordeal.environment.plan.EnvironmentReader.place;
 import static dev.ordeal.environment.plan.StoreForm.MEMBERS;
 
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
@@ -69,7 +70,7 @@ final class EnvironmentRules {
     if (isReadable(file, REPLICATION, MODE)) {
       checkReplication(plan, file, problems);
     }
-    if (plan.compose().isPresent()) {
+    if (!plan.offers(Capability.MANAGED_SETTINGS)) {
       refuseChanges(
           file,
           List.of(NODES, REPLICATION, STORE, PROXY, RouteForm.ROUTE, AGENT, POSTGRESQL),
@@ -202,7 +203,7 @@ final class EnvironmentRules {
           "remove it, or set `mode` to synchronous, strict or quorum");
     }
     // A user's agents may ask for more standbys than there are; Patroni then uses all of them.
-    boolean isCopy = file.has(COMPOSE) || plan.compose().isPresent();
+    boolean isCopy = file.has(COMPOSE) || !plan.offers(Capability.MANAGED_SETTINGS);
     if (!asynchronous && !isCopy && replication.synchronousStandbys() >= plan.nodes().size()) {
       problems.add(
           file.has(REPLICATION) ? place(file, REPLICATION, STANDBYS) : file.positionOf(NODES),

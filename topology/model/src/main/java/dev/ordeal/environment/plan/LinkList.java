@@ -3,6 +3,7 @@ package dev.ordeal.environment.plan;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class LinkList {
     for (NodeName member : store) {
       links.addAll(Link.between(member.value(), store, kind.peerPorts()));
     }
-    if (plan.compose().isEmpty()) {
+    if (plan.offers(Capability.KNOWN_CONNECTIONS)) {
       kind.clientAgent().ifPresent(ports -> links.addAll(ofClientAgents(nodes, store, ports)));
     }
     links.addAll(plan.route().links(nodes));

@@ -3,6 +3,7 @@ package dev.ordeal.environment.plan;
 import static dev.ordeal.environment.plan.RouteForm.*;
 
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.Problems;
@@ -19,7 +20,7 @@ final class RouteRules {
 
   static void check(EnvironmentPlan plan, Values file, Problems problems) {
     if (!file.has(ComposeForm.COMPOSE)) {
-      if (plan.compose().isEmpty()) {
+      if (plan.offers(Capability.MANAGED_SETTINGS)) {
         checkOwn(plan, file, problems);
       }
       return;

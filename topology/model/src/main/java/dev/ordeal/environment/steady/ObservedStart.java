@@ -20,6 +20,7 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;
@@ -125,7 +126,7 @@ public final class ObservedStart {
 
   /** Whether {@code plan} runs a user's own configuration, whose steady state is not known. */
   public static boolean isNeeded(EnvironmentPlan plan) {
-    return plan.compose().isPresent()
+    return !plan.offers(Capability.MANAGED_SETTINGS)
         || plan.route().proxies().stream().anyMatch(proxy -> proxy.imported().isPresent());
   }
 
@@ -211,7 +212,7 @@ public final class ObservedStart {
       return List.of("no node reports to be the primary");
     }
     List<String> missing = SteadyState.missingServers(plan, cluster, views, archiveFed);
-    return missing.isEmpty() && plan.compose().isEmpty()
+    return missing.isEmpty() && plan.offers(Capability.MANAGED_SETTINGS)
         ? SteadyState.missingSynchronous(cluster, SteadyState.synchronousStandbys(plan, cluster))
         : missing;
   }
@@ -284,7 +285,7 @@ public final class ObservedStart {
   }
 
   private boolean mayLackSynchronousKey(ClusterView cluster, Duration unchanged) {
-    return plan.compose().isPresent()
+    return !plan.offers(Capability.MANAGED_SETTINGS)
         && (baseline.isEmpty() || probes.leaderSource() != LeaderSource.STORE)
         && !cluster.synchronousStandbys().isEmpty()
         && unchanged.compareTo(SYNCHRONOUS_KEY_DELAY) < 0;

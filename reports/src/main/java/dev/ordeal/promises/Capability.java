@@ -1,0 +1,73 @@
+package dev.ordeal.promises;
+
+import dev.ordeal.names.Internal;
+
+/** Something that an environment may offer, and that a step, promise or command may need. */
+@Internal
+public enum Capability {
+  SERVERS("PostgreSQL servers"),
+  STORAGE("the servers' disks"),
+  WRITE_ROUTE("a route for writes"),
+  READ_ROUTE("a route for reads, if there are any"),
+  PROCESS_CONTROL("control of power and processes"),
+  NETWORK_CONTROL("control of the network"),
+  DISK_SPACE("disks of limited size"),
+  STORE_DATA("the files of the store"),
+  REAL_PROGRAMS("real programs"),
+  SIMULATION("the simulation", "use --world simulated"),
+  COMPOSE_PROJECT("a Compose environment", "use `image`, or an environment with `compose`"),
+  INSTRUMENTED_MEMBERS("members with Ordeal's tools for clocks, disks and data"),
+  MANAGED_SETTINGS("settings that Ordeal writes"),
+  KNOWN_NAMES("agents and standbys that are named after their nodes"),
+  KNOWN_CONNECTIONS("a complete list of the connections between members"),
+  FULL_ACCESS("members that accept all of Ordeal's logins and probes"),
+  RECYCLING("a new cluster in running containers"),
+  REPLICA("a replica", "use an environment with several nodes"),
+  SYNCHRONOUS_MODE("synchronous replication", "use an environment such as three-nodes-synchronous"),
+  STRICT_MODE("strict synchronous replication", "use an environment with `mode: strict`"),
+  QUORUM_MODE("quorum replication", "use an environment with `mode: quorum`"),
+  FAILSAFE_MODE("`failsafe_mode`", "use an environment that has it in `agent.configuration`"),
+  ARCHIVE("a WAL archive", "set `archive: on` in the environment"),
+  REST_API("Patroni's REST API", "use an environment whose agents have it"),
+  SWITCHOVER("Patroni's REST API, or repmgr", "use an environment that has one of them"),
+  REFERENCE_AGENT("the reference agent", "use an environment with that agent"),
+  PATRONI("Patroni", "use an environment with that agent"),
+  STORE("a store", "use an environment with store members"),
+  REPLICATED_STORE("several store members", "use an environment with more members"),
+  FIVE_STORE_MEMBERS("5 store members", "use an environment with more members"),
+  STORE_KEYS("the prefix of the agents' keys", "set `compose.keys` in the environment"),
+  SECURITY("certificates and accounts", "set `security: on` in an environment without `compose`"),
+  ACCESS_CONTROL("access control", "set `security: on`, without `access-control: off`"),
+  PROXY("a proxy", "use an environment without `route: direct`"),
+  OWN_PROXY("an HAProxy that Ordeal starts", "use an environment without `compose` and `route`"),
+  SEVERAL_PROXIES("several proxies", "set `proxy: { count: 2 }` in the environment"),
+  DIRECT_ROUTE("a route without a proxy", "set `route: direct` in the environment"),
+  POOLER("a pooler", "set `pooler: on` in the environment"),
+  PROXY_PROTOCOL("`proxy-protocol`", "set `proxy: { proxy-protocol: on }` in the environment"),
+  READ_PORT("a read port", "set `ports: { reads: ... }` in the environment if the proxy has one"),
+  ROUTED_READS("a proxy that routes the reads", "choose another scenario or environment"),
+  BALANCED_READS("reads that are balanced over replicas only", "set `proxy.balance` if they are"),
+  READ_SHARES("the proxy's choice among replicas");
+
+  private final String text;
+  private final String hint;
+
+  Capability(String text) {
+    this(text, "choose another scenario or environment");
+  }
+
+  Capability(String text, String hint) {
+    this.text = text;
+    this.hint = hint;
+  }
+
+  /** The words that follow "needs" in a message. */
+  public String text() {
+    return text;
+  }
+
+  /** What to do if a plan lacks it. */
+  public String hint() {
+    return hint;
+  }
+}

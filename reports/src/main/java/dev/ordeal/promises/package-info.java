@@ -1,0 +1,4 @@
+@NullMarked
+package dev.ordeal.promises;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package dev.ordeal.environment.plan;
+
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.Replication.Mode;
+import dev.ordeal.names.Internal;
+import dev.ordeal.promises.Capability;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** What runs a plan, and which capabilities it offers for that plan. */
+@Internal
+public enum EnvironmentKind {
+  /** Containers that Ordeal builds from the plan. */
+  BUILT,
+  /** A copy of a user's Compose project. */
+  COPY,
+  SIMULATED;
+
+  /** A kind that is not listed never offers the capability. */
+  private record Offer(List<EnvironmentKind> kinds, Predicate<EnvironmentPlan> condition) {
+    Offer when(Predicate<EnvironmentPlan> test) {
+      return new Offer(kinds, test);
+    }
+  }
+
+  /** Whether it offers {@code capability} for any plan. */
+  public boolean supports(Capability capability) {
+    return offer(capability).kinds().contains(this);
+  }
+
+  public boolean offers(Capability capability, EnvironmentPlan plan) {
+    return supports(capability) && offer(capability).condition().test(plan);
+  }
+
+  private static Offer offer(Capability capability) {
+    Offer each = by(BUILT, COPY, SIMULATED);
+    Offer real = by(BUILT, COPY);
+    Offer own = by(BUILT, SIMULATED);
+    return switch (capability) {
+      case SERVERS, STORAGE, WRITE_ROUTE, READ_ROUTE, READ_SHARES -> each;
+      case PROCESS_CONTROL, NETWORK_CONTROL, DISK_SPACE -> each;
+      case INSTRUMENTED_MEMBERS, MANAGED_SETTINGS -> own;
+      case KNOWN_NAMES, KNOWN_CONNECTIONS, FULL_ACCESS -> own;
+      case STORE_DATA, RECYCLING -> by(BUILT);
+      case REAL_PROGRAMS -> real;
+      case SIMULATION -> by(SIMULATED);
+      case COMPOSE_PROJECT -> by(COPY);
+      case REPLICA -> each.when(plan -> plan.nodes().size() > 1);
+      case SYNCHRONOUS_MODE -> each.when(plan -> plan.replication().mode() != Mode.ASYNCHRONOUS);
+      case STRICT_MODE -> each.when(plan -> plan.replication().mode() == Mode.STRICT);
+      case QUORUM_MODE -> each.when(plan -> plan.replication().mode() == Mode.QUORUM);
+      case FAILSAFE_MODE -> own.when(plan -> plan.agent().isOn("failsafe_mode"));
+      case ARCHIVE -> own.when(EnvironmentPlan::hasArchive);
+      case REST_API -> each.when(EnvironmentKind::hasRestApi);
+      // Only the running nodes show whether another agent is repmgr.
+      case SWITCHOVER -> each.when(runs(AgentPlan.Kind.OTHER).or(EnvironmentKind::hasRestApi));
+      case REFERENCE_AGENT -> each.when(runs(AgentPlan.Kind.REFERENCE));
+      case PATRONI -> real.when(runs(AgentPlan.Kind.PATRONI));
+      case STORE -> each.when(plan -> !plan.store().members().isEmpty());
+      case REPLICATED_STORE -> each.when(plan -> plan.store().members().size() > 1);
+      case FIVE_STORE_MEMBERS -> each.when(plan -> plan.store().members().size() >= 5);
+      case STORE_KEYS ->
+          each.when(plan -> plan.compose().filter(copy -> copy.keyPrefix().isEmpty()).isEmpty());
+      case SECURITY -> by(BUILT).when(plan -> plan.security().tls().isPresent());
+      case ACCESS_CONTROL ->
+          by(BUILT).when(plan -> plan.security().tls().filter(t -> t.accessControl()).isPresent());
+      case PROXY -> each.when(plan -> !plan.proxyNames().isEmpty());
+      case OWN_PROXY -> by(BUILT).when(plan -> !plan.proxyNames().isEmpty());
+      case SEVERAL_PROXIES -> real.when(plan -> plan.proxyNames().size() > 1);
+      case DIRECT_ROUTE -> real.when(plan -> plan.proxyNames().isEmpty());
+      case POOLER -> by(BUILT).when(plan -> plan.pooler().isPresent());
+      case PROXY_PROTOCOL -> by(BUILT).when(EnvironmentKind::hasProxyProtocol);
+      case READ_PORT -> each.when(EnvironmentPlan::takesReads);
+      case ROUTED_READS -> each.when(plan -> !(plan.route() instanceof ClientRoute.Direct));
+      case BALANCED_READS ->
+          each.when(plan -> !plan.readsIncludePrimary() && plan.route().balance().isPresent());
+    };
+  }
+
+  private static Offer by(EnvironmentKind... kinds) {
+    return new Offer(List.of(kinds), _ -> true);
+  }
+
+  private static Predicate<EnvironmentPlan> runs(AgentPlan.Kind agent) {
+    return plan -> plan.agent().kinds().contains(agent);
+  }
+
+  private static boolean hasRestApi(EnvironmentPlan plan) {
+    return plan.nodes().stream().anyMatch(n -> PortPurposes.isServed(plan, n, ServicePorts.REST));
+  }
+
+  private static boolean hasProxyProtocol(EnvironmentPlan plan) {
+    return plan.route().proxies().stream().anyMatch(proxy -> proxy.options().proxyProtocol());
+  }
+}
