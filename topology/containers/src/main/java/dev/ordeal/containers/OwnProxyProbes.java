@@ -1,6 +1,7 @@
 package dev.ordeal.containers;
 
 import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
+import dev.ordeal.environment.configuration.ProxyModel;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.Event;
@@ -25,19 +26,28 @@ final class OwnProxyProbes {
       probes.put(
           proxy.name(),
           ImportedHaproxyConfiguration.of(plan, proxy)
-              .map(file -> of(socket, file))
+              .map(file -> of(socket, file, proxy.imported().orElseThrow().model()))
               .orElse(socket));
     }
     return probes;
   }
 
   /** Sections and servers keep the names that the user's file gives them. */
-  private static ProxyProbe of(RuntimeSocket socket, ImportedHaproxyConfiguration file) {
+  private static ProxyProbe of(
+      RuntimeSocket socket, ImportedHaproxyConfiguration file, ProxyModel model) {
     return new HaproxyProbe(
         socket::statistics,
         List.of(
-            new HaproxyProbe.Backend(Event.PRIMARY, file.writes(), file.serversOf(file.writes())),
-            new HaproxyProbe.Backend(Event.REPLICAS, file.reads(), file.serversOf(file.reads()))),
+            new HaproxyProbe.Backend(
+                Event.PRIMARY,
+                file.writes(),
+                file.serversOf(file.writes()),
+                model.writes().usesAllBackups()),
+            new HaproxyProbe.Backend(
+                Event.REPLICAS,
+                file.reads(),
+                file.serversOf(file.reads()),
+                model.reads().usesAllBackups())),
         _ -> Optional.empty());
   }
 }

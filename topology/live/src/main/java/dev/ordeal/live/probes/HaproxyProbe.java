@@ -49,8 +49,10 @@ public final class HaproxyProbe implements ProxyProbe {
   /**
    * @param purpose {@code primary} or {@code replicas}
    * @param nodes by the names of its servers
+   * @param usesAllBackups {@code option allbackups}; otherwise only the first backup server is used
    */
-  public record Backend(String purpose, String name, Map<String, NodeName> nodes) {}
+  public record Backend(
+      String purpose, String name, Map<String, NodeName> nodes, boolean usesAllBackups) {}
 
   private final Source source;
   private final List<Backend> backends;
@@ -126,7 +128,7 @@ public final class HaproxyProbe implements ProxyProbe {
             .ifPresent(node -> nodes.put(server.name(), node));
       }
     }
-    return new Backend(purpose, section.name(), nodes);
+    return new Backend(purpose, section.name(), nodes, section.hasOption("allbackups"));
   }
 
   private boolean seesEveryBackend(World world) {
@@ -158,10 +160,17 @@ public final class HaproxyProbe implements ProxyProbe {
   private List<ProxyLine> lines(Backend backend, List<Server> all) {
     List<Server> servers =
         all.stream().filter(each -> each.backend().equals(backend.name())).toList();
-    boolean backupsServe = servers.stream().noneMatch(each -> each.up() && !each.backup());
+    List<Server> serving = servers.stream().filter(each -> each.up() && !each.backup()).toList();
+    if (serving.isEmpty()) {
+      serving =
+          servers.stream()
+              .filter(Server::up)
+              .limit(backend.usesAllBackups() ? servers.size() : 1)
+              .toList();
+    }
     Map<NodeName, ProxyLine> lines = new LinkedHashMap<>();
     for (Server server : servers) {
-      boolean up = server.up() && (backupsServe || !server.backup());
+      boolean up = serving.contains(server);
       nodeAt
           .apply(server.address())
           .or(() -> Optional.ofNullable(backend.nodes().get(server.name())))

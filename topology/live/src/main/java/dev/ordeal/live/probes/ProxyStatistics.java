@@ -58,6 +58,7 @@ final class ProxyStatistics {
    * A server of a backend.
    *
    * @param address without the port; empty if HAProxy does not show it
+   * @param up whether it passes its checks and has a weight above zero
    * @param backup whether it gets clients only while no other server is up
    */
   record Server(
@@ -111,7 +112,8 @@ final class ProxyStatistics {
                 cells.get(backend),
                 cells.get(name),
                 optional(cells, header.indexOf("addr")).replaceFirst(":\\d+$", ""),
-                cells.get(status).startsWith("UP") || cells.get(status).equals(UNCHECKED),
+                (cells.get(status).startsWith("UP") || cells.get(status).equals(UNCHECKED))
+                    && !optional(cells, header.indexOf("weight")).equals("0"),
                 optional(cells, header.indexOf("bck")).equals("1"),
                 Integer.parseInt(cells.get(sessions)),
                 Long.parseLong(cells.get(total))));

@@ -62,6 +62,8 @@ class HaproxyProbeTest {
       primary,last,0,4,UP,1,,
       """;
 
+  private String options = "";
+
   @TempDir private Path folder;
   private HttpServer page;
 
@@ -109,6 +111,23 @@ class HaproxyProbeTest {
   }
 
   @Test
+  void only_the_first_backup_serves_unless_all_share_the_load() {
+    statistics = statistics.replace("UP 1/3,0", "UP,1");
+    assertThat(discover("right").orElseThrow().view(LIMIT).up("replicas")).containsExactly(WEST);
+
+    options = "  option allbackups\n";
+    assertThat(discover("right").orElseThrow().view(LIMIT).up("replicas"))
+        .containsExactlyInAnyOrder(WEST, EAST);
+  }
+
+  @Test
+  void a_server_without_weight_gets_no_clients_and_leaves_them_to_a_backup() {
+    statistics = statistics.replace(",addr", ",addr,weight").replace("3:5432", "3:5432,0");
+
+    assertThat(discover("right").orElseThrow().view(LIMIT).up("replicas")).containsExactly(EAST);
+  }
+
+  @Test
   void a_page_that_refuses_the_login_gives_no_probe() {
     assertThat(discover("wrong")).isEmpty();
   }
@@ -134,7 +153,7 @@ class HaproxyProbeTest {
         new InventedService("door")
             .runs("haproxy -f /h")
             .listens(port)
-            .has("/h", CONFIGURATION.formatted(port, password))
+            .has("/h", CONFIGURATION.formatted(port, password) + options)
             .resolves("db1", "198.18.0.2")
             .resolves("db2", "198.18.0.3");
     return HaproxyProbe.discover(
