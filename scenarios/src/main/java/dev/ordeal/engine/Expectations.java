@@ -90,9 +90,11 @@ record Expectations(RunContext run, TargetResolver resolver) {
     if (silent.isEmpty()) {
       return KEY_NOT_READ;
     }
-    return expected == Holder.ANOTHER_NODE && silent.stream().allMatch(cannotTakeOver)
+    Optional<NodeName> candidate = silent.stream().filter(cannotTakeOver.negate()).findFirst();
+    return expected == Holder.ANOTHER_NODE && candidate.isEmpty()
         ? new Missed("no other node reported to be the leader")
-        : new Unknown(silent.getFirst() + " did not report whether it is the leader");
+        : new Unknown(
+            candidate.orElse(silent.getFirst()) + " did not report whether it is the leader");
   }
 
   private boolean cannotTakeOver(NodeName node) {

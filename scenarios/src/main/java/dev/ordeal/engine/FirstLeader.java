@@ -25,9 +25,7 @@ final class FirstLeader {
   static void establish(RunContext run, TargetResolver resolver, NodeName wanted) {
     try (var _ = Waiting.begin(run.world(), wanted + " to become the first leader")) {
       NodeName leader =
-          resolver
-              .awaitLeader()
-              .orElseThrow(() -> new EnvironmentFailed("no node holds the leader key"));
+          resolver.awaitLeader().orElseThrow(() -> new EnvironmentFailed(resolver.whyNoLeader()));
       if (leader.equals(wanted)) {
         return;
       }

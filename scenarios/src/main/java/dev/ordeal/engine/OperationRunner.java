@@ -161,7 +161,7 @@ final class OperationRunner {
         resolver
             .awaitLeader()
             .orElseThrow(
-                () -> new UnresolvedTarget("cannot switch over: no node holds the leader key"));
+                () -> new UnresolvedTarget("cannot switch over: " + resolver.whyNoLeader()));
     Optional<NodeName> candidate = Optional.empty();
     if (action.to().isPresent()) {
       candidate = Optional.of(one(resolver.afterElection(), action.to().get()));

@@ -147,8 +147,12 @@ final class Settling {
       if (silent.isEmpty()) {
         return new Unknown("the leader key cannot be read from the store");
       }
-      String detail = "no node reports to be the leader, and " + silent.getFirst() + " is silent";
-      return silent.stream().allMatch(this::isDown) ? new Missed(detail) : new Unknown(detail);
+      Optional<NodeName> running = silent.stream().filter(node -> !isDown(node)).findFirst();
+      String detail =
+          "no node reports to be the leader, and "
+              + running.orElse(silent.getFirst())
+              + " is silent";
+      return running.isEmpty() ? new Missed(detail) : new Unknown(detail);
     }
     if (cluster.leader().isEmpty()) {
       return new Missed("no node holds the leader key");

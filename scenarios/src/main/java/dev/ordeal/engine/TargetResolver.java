@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -39,6 +40,7 @@ final class TargetResolver {
   private final FaultInjector injector;
   private final Map<String, List<String>> remembered;
   private final boolean replicasNeedLeader;
+  private Optional<ClusterView> latest = Optional.empty();
 
   /**
    * @param run its history of leaders is updated with every leader seen here
@@ -107,8 +109,27 @@ final class TargetResolver {
     return seen.stream().findFirst();
   }
 
+  /** Why the last probe found no leader. */
+  String whyNoLeader() {
+    return latest
+        .map(view -> whyNoLeader(view.unknown(), this::isHalted))
+        .orElse("the leader is unknown");
+  }
+
+  static String whyNoLeader(ClusterView.Unknown unknown, Predicate<NodeName> isHalted) {
+    if (unknown.standbys().isEmpty()) {
+      return unknown.leader() ? "the leader key could not be read" : "no node holds the leader key";
+    }
+    return unknown.standbys().stream()
+        .filter(isHalted.negate())
+        .findFirst()
+        .map(node -> node + " did not report whether it is the leader")
+        .orElse("no running node reports to be the leader");
+  }
+
   ClusterView cluster() {
     ClusterView view = probes.cluster(PROBE_LIMIT);
+    latest = Optional.of(view);
     view.leader().ifPresent(run.leaders()::leaderSeen);
     return view;
   }

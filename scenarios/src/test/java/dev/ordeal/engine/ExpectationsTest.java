@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.environment.running.Probes;
 import dev.ordeal.language.StepAction.Expectation.Holder;
 import dev.ordeal.names.NodeName;
 import java.util.List;
@@ -58,5 +59,24 @@ final class ExpectationsTest {
         .isInstanceOf(StepResult.Unknown.class);
     assertThat(Expectations.unknownLeader(Holder.NOBODY, List.of(off), off::equals))
         .isInstanceOf(StepResult.Unknown.class);
+  }
+
+  @Test
+  void silence_is_not_blamed_on_a_node_without_power() {
+    var off = new NodeName("off");
+
+    assertThat(
+            Expectations.unknownLeader(
+                Holder.ANOTHER_NODE, List.of(off, new NodeName("busy")), off::equals))
+        .isEqualTo(new StepResult.Unknown("busy did not report whether it is the leader"));
+  }
+
+  @Test
+  void a_silent_agent_is_not_reported_as_a_free_leader_key() {
+    var off = new NodeName("off");
+    var unknown = new Probes.ClusterView.Unknown(true, true, List.of(off, new NodeName("busy")));
+
+    assertThat(TargetResolver.whyNoLeader(unknown, off::equals))
+        .isEqualTo("busy did not report whether it is the leader");
   }
 }

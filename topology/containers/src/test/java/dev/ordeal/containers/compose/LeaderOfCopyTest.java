@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -165,7 +166,7 @@ class LeaderOfCopyTest {
     assertThat(cluster().leader()).contains(FIRST);
     Objects.requireNonNull(agents.get(FIRST)).stop(0);
 
-    assertThat(cluster().unknown().leader()).isTrue();
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> cluster().unknown().leader());
     assertThat(cluster().unknown().standbys()).containsExactly(FIRST);
   }
 

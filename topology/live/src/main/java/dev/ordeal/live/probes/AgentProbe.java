@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -19,17 +21,80 @@ import tools.jackson.databind.json.JsonMapper;
  * Queries an agent's REST API at its container's own address. Every health check answers with the
  * body of {@code /patroni}, whatever its status, so that a request for it is not needed: each one
  * costs the agent a thread and a query.
+ *
+ * <p>An agent gets one pair of requests at a time. Patroni has five threads, and works on a request
+ * even after its client has left; while no node holds the leader key, a replica opens a replication
+ * connection for each. Repeated requests would keep it from answering the proxy.
  */
 final class AgentProbe {
   private static final ObjectMapper JSON = JsonMapper.shared();
 
-  private final HttpService api;
+  /** The interval of the sensor after an event, so that other callers add no requests then. */
+  private static final Duration RECENT = Duration.ofMillis(300);
 
-  AgentProbe(HttpService api) {
+  private record Answer(AgentView view, long atNs) {}
+
+  private final HttpService api;
+  private final Duration patience;
+  private @Nullable FutureTask<Answer> latest;
+
+  /**
+   * @param patience how long requests stay open, even if their caller waits for less
+   */
+  AgentProbe(HttpService api, Duration patience) {
     this.api = api;
+    this.patience = patience;
   }
 
+  /** The answer to requests that are sent during this call. */
   AgentView view(Duration limit) {
+    return view(limit, _ -> false);
+  }
+
+  /** As {@link #view}, but accepts the answer that another caller is awaiting or has just got. */
+  AgentView recentView(Duration limit) {
+    return view(
+        limit,
+        answer ->
+            answer.view().reach() == Reach.ANSWERED
+                && System.nanoTime() - answer.atNs() < RECENT.toNanos());
+  }
+
+  private AgentView view(Duration limit, Predicate<Answer> reusable) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    FutureTask<Answer> earlier = latest();
+    try {
+      if (earlier != null) {
+        Answer answer = earlier.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        if (reusable.test(answer)) {
+          return answer.view();
+        }
+      }
+      return after(earlier, limit).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).view();
+    } catch (ExecutionException | TimeoutException e) {
+      return unanswered(ReachRules.of(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return unanswered(Reach.FAILED);
+    }
+  }
+
+  private synchronized @Nullable FutureTask<Answer> latest() {
+    return latest;
+  }
+
+  /** Sends the next requests, unless another caller has done so. */
+  private synchronized FutureTask<Answer> after(
+      @Nullable FutureTask<Answer> earlier, Duration limit) {
+    if (latest == null || latest.equals(earlier)) {
+      Duration longer = limit.compareTo(patience) > 0 ? limit : patience;
+      latest = new FutureTask<>(() -> new Answer(ask(longer), System.nanoTime()));
+      Thread.ofVirtual().name("probe of " + api.endpoint()).start(latest);
+    }
+    return latest;
+  }
+
+  private AgentView ask(Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     FutureTask<HttpService.Response> primary = request("/primary", limit);
     FutureTask<HttpService.Response> replica = request("/replica", limit);

@@ -1,7 +1,6 @@
 package dev.ordeal.live.probes;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.running.Probes;
 import dev.ordeal.environment.running.Probes.LeaderKey;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.live.probes.ReportedLeader.Reports;
@@ -28,7 +27,7 @@ final class LeaderFinder {
 
   private final World world;
   private final List<NodeName> nodes;
-  private final Probes probes;
+  private final LiveProbes probes;
   private final StoreProbes store;
   private final Optional<AgentKeys> keys;
   private final AgentNames names;
@@ -39,7 +38,7 @@ final class LeaderFinder {
   LeaderFinder(
       World world,
       EnvironmentPlan plan,
-      Probes probes,
+      LiveProbes probes,
       StoreProbes store,
       Optional<AgentKeys> keys,
       AgentNames names) {

@@ -83,7 +83,7 @@ public final class LiveProbes implements Probes, AutoCloseable {
     for (NodeName node : plan.nodes()) {
       servers.put(node, new ServerProbe(addresses.of(node, ServicePorts.POSTGRESQL), login));
       HttpService.of(plan, addresses, node, ServicePorts.REST)
-          .ifPresent(api -> agents.put(node, new AgentProbe(api)));
+          .ifPresent(api -> agents.put(node, new AgentProbe(api, FIRST_LIMIT)));
     }
     for (NodeName proxy : plan.proxyNames()) {
       proxies.put(proxy, discovered.getOrDefault(proxy, ProxyProbe.NONE));
@@ -102,12 +102,21 @@ public final class LiveProbes implements Probes, AutoCloseable {
 
   @Override
   public AgentView agent(NodeName node, Duration limit) {
+    return agent(node, agent -> agent.view(limit));
+  }
+
+  private AgentView agent(NodeName node, Function<AgentProbe, AgentView> request) {
     AgentProbe agent = agents.get(node);
-    AgentView view = agent == null ? AgentProbe.unanswered(Reach.FAILED) : agent.view(limit);
+    AgentView view = agent == null ? AgentProbe.unanswered(Reach.FAILED) : request.apply(agent);
     if (view.reach() == Reach.ANSWERED) {
       sight.answered(Sensor.AGENT, node);
     }
     return view;
+  }
+
+  /** See {@link AgentProbe#recentView}. */
+  AgentView recentAgent(NodeName node, Duration limit) {
+    return agent(node, agent -> agent.recentView(limit));
   }
 
   @Override

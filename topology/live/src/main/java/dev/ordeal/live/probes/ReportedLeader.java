@@ -30,8 +30,8 @@ final class ReportedLeader {
    *     that it was replaced
    */
   record Reports(List<Claim> claims, List<NodeName> silent, boolean byAgents) {
-    static Reports ofAgents(Probes probes, List<NodeName> nodes, Duration limit) {
-      var views = LiveProbes.inParallel(nodes, node -> probes.agent(node, limit));
+    static Reports ofAgents(LiveProbes probes, List<NodeName> nodes, Duration limit) {
+      var views = LiveProbes.inParallel(nodes, node -> probes.recentAgent(node, limit));
       var reports = new Reports(new ArrayList<>(), new ArrayList<>(), true);
       for (NodeName node : nodes) {
         AgentView view = views.apply(node);
