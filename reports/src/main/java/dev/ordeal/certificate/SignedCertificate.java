@@ -1,5 +1,6 @@
 package dev.ordeal.certificate;
 
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,8 +25,8 @@ public record SignedCertificate(String page, String data) {
   public Path write(Path folder, String name) {
     try {
       Files.createDirectories(folder);
-      Files.writeString(folder.resolve(name + ".json"), data);
-      return Files.writeString(folder.resolve(name + ".html"), page);
+      AtomicFile.save(folder.resolve(name + ".json"), data);
+      return AtomicFile.save(folder.resolve(name + ".html"), page);
     } catch (IOException error) {
       throw new UncheckedIOException("could not write the certificate to " + folder, error);
     }

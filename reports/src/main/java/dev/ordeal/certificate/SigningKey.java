@@ -1,6 +1,7 @@
 package dev.ordeal.certificate;
 
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -90,7 +91,7 @@ public final class SigningKey {
             PosixFilePermissions.asFileAttribute(OWNER))) {
       out.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
     }
-    Files.writeString(publicFile(file), made.publicKey.pem());
+    AtomicFile.save(publicFile(file), made.publicKey.pem());
     return made;
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.evidence;
 
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class Checksums {
   }
 
   private static void write(Path folder, SortedMap<String, String> sums) throws IOException {
-    Files.writeString(
+    AtomicFile.save(
         folder.resolve(FILE),
         sums.entrySet().stream()
             .map(sum -> sum.getValue() + "  " + sum.getKey() + "\n")

@@ -43,7 +43,7 @@ public final class RunWriter implements Recorder, AutoCloseable {
               folder.events(), StandardOpenOption.CREATE_NEW, StandardOpenOption.APPEND);
       var writer = new RunWriter(folder, world, events);
       writer.describe(run);
-      Files.writeString(path.resolve(Path.of(run.scenarioFile()).getFileName()), scenarioText);
+      AtomicFile.save(path.resolve(Path.of(run.scenarioFile()).getFileName()), scenarioText);
       return writer;
     } catch (IOException error) {
       throw new UncheckedIOException("could not create the run folder " + path, error);

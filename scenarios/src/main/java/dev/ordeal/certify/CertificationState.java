@@ -197,7 +197,7 @@ public final class CertificationState implements AutoCloseable {
     }
     for (TestedFile file : plan.files()) {
       if (file.path().equals(TestedFiles.OBJECTIVE)) {
-        Files.writeString(folder.resolve(file.path()), file.text());
+        AtomicFile.save(folder.resolve(file.path()), file.text());
       }
     }
     AtomicFile.write(folder.resolve(PLAN), withVersion(plan));
@@ -258,7 +258,7 @@ public final class CertificationState implements AutoCloseable {
   /** Keeps the last measured error of the instrument. */
   public static void write(Path folder, InstrumentError error) {
     try {
-      Files.writeString(folder.resolve(INSTRUMENT), withVersion(error));
+      AtomicFile.save(folder.resolve(INSTRUMENT), withVersion(error));
     } catch (IOException unwritable) {
       throw new UncheckedIOException("could not write in " + folder, unwritable);
     }

@@ -10,6 +10,7 @@ import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.StoredVerdict;
 import dev.ordeal.trials.TrialSet;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -90,7 +91,7 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
     Path events = new RunFolder(folder).events();
     try {
       if (Files.isRegularFile(events)) {
-        Files.writeString(folder.resolve(COUNTED), Long.toString(Files.size(events)));
+        AtomicFile.save(folder.resolve(COUNTED), Long.toString(Files.size(events)));
       }
     } catch (IOException error) {
       throw new UncheckedIOException("could not write in " + folder, error);

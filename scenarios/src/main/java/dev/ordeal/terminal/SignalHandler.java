@@ -40,6 +40,16 @@ public final class SignalHandler implements AutoCloseable {
     return new SignalHandler(() -> {}, removeAll, 0);
   }
 
+  /** Whether a signal has arrived, so that the process may end at any moment. */
+  public static boolean isEnding() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException shuttingDown) {
+      return true;
+    }
+  }
+
   private void interrupt(Runnable requestEnd, Runnable removeAll) {
     if (Terminal.isAttached()) {
       // The current line may show ^C or a status line.

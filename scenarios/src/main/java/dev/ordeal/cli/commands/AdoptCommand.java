@@ -15,7 +15,9 @@ import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.ShellCommand;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
@@ -104,7 +106,7 @@ public final class AdoptCommand extends Subcommand {
         .ifPresent(plan -> CopyRequirements.check(List.of(plan), problems));
     InputErrors.addAll(problems, errors);
     requireValidInput();
-    Files.writeString(target, adoption.orElseThrow().text());
+    AtomicFile.save(target, adoption.orElseThrow().text());
     List<Line> lines = new ArrayList<>();
     lines.add(
         new Line(
@@ -219,10 +221,10 @@ public final class AdoptCommand extends Subcommand {
     try {
       return plan.map(each -> Surveys.observe(target, draft, each));
     } catch (EnvironmentFailed failure) {
-      if (fallback.isEmpty() || Files.exists(target)) {
+      if (fallback.isEmpty() || Files.exists(target) || SignalHandler.isEnding()) {
         throw failure;
       }
-      Files.writeString(target, fallback.get().text());
+      AtomicFile.save(target, fallback.get().text());
       String message = failure.getMessage() + " (wrote a draft to " + target + ")";
       throw failure instanceof UnsupportedProject
           ? new UnsupportedProject(message)

@@ -9,6 +9,7 @@ import dev.ordeal.simulation.delays.Delay;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.delays.DelaysFile;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -103,7 +104,7 @@ public final class CalibrateCommand extends Subcommand {
   private void write(String text) {
     try {
       Files.createDirectories(into.toAbsolutePath().getParent());
-      Files.writeString(into, text);
+      AtomicFile.save(into, text);
     } catch (IOException e) {
       throw new UncheckedIOException("could not write " + into, e);
     }

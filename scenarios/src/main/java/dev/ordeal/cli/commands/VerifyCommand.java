@@ -16,6 +16,7 @@ import dev.ordeal.cli.output.ResultLines;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ public final class VerifyCommand extends Subcommand {
     printClaims(certification, results, evidence);
     if (newPage != null) {
       Files.createDirectories(newPage.toAbsolutePath().resolveSibling(""));
-      Files.writeString(newPage, certificate.currentPage(results.derived().objectives()));
+      AtomicFile.save(newPage, certificate.currentPage(results.derived().objectives()));
       new ResultLines(out()).line("new page", newPage.toString());
     }
     printState(certificate, evidence, files, outOfDate);

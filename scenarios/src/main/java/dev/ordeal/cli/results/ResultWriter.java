@@ -32,16 +32,8 @@ public final class ResultWriter {
   private static void write(Path file, String text) {
     try {
 
-      if (Files.exists(file) && !Files.isRegularFile(file)) {
-        Files.writeString(file, text);
-        return;
-      }
-      Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
-      Path folder = target.getParent();
-      if (folder != null) {
-        Files.createDirectories(folder);
-      }
-      AtomicFile.write(target, text);
+      Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+      AtomicFile.save(file, text);
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + file, error);
     }

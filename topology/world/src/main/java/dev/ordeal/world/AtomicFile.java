@@ -52,6 +52,27 @@ public final class AtomicFile {
     replace(file, content, permissions, false);
   }
 
+  /**
+   * An atomic {@link Files#writeString}: it follows a symbolic link, keeps the permissions of an
+   * existing file, and does not wait for the disk. What cannot be replaced, such as {@code
+   * /dev/stdout} or a file in a read-only directory, is written in place.
+   *
+   * @return {@code file}
+   */
+  public static Path save(Path file, String text) throws IOException {
+    byte[] content = text.getBytes(StandardCharsets.UTF_8);
+    if (!Files.exists(file)) {
+      replace(file, content, null, false);
+    } else if (Files.isRegularFile(file)
+        && Files.isWritable(file)
+        && Files.isWritable(file.toRealPath().resolveSibling(""))) {
+      replace(file.toRealPath(), content, Files.getPosixFilePermissions(file), false);
+    } else {
+      Files.write(file, content);
+    }
+    return file;
+  }
+
   private static void replace(
       Path file, byte[] content, @Nullable Set<PosixFilePermission> permissions, boolean durable)
       throws IOException {

@@ -104,4 +104,18 @@ class AtomicFileTest {
       return Files.readString(file());
     };
   }
+
+  @Test
+  void saving_replaces_the_target_of_a_link_and_keeps_it_private() throws IOException {
+    var owner = PosixFilePermissions.fromString("rw-------");
+    Files.setPosixFilePermissions(AtomicFile.save(file(), "old"), owner);
+    Path link = Files.createSymbolicLink(directory.resolve("link"), file());
+
+    try (InputStream reader = Files.newInputStream(file())) {
+      AtomicFile.save(link, "new");
+      assertThat(reader).hasContent("old");
+    }
+    assertThat(file()).hasContent("new");
+    assertThat(Files.getPosixFilePermissions(file())).isEqualTo(owner);
+  }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.containers.engine;
 
 import com.github.dockerjava.api.exception.ConflictException;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ public final class ProcessStates {
   public static void write(NodeName name, MemberContainer container, Path folder) {
     try {
       Files.createDirectories(folder);
-      Files.writeString(folder.resolve(name + ".processes"), states(container));
+      AtomicFile.save(folder.resolve(name + ".processes"), states(container));
     } catch (IOException e) {
       throw new UncheckedIOException("could not write to " + folder, e);
     }
