@@ -63,7 +63,7 @@ final class CopiedProject {
     this.settings = settings;
     this.addresses = addresses;
     this.dependencies = new Dependencies(allowed);
-    this.images = new CopyImages(original, settings.engine()::hasImage);
+    this.images = new CopyImages(original);
     this.volumes =
         new CopyVolumes(
             original,

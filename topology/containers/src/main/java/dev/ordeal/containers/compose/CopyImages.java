@@ -7,15 +7,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The images of a copy. Those of the user are only run. What has to be built gets a name of
- * Ordeal's own, which stays the same for the next run.
+ * The images of a copy. Those of the user are only run. Every {@code build} is repeated for each
+ * copy, under a name of Ordeal's own: only the builder's cache knows whether an image is up to
+ * date.
  */
 final class CopyImages {
   private static final String SERVICE = "service:";
@@ -26,15 +27,12 @@ final class CopyImages {
   /** The names under which images are built, by their names in the project. */
   private final Map<String, String> built = new HashMap<>();
 
-  /**
-   * @param exists whether the engine has an image
-   */
-  CopyImages(JsonNode model, Predicate<String> exists) {
+  CopyImages(JsonNode model) {
     this.model = model;
     for (var service : model.path("services").properties()) {
       JsonNode definition = service.getValue();
       String image = inProject(model, service.getKey());
-      if (definition.has("build") && (isAlwaysBuilt(definition) || !exists.test(image))) {
+      if (definition.has("build")) {
         built.putIfAbsent(image, ownName(service.getKey(), definition));
       }
     }
@@ -47,10 +45,6 @@ final class CopyImages {
         .path(service)
         .path("image")
         .asString(model.path("name").asString("compose") + "-" + service);
-  }
-
-  static boolean isAlwaysBuilt(JsonNode definition) {
-    return definition.path("pull_policy").asString("").equals("build");
   }
 
   /** Differs between projects, since the context of a build is an absolute path. */
@@ -77,17 +71,36 @@ final class CopyImages {
   }
 
   /** The services whose images have to be built now, one for each image. */
-  List<String> toBuild(Predicate<String> exists) {
+  List<String> toBuild() {
     Set<String> seen = new HashSet<>();
-    return builders().stream()
-        .filter(each -> isAlwaysBuilt(model.path("services").path(each)) || !exists.test(of(each)))
-        .filter(each -> seen.add(of(each)))
-        .toList();
+    return builders().stream().filter(each -> seen.add(of(each))).toList();
+  }
+
+  /**
+   * After a failed build, changes the model to run the image that {@code docker compose up} would
+   * run without building.
+   *
+   * @return its name; empty if there is none
+   */
+  Optional<String> useExisting(String service, CopyRequirements.Resources engine) {
+    JsonNode definition = model.path("services").path(service);
+    String policy = definition.path("pull_policy").asString("");
+    String image = inProject(model, service);
+    boolean mayPull = definition.has("image") && !policy.equals("never");
+    if (policy.equals("build")
+        || !(engine.hasImage(image) || (mayPull && engine.pull(service).isEmpty()))) {
+      return Optional.empty();
+    }
+    built.remove(image);
+    builders().stream()
+        .filter(each -> inProject(model, each).equals(image))
+        .forEach(each -> ((ObjectNode) model.path("services").path(each)).remove("build"));
+    return Optional.of(image);
   }
 
   private List<String> builders() {
     return model.path("services").propertyNames().stream()
-        .filter(each -> isBuilt(each) && model.path("services").path(each).has("build"))
+        .filter(each -> model.path("services").path(each).has("build"))
         .toList();
   }
 

@@ -158,7 +158,7 @@ public final class CopyRequirements {
 
   /** Only the running server knows its data directory, so any volume counts. */
   private boolean mayHaveDisk(String service, Resources engine) {
-    var images = new CopyImages(model, engine::hasImage);
+    var images = new CopyImages(model);
     String image = images.of(service);
     if (!engine.hasImage(image) && (images.isBuilt(service) || engine.pull(service).isPresent())) {
       return true;
@@ -185,7 +185,7 @@ public final class CopyRequirements {
    * @return the other services that have no image, with the reason
    */
   Map<String, String> checkImages(Resources engine, Set<String> needed) {
-    var images = new CopyImages(model, engine::hasImage);
+    var images = new CopyImages(model);
     Map<String, Optional<String>> refusals = new HashMap<>();
     Set<String> reported = new HashSet<>();
     Map<String, String> without = new TreeMap<>();
@@ -209,19 +209,9 @@ public final class CopyRequirements {
                   .formatted(image, name, refusal.get()),
               "correct the name, load the image, or add `build`");
         }
-      } else if (service.getValue().has("build")
-          && isPulledBeforeBuilding(service.getValue())
-          && !engine.hasImage(CopyImages.inProject(model, name))) {
-        // If this fails, the image is built.
-        refusals.computeIfAbsent(image, _ -> engine.pull(name));
       }
     }
     return without;
-  }
-
-  /** As Compose does. */
-  private static boolean isPulledBeforeBuilding(JsonNode service) {
-    return service.has("image") && !service.path("pull_policy").asString("").matches("never|build");
   }
 
   private Optional<String> pull(Resources engine, String service) {

@@ -10,6 +10,7 @@ import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.yaml.Problems;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.logging.Logger;
 import tools.jackson.databind.JsonNode;
@@ -33,10 +35,11 @@ final class CopyServices {
   private final ComposePlaces places;
   private final Set<String> needed;
   private final PasswordMask mask;
+  private final List<String> untested = new ArrayList<>();
   private final Map<String, String> givenUp = new ConcurrentHashMap<>();
 
   /**
-   * Reads the project, and pulls and builds its missing images.
+   * Reads the project, pulls its missing images and runs its builds.
    *
    * @param checkAbandoned throws if the start was abandoned
    * @throws UnsupportedProject when the project cannot be copied
@@ -66,11 +69,16 @@ final class CopyServices {
   }
 
   private void build(CopyResources resources, ComposePlan compose, Runnable checkAbandoned) {
-    var images = new CopyImages(model(), resources::hasImage);
+    var images = new CopyImages(model());
     var up = ComposeUp.of(compose, "ordeal", images.buildProject(), checkAbandoned);
     applyToAll(
-        images.toBuild(resources::hasImage),
-        "its image could not be built",
+        images.toBuild(),
+        (service, error) ->
+            images
+                .useExisting(service, resources)
+                .ifPresentOrElse(
+                    image -> noteExisting(service, image, error),
+                    () -> giveUp(service, "its image could not be built: " + error)),
         some -> {
           String subject = "the image of %s to be built".formatted(String.join(", ", some));
           Waiting.during(subject, () -> up.build(BUILD_LIMIT, some));
@@ -86,6 +94,18 @@ final class CopyServices {
     }
   }
 
+  private void noteExisting(String service, String image, String error) {
+    LOG.warning(
+        "%s: could not build the image of service %s, so the copy runs `%s`, which may be out of date: %s"
+            .formatted(places.of("services", service, "build"), service, image, error));
+    untested.add("changes to the project since the image `%s` was built".formatted(image));
+  }
+
+  /** What the copy lacks because a build has failed. */
+  List<String> untested() {
+    return List.copyOf(untested);
+  }
+
   /**
    * Calls Compose for {@code services}. If it refuses, calls it for each of them to find those that
    * fail, and gives these up.
@@ -93,14 +113,18 @@ final class CopyServices {
    * @param failure what a refusal means for a service
    */
   void applyToAll(List<String> services, String failure, Consumer<List<String>> call) {
+    applyToAll(services, (service, error) -> giveUp(service, failure + ": " + error), call);
+  }
+
+  private void applyToAll(
+      List<String> services, BiConsumer<String, String> failure, Consumer<List<String>> call) {
     try {
       if (!services.isEmpty()) {
         call.accept(services);
       }
     } catch (ComposeUp.Refused refused) {
       if (services.size() == 1) {
-        giveUp(
-            services.getFirst(), failure + ": " + mask.apply(String.valueOf(refused.getMessage())));
+        failure.accept(services.getFirst(), mask.apply(String.valueOf(refused.getMessage())));
         return;
       }
       // Compose includes the dependencies of a service, so these go first.

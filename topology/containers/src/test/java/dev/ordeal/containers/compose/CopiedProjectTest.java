@@ -159,6 +159,29 @@ class CopiedProjectTest {
   }
 
   @Test
+  void an_existing_image_does_not_replace_a_build_since_its_files_may_have_changed() {
+    add("haproxy", "{'build': {'context': '/c'}}");
+
+    assertThat(project().model().at("/services/haproxy/image").asString())
+        .startsWith("ordeal-copy/");
+  }
+
+  @Test
+  void after_a_failed_build_the_image_that_compose_would_run_is_used() {
+    add("haproxy", "{'build': {}}");
+    add("patroni1", "{'image': 'db:1', 'build': {}, 'pull_policy': 'build'}");
+    add("patroni2", "{'image': 'missing:1', 'build': {}}");
+    add("patroni3", "{'image': 'missing:2', 'build': {}, 'pull_policy': 'never'}");
+    var engine = new InventedResources(each -> !each.startsWith("missing"), _ -> List.of());
+    var images = new CopyImages(original);
+
+    assertThat(images.toBuild().stream().flatMap(each -> images.useExisting(each, engine).stream()))
+        .containsExactlyInAnyOrder("haproxy:1", "missing:1");
+    assertThat(engine.pulled()).containsExactly("patroni2");
+    assertThat(project().model().at("/services/haproxy/image").asString()).isEqualTo("haproxy:1");
+  }
+
+  @Test
   void an_image_that_is_built_gets_no_name_of_the_user() {
     add(
         "patroni1",
@@ -168,17 +191,15 @@ class CopiedProjectTest {
         "patroni3",
         "{'image': 'missing:1', 'build': {'context': '/b', 'additional_contexts': {'base':"
             + " 'service:haproxy'}}}");
-    add("haproxy", "{'pull_policy': 'always', 'build': {'context': '/c'}}");
+    add("haproxy", "{'pull_policy': 'always'}");
 
     JsonNode services = project().model().path("services");
-    var images =
-        new CopyImages(new AllowedProject(original).model(), each -> !each.startsWith("missing"));
+    var images = new CopyImages(new AllowedProject(original).model());
     JsonNode builds = images.buildProject().path("services");
 
     assertThat(services.valueStream()).noneMatch(each -> each.has("build"));
     assertThat(services.at("/patroni1/image")).isEqualTo(builds.at("/patroni1/image"));
-    assertThat(images.toBuild(_ -> false)).containsExactly("patroni1", "patroni3");
-    assertThat(images.toBuild(_ -> true)).as("`pull_policy: build`").containsExactly("patroni1");
+    assertThat(images.toBuild()).containsExactly("patroni1", "patroni3");
     assertThat(builds.valueStream())
         .hasSize(2)
         .allMatch(each -> each.path("image").asString().startsWith("ordeal-copy/"))

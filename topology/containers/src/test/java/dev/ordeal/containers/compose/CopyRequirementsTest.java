@@ -179,7 +179,7 @@ class CopyRequirementsTest {
     String built = MODEL.replace("\"db2\": {", "\"db2\": {\"build\": {\"context\": \"db\"}, ");
 
     assertThat(problems(built, List.of(), Optional.of("denied"), Map.of())).isEmpty();
-    assertThat(pulled).as("tried first, as Compose does").containsExactly("db2");
+    assertThat(pulled).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,8 +40,9 @@ public final class ComposeFiles {
   }
 
   /**
-   * The Compose and env files, those that they name, and what services mount from the project's
-   * folder or beside that. The machine's own files, such as its time zone, are omitted.
+   * The Compose and env files, those that they name, the inputs of builds, and what services mount
+   * from the project's folder or beside that. The machine's own files, such as its time zone, are
+   * omitted.
    *
    * @param model the model that Compose resolved from the file
    */
@@ -53,6 +55,20 @@ public final class ComposeFiles {
     project.variables().forEach(found::addAnywhere);
     model.path("services").valueStream().forEach(found::addMounted);
     model.path("configs").valueStream().forEach(each -> found.addText(each.path("file")));
+    List<Path> secrets =
+        model
+            .path("secrets")
+            .valueStream()
+            .map(each -> Path.of(ComposeProject.Model.plain(each.path("file").asString(""))))
+            .toList();
+    for (JsonNode service : model.path("services")) {
+      if (service.has("build")) {
+        new BuildInputs(service.path("build"), found.folder)
+            .files(MOST_FILES).stream()
+                .filter(file -> !secrets.contains(file.normalize()))
+                .forEach(found::addAnywhere);
+      }
+    }
     return found.files;
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -74,5 +75,52 @@ class ComposeFilesTest {
     assertThat(files)
         .extracting(path -> top.relativize(path).toString())
         .containsExactlyElementsOf(expected);
+  }
+
+  @Test
+  void a_build_adds_its_dockerfile_and_what_that_takes_from_its_contexts() throws IOException {
+    List<String> used =
+        List.of(
+            "a b.yml",
+            "bound.txt",
+            "conf/17/deep.conf",
+            "etc/keep.log",
+            "patroni.yml",
+            "run.sh",
+            "shared/lib");
+    for (String file : used) {
+      write(file);
+    }
+    for (String file : List.of("README", "staged", "etc/old.log", "etc/runs/a", "etc/key", "lib")) {
+      write(file);
+    }
+    Files.writeString(top.resolve(".dockerignore"), "# logs\n**/*.log\n!etc/keep.log\n");
+    Files.writeString(
+        top.resolve("Node"),
+        """
+        FROM base
+        # COPY README /
+        COPY --chown=1:1 ./patroni.yml \\
+          # scripts
+          *.sh /conf/
+        add ["a b.yml", "/"]
+        COPY conf/${VERSION}/ /etc /conf/
+        COPY --from=builder staged /
+        COPY --from=more lib /
+        RUN --mount=type=bind,source=bound.txt,target=/b --mount=type=cache,target=/c cat README
+        """);
+    String model =
+        """
+        {"secrets": {"key": {"file": "TOP/etc/key"}},
+         "services": {"db": {"build": {"context": "TOP", "dockerfile": "Node",
+           "additional_contexts": {"more": "TOP/shared"}}}}}
+        """
+            .replace("TOP", top.toString());
+    var project = new ComposeProject(top.resolve("compose.yaml"), List.of(), Optional.empty());
+
+    assertThat(ComposeFiles.of(project, JsonMapper.shared().readTree(model)))
+        .extracting(path -> top.relativize(path).toString())
+        .containsExactlyElementsOf(
+            Stream.concat(Stream.of(".dockerignore", "Node"), used.stream()).toList());
   }
 }
