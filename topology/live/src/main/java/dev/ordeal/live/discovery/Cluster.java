@@ -1,5 +1,6 @@
 package dev.ordeal.live.discovery;
 
+import dev.ordeal.live.inspection.CommandLine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -173,14 +174,21 @@ record Cluster(List<SeenService> nodes) {
   }
 
   /** repmgrd is started only after the server runs and is registered. */
-  private Optional<Obstacle> missingAgent(SeenService node) {
-    boolean expected =
-        nodes.stream().anyMatch(SeenService::isManaged)
+  Optional<Obstacle> missingAgent(SeenService node) {
+    List<SeenService> managed = nodes.stream().filter(SeenService::isManaged).toList();
+    boolean likely =
+        node.scripted().stream().anyMatch(program -> new CommandLine(List.of(program)).isAgent())
+            || managed.stream().anyMatch(other -> Startup.isConfiguredLike(node, other));
+    boolean possible =
+        !managed.isEmpty()
             || ClusterPrograms.anyOfAgent(node.scripted())
             || ClusterPrograms.anyOfAgent(node.programs());
     return Optional.of(
-            Obstacle.doubt("`%s` has not started its agent".formatted(node.name()), FOR_AGENT, ""))
-        .filter(_ -> expected && !node.isManaged());
+            Obstacle.doubt(
+                "`%s` has not started its agent".formatted(node.name()),
+                likely ? Startup.FOR_NODE : FOR_AGENT,
+                ""))
+        .filter(_ -> possible && !node.isManaged());
   }
 
   private static Optional<Obstacle> unusable(SeenService node) {

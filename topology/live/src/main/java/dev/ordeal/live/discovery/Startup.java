@@ -21,7 +21,7 @@ final class Startup {
   private static final int MOST_RESTARTS = 9;
 
   /** An agent tries again after its {@code loop_wait}, and a script may sleep. */
-  private static final Duration FOR_NODE = Duration.ofMinutes(2);
+  static final Duration FOR_NODE = Duration.ofMinutes(2);
 
   private static final Duration FOR_STORE = Duration.ofMinutes(1);
   private static final Duration FOR_SCRIPT = Duration.ofMinutes(1);
@@ -158,7 +158,7 @@ final class Startup {
             each -> each.server().flatMap(SeenServer::port).equals(Optional.of(target.port())));
   }
 
-  private static boolean isConfiguredLike(SeenService service, SeenService node) {
+  static boolean isConfiguredLike(SeenService service, SeenService node) {
     Definition own = service.state().definition();
     Definition other = node.state().definition();
     return own.variables().equals(other.variables())

@@ -120,4 +120,15 @@ class AgentSettingsTest {
     assertThat(result.notes()).containsExactly("no agent runs in west, unlike in the other nodes");
     assertThat(result.elapsed().discovery()).hasSeconds(10);
   }
+
+  @Test
+  void an_agent_that_a_running_script_will_start_is_awaited_during_a_long_setup() {
+    Service west = Service.replica("west");
+    west.scripted.add("repmgrd");
+    var project = new Project().with(Service.primary("east").runs("repmgrd"), west);
+
+    assertThat(project.awaitedAfter(45)).containsExactly("`west` has not started its agent");
+    west.runs("repmgrd");
+    assertThat(project.result().notes()).isEmpty();
+  }
 }
