@@ -67,6 +67,7 @@ public final class ObservedEnvironment {
     if (!observed.clients().database().equals("postgres")) {
       text.compose("database", observed.clients().database());
     }
+    text.compose("not-tested", observed.untested());
     text.put("nodes", text.names(services(observed.nodes())));
     store();
     route();

@@ -35,6 +35,7 @@ record ObservedSummary(ObservedProject observed, UnaryOperator<String> name) {
             "user %s, database %s"
                 .formatted(observed.clients().user(), observed.clients().database())));
     observed.others().forEach((other, role) -> lines.add(new Line("other", other + ": " + role)));
+    observed.untested().forEach(part -> lines.add(new Line("not tested", part)));
     observed.notes().forEach(note -> lines.add(new Line("note", note)));
     lines.add(
         new Line(

@@ -59,6 +59,7 @@ class ObservedEnvironmentTest {
               new Timing(Duration.ofSeconds(20), Duration.ofSeconds(1), Duration.ofSeconds(9))),
           Optional.of("/service/orders/"));
   private Replication replication = new Replication(Replication.Mode.SYNCHRONOUS, 1, 1 << 20);
+  private List<String> untested = List.of();
   private String database = "postgres";
   private Optional<LocatedNode> draft = Optional.empty();
 
@@ -81,6 +82,7 @@ class ObservedEnvironmentTest {
             new ObservedProject.Clients("postgres", database),
             new TreeMap<>(Map.of("web", "listens on 80")),
             List.of("the statistics page cannot be read"),
+            untested,
             new ObservedProject.Elapsed(Duration.ofSeconds(12), Duration.ofSeconds(2)));
     Path file = Files.writeString(folder.resolve("my compose.yaml"), "services: {}");
     return ObservedEnvironment.of(
@@ -278,5 +280,12 @@ class ObservedEnvironmentTest {
 
     assertThat(adoption(ONE_PROXY).text())
         .contains("store: { kind: zookeeper, members: [zoo1, zoo2] }");
+  }
+
+  @Test
+  void what_runs_leave_out_is_kept_in_the_file() throws IOException {
+    untested = List.of("client connections to the virtual address", "the proxy or pooler in `a`");
+
+    assertThat(readBack(ONE_PROXY).compose().orElseThrow().untested()).isEqualTo(untested);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.containers.compose;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.containers.application.ApplicationHost;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +94,13 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
             new Wait(world, world.monotonic().plus(INSPECTION_LIMIT), this::checkAbandoned));
     // The helpers' processes would be in the services during the run.
     inspector().removeIdleHelpers();
+  }
+
+  @Override
+  public List<String> notes() {
+    return Stream.concat(
+            super.notes().stream(), containers().untested().stream().map(CoverageNotes::notTested))
+        .toList();
   }
 
   private synchronized Inspector inspector() {

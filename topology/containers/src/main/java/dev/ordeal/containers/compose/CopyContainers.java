@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The containers of a copy with its networks and volumes. It may have no members at all. */
@@ -58,7 +59,7 @@ final class CopyContainers implements ContainerSet {
   private volatile boolean created;
 
   /**
-   * Pulls and builds missing images, and creates networks and volumes; no container yet.
+   * Pulls and builds images, and creates networks and volumes; no container yet.
    *
    * @param checkAbandoned throws if the start was abandoned
    * @throws EnvironmentFailed when the file cannot be copied, with the reason; nothing is left
@@ -132,6 +133,11 @@ final class CopyContainers implements ContainerSet {
   /** The services that the copy does not run, with the reason; a start may add some. */
   SortedMap<String, String> omitted() {
     return services.omitted();
+  }
+
+  /** The parts of the project that a run on this copy leaves out. */
+  List<String> untested() {
+    return Stream.concat(compose.untested().stream(), services.untested().stream()).toList();
   }
 
   @Override

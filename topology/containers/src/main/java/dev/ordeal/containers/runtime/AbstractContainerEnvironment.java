@@ -262,7 +262,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   }
 
   @Override
-  public final List<String> notes() {
+  public List<String> notes() {
     return Stream.of(linkNote.stream(), clients().probes().notes().stream(), steady.notes())
         .flatMap(notes -> notes)
         .distinct()

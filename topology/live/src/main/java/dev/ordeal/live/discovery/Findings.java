@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +28,7 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
   /** ZooKeeper's start script enables JMX, which has another port at each start. */
   private static final int FIRST_EPHEMERAL = 32_768;
 
+  private static final Pattern ADDRESS_MANAGER = Pattern.compile("keepalived|vip-manager");
   private static final String ZOOKEEPER = StoreKind.ZOOKEEPER.product();
 
   /**
@@ -56,6 +58,7 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
             .collect(
                 Collectors.toMap(SeenService::name, Findings::describe, (a, _) -> a, TreeMap::new)),
         notes,
+        untested(others),
         elapsed);
   }
 
@@ -220,9 +223,37 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
                 .formatted(service.name(), service.state().exitCodeText()));
       }
     }
-    if (services.stream().anyMatch(service -> !service.virtualAddresses().isEmpty())) {
-      notes.add("the project has a virtual address, but clients use the addresses of the services");
-    }
     return notes;
+  }
+
+  /** What the user's clients may pass, but those of a run do not. */
+  private List<String> untested(List<SeenService> others) {
+    List<String> parts = new ArrayList<>();
+    if (services.stream().anyMatch(Findings::hasVirtualAddress)) {
+      parts.add("client connections to the virtual address");
+    }
+    for (SeenService service : services) {
+      boolean isOther = others.contains(service);
+      if (route.bypasses(service)
+          || (isOther
+              && !service.state().runs()
+              && ClusterPrograms.anyOfProxy(service.commanded()))) {
+        parts.add("the proxy or pooler in `%s`".formatted(service.name()));
+      } else if (isOther
+          && service.ports().isEmpty()
+          && !service.state().definition().published().isEmpty()
+          && service.state().definition().networkOwner().isEmpty()) {
+        parts.add("the published port of `%s`".formatted(service.name()));
+      }
+    }
+    return parts;
+  }
+
+  /** Its program may be unable to add the address in a copy. */
+  private static boolean hasVirtualAddress(SeenService service) {
+    return !service.virtualAddresses().isEmpty()
+        || Stream.concat(
+                service.programs().stream(), Stream.of(service.state().definition().command()))
+            .anyMatch(ADDRESS_MANAGER.asPredicate());
   }
 }

@@ -172,6 +172,24 @@ final class RouteChoice {
         .toList();
   }
 
+  /** Whether {@code service} runs a proxy for the cluster that no session of the clients passes. */
+  boolean bypasses(SeenService service) {
+    return isProxyWithoutPort(service)
+        || service.ports().stream()
+            .map(SeenService.Port::program)
+            .distinct()
+            .anyMatch(program -> {
+              Predicate<ProxyPort> own =
+                  port ->
+                      port.service().equals(service.name())
+                          && service.ports().stream()
+                              .anyMatch(each ->
+                                  each.number() == port.port() && each.program().equals(program));
+              return having(role -> role != Role.ELSEWHERE).stream().anyMatch(own)
+                  && used().stream().noneMatch(own);
+            });
+  }
+
   /** Reasons to look again before this choice is trusted. */
   List<Obstacle> doubts() {
     List<Obstacle> doubts = new ArrayList<>();

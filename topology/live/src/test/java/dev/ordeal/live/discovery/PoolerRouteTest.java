@@ -202,6 +202,7 @@ class PoolerRouteTest {
 
     assertThat(result.route()).isEqualTo(Route.DIRECT);
     assertThat(result.notes()).hasSize(2).allMatch(note -> note.contains("clients bypass it"));
+    assertThat(result.untested()).hasSize(2);
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.ordeal.environment.observed.ObservedProject.Route;
 import dev.ordeal.environment.plan.ProxyPlan.Balance;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The route of projects with balancers or without any proxy. */
@@ -219,5 +220,26 @@ class RouteChoiceTest {
 
     assertThat(Project.ofTwoNodes().with(pool).awaitedAfter(25))
         .containsExactly("the proxy in `pool` has no port for PostgreSQL yet");
+  }
+
+  @Test
+  void a_virtual_address_and_proxies_that_clients_bypass_are_not_tested() {
+    assertThat(Project.withHaproxy().result().untested()).isEmpty();
+
+    var omitted = new Service("extra");
+    omitted.status = ServiceState.Status.CREATED;
+    omitted.omission = Optional.of("its image is missing");
+    omitted.command = "pgpool";
+    Project project =
+        Project.withHaproxy()
+            .with(omitted, new Service("pooler").pgbouncer("postgres", "door:6001"))
+            .sample("pooler:6432:postgres", Sample.failed(new Failure("no such user", true)));
+    project.service("door").programs.add("keepalived");
+
+    assertThat(project.result().untested())
+        .containsExactly(
+            "client connections to the virtual address",
+            "the proxy or pooler in `extra`",
+            "the proxy or pooler in `pooler`");
   }
 }

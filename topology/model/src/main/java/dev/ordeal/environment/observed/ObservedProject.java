@@ -20,6 +20,7 @@ import java.util.TreeSet;
  * @param clients the user and database with which sessions succeeded on the route
  * @param others the remaining services, each with a few words on what it was seen to do
  * @param notes what the user should know about the result, one line each
+ * @param untested the parts that runs will leave out, as noun phrases
  */
 public record ObservedProject(
     List<Member> nodes,
@@ -30,11 +31,13 @@ public record ObservedProject(
     Clients clients,
     SortedMap<String, String> others,
     List<String> notes,
+    List<String> untested,
     Elapsed elapsed) {
   public ObservedProject {
     nodes = List.copyOf(nodes);
     others = new TreeMap<>(others);
     notes = List.copyOf(notes);
+    untested = List.copyOf(untested);
   }
 
   /**

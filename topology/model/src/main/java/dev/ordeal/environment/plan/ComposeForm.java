@@ -139,6 +139,12 @@ final class ComposeForm {
       Field.optional(
           "logins", LOGINS_FORM, "Logins to use in place of those found in the running copy.");
 
+  static final Field<List<String>> NOT_TESTED =
+      Field.optional(
+          "not-tested",
+          Shapes.oneOrMore("parts", Scalars.TEXT),
+          "The parts of the project that runs leave out; every run reports them.");
+
   /** All of it. */
   static final Field<Values> COMPOSE =
       Field.optional(
@@ -155,7 +161,8 @@ final class ComposeForm {
                   MEMBER_PORTS,
                   KEYS,
                   WORKLOAD_DATABASE,
-                  LOGINS)
+                  LOGINS,
+                  NOT_TESTED)
               .partly(),
           "The Compose project that this environment copies; `./ordeal adopt` writes this.");
 

@@ -1,6 +1,7 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
  * @param database the workload's database on the nodes; empty if the file names none
  * @param draft whether the environment was derived from files alone, and not observed
  * @param storeGateways the members that pass requests on to the store
+ * @param untested the parts of the project that runs leave out, as noun phrases
  */
 public record ComposePlan(
     List<Path> files,
@@ -32,7 +34,9 @@ public record ComposePlan(
     Logins logins,
     Optional<String> database,
     boolean draft,
-    List<NodeName> storeGateways) {
+    List<NodeName> storeGateways,
+    @Internal List<String> untested) {
+  @Internal
   public ComposePlan {
     if (files.isEmpty()) {
       throw new IllegalArgumentException("a Compose project needs at least one file");
@@ -42,6 +46,31 @@ public record ComposePlan(
     variableFiles = List.copyOf(variableFiles);
     storeGateways = List.copyOf(storeGateways);
     members = new TreeMap<>(members);
+    untested = List.copyOf(untested);
+  }
+
+  /** A project of which nothing is known to be left out. */
+  public ComposePlan(
+      List<Path> files,
+      List<String> profiles,
+      List<Path> variableFiles,
+      SortedMap<String, Member> members,
+      Optional<String> keyPrefix,
+      Logins logins,
+      Optional<String> database,
+      boolean draft,
+      List<NodeName> storeGateways) {
+    this(
+        files,
+        profiles,
+        variableFiles,
+        members,
+        keyPrefix,
+        logins,
+        database,
+        draft,
+        storeGateways,
+        List.of());
   }
 
   /** A project of one file that is no draft. */

@@ -1,6 +1,7 @@
 package dev.ordeal.environment.plan;
 
 import static dev.ordeal.environment.plan.ComposeForm.*;
+import static dev.ordeal.environment.plan.ComposeForm.NOT_TESTED;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.compose.ComposeProject;
@@ -97,7 +98,8 @@ final class ComposeReader {
                 logins,
                 database(),
                 values.get(DRAFT, false),
-                gateways));
+                gateways,
+                values.get(NOT_TESTED, List.of())));
   }
 
   private Optional<String> database() {
