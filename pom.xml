@@ -116,6 +116,7 @@
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-containers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-topology</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-model</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-live</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-simulation</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

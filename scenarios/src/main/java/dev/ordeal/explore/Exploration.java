@@ -4,7 +4,7 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.RealWorld;
@@ -48,7 +48,7 @@ public final class Exploration {
 
   private final World clock = RealWorld.of(0);
   private final Settings settings;
-  private final Set<Misbehaviour> planted;
+  private final Set<? extends Decorator> decorators;
   private final ScheduleGenerator generator;
   private final SortedSet<Integer> states;
   private final SortedMap<String, Long> rules;
@@ -112,11 +112,11 @@ public final class Exploration {
       long runs, long simulations, double seconds, int states, int rules, int found, long next) {}
 
   /**
-   * @param planted mistakes of the simulated agents, for tests of the explorer itself
+   * @param decorators for tests of the explorer itself
    */
-  public Exploration(Settings settings, Set<Misbehaviour> planted) {
+  public Exploration(Settings settings, Set<? extends Decorator> decorators) {
     this.settings = settings;
-    this.planted = Collections.unmodifiableSortedSet(new TreeSet<>(planted));
+    this.decorators = Collections.unmodifiableSortedSet(new TreeSet<>(decorators));
     this.previous =
         ExplorationState.isIn(settings.folder())
             ? ExplorationState.read(settings.folder())
@@ -245,11 +245,11 @@ public final class Exploration {
   }
 
   private void run(long seed) {
-    SeedRun result = SeedRun.of(generator.generate(seed), seed, planted);
+    SeedRun result = SeedRun.of(generator.generate(seed), seed, decorators);
     DraftScenario draft = result.draft();
     ScheduleRun run = result.run();
     boolean repeats = Math.floorMod(seed, REPEAT_EVERY) == 0;
-    boolean same = !repeats || ScheduleRun.of(draft, seed, planted).isSameAs(run);
+    boolean same = !repeats || ScheduleRun.of(draft, seed, decorators).isSameAs(run);
     Optional<Verdict> broken = run.worst();
     Optional<ExplorationState.Found> shrunk = Optional.empty();
     if (!same) {
@@ -269,9 +269,10 @@ public final class Exploration {
 
   private ExplorationState.Found shrink(DraftScenario draft, long seed, Verdict broken) {
     ScheduleShrinker.Shrunk smallest =
-        ScheduleShrinker.shrink(draft, seed, broken.promise(), planted, settings.shrinkingLimit());
+        ScheduleShrinker.shrink(
+            draft, seed, broken.promise(), decorators, settings.shrinkingLimit());
     String detail =
-        ScheduleRun.of(smallest.draft(), smallest.seed(), planted).broken().stream()
+        ScheduleRun.of(smallest.draft(), smallest.seed(), decorators).broken().stream()
             .filter(verdict -> verdict.promise().equals(broken.promise()))
             .map(Verdict::words)
             .findFirst()

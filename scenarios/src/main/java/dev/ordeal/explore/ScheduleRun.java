@@ -7,7 +7,7 @@ import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.world.SimulationFailed;
 import java.util.List;
@@ -39,13 +39,13 @@ record ScheduleRun(
   /** Promises that are always inconclusive without a change of leader. */
   private static final Set<String> NEEDS_A_FAILOVER = Set.of("old-sessions-closed");
 
-  static ScheduleRun of(DraftScenario draft, long seed, Set<Misbehaviour> planted) {
-    return of(draft.scenario(), seed, planted);
+  static ScheduleRun of(DraftScenario draft, long seed, Set<? extends Decorator> decorators) {
+    return of(draft.scenario(), seed, decorators);
   }
 
-  static ScheduleRun of(Scenario scenario, long seed, Set<Misbehaviour> planted) {
+  static ScheduleRun of(Scenario scenario, long seed, Set<? extends Decorator> decorators) {
     try {
-      Simulation.Seen seen = Simulation.watch(scenario, seed, planted);
+      Simulation.Seen seen = Simulation.watch(scenario, seed, decorators);
       List<Verdict> verdicts = Judgement.of(scenario, seen.evidence()).verdicts();
       return new ScheduleRun(
           verdicts.stream().filter(verdict -> verdict.outcome() == Outcome.FAIL).toList(),

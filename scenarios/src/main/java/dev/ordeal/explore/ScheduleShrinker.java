@@ -1,6 +1,6 @@
 package dev.ordeal.explore;
 
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.yaml.Problems;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class ScheduleShrinker {
       Set.of("leaders-at-once", "old-sessions-closed", "every-node-streams-again");
 
   private final String promise;
-  private final Set<Misbehaviour> planted;
+  private final Set<? extends Decorator> decorators;
   private final int maxSimulations;
   private DraftScenario draft;
   private long seed;
@@ -35,12 +35,12 @@ final class ScheduleShrinker {
       DraftScenario draft,
       long seed,
       String promise,
-      Set<Misbehaviour> planted,
+      Set<? extends Decorator> decorators,
       int maxSimulations) {
     this.draft = draft;
     this.seed = seed;
     this.promise = promise;
-    this.planted = planted;
+    this.decorators = decorators;
     this.maxSimulations = maxSimulations;
   }
 
@@ -60,9 +60,9 @@ final class ScheduleShrinker {
       DraftScenario draft,
       long seed,
       String promise,
-      Set<Misbehaviour> planted,
+      Set<? extends Decorator> decorators,
       int maxSimulations) {
-    var shrinker = new ScheduleShrinker(draft, seed, promise, planted, maxSimulations);
+    var shrinker = new ScheduleShrinker(draft, seed, promise, decorators, maxSimulations);
     shrinker.shrink();
     return new Shrunk(shrinker.draft, shrinker.seed, shrinker.simulations);
   }
@@ -205,7 +205,7 @@ final class ScheduleShrinker {
   private boolean accept(DraftScenario smaller) {
     for (int i = 0; i < SEEDS_PER_SCHEDULE && simulations < maxSimulations; i++) {
       simulations++;
-      if (ScheduleRun.of(smaller, seed + i, planted).breaks(promise)) {
+      if (ScheduleRun.of(smaller, seed + i, decorators).breaks(promise)) {
         draft = smaller;
         seed += i;
         return true;

@@ -1,6 +1,6 @@
 package dev.ordeal.explore;
 
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.ports.Decorator;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,16 +18,17 @@ record SeedRun(DraftScenario draft, ScheduleRun run, int simulations) {
    *
    * @param seed the seed of the simulated world
    */
-  static SeedRun of(ScheduleGenerator.Schedule schedule, long seed, Set<Misbehaviour> planted) {
+  static SeedRun of(
+      ScheduleGenerator.Schedule schedule, long seed, Set<? extends Decorator> decorators) {
     DraftScenario draft = schedule.draft();
-    ScheduleRun run = ScheduleRun.of(draft, seed, planted);
+    ScheduleRun run = ScheduleRun.of(draft, seed, decorators);
     int simulations = 1;
     for (int i = 0; i < schedule.targetedFaults() && run.broken().isEmpty(); i++) {
       Optional<DraftScenario> withFault =
           TargetedFault.addTo(draft, run.timeline(), schedule.randomSteps());
       if (withFault.isPresent()) {
         draft = withFault.get();
-        run = ScheduleRun.of(draft, seed, planted);
+        run = ScheduleRun.of(draft, seed, decorators);
         simulations++;
       }
     }

@@ -12,7 +12,7 @@ import dev.ordeal.language.StepAction;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.SimulatedEnvironment;
 import dev.ordeal.simulation.delays.DelaysFile;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.simulation.ports.TurningPoint;
 import dev.ordeal.workload.MemoryRecorder;
 import dev.ordeal.world.SimulatedWorld;
@@ -118,15 +118,18 @@ public final class Simulation {
   /**
    * Runs the scenario in memory, always under the reference agent.
    *
-   * @param planted the misbehaviour of the environment
+   * @param decorators none, except in tests
    */
-  public static Seen watch(Scenario scenario, long seed, Set<Misbehaviour> planted) {
-    return watch(scenario, seed, planted, seen -> seen);
+  public static Seen watch(Scenario scenario, long seed, Set<? extends Decorator> decorators) {
+    return watch(scenario, seed, decorators, seen -> seen);
   }
 
   /** The same, and calls {@code atTheEnd} before the environment is closed. */
   public static <T> T watch(
-      Scenario scenario, long seed, Set<Misbehaviour> planted, Function<Seen, T> atTheEnd) {
+      Scenario scenario,
+      long seed,
+      Set<? extends Decorator> decorators,
+      Function<Seen, T> atTheEnd) {
     return SimulatedWorld.compute(
         seed,
         new SimulationBudget(scenario).limits(),
@@ -134,7 +137,7 @@ public final class Simulation {
           var description =
               RunDescriptions.of(scenario, Path.of(scenario.position().file()), seed, world);
           var recorder = new MemoryRecorder(world);
-          try (var environment = new SimulatedEnvironment(scenario.plan(), world, planted)) {
+          try (var environment = new SimulatedEnvironment(scenario.plan(), world, decorators)) {
             new ScenarioEngine(world, environment, scenario, recorder, List.of(), Optional.empty())
                 .run(Environment::start);
             return atTheEnd.apply(

@@ -3,7 +3,6 @@ package dev.ordeal.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The kind of store, the route, the images and the security come from the plan; none is assumed.
  */
-@AnalyzeClasses(packages = "dev.ordeal", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.ordeal", importOptions = MainClasses.class)
 class CompositionTest {
   /**
    * The classes that choose an adapter for the kind of store: one for each world; in the agent,
@@ -46,8 +45,6 @@ class CompositionTest {
           "StoreForm",
           "StoreRules",
           "Versions",
-          // Planted mistakes name the store that they need.
-          "Misbehaviour",
           // Fast failover needs it.
           "FastFailoverSetting",
           // The help of the option --store.
@@ -67,9 +64,7 @@ class CompositionTest {
           "ServiceObserver",
           "StoreChoice",
           // The name of jetcd's logger.
-          "AgentLogging",
-          // The member name etcd3 in sample evidence.
-          "EvidenceBuilder");
+          "AgentLogging");
 
   @ArchTest
   static final ArchRule only_the_choosers_use_an_adapter =

@@ -7,7 +7,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * that simulations are reproducible. Exempt are the real world itself, the containers, the command
  * line and the guardian.
  */
-@AnalyzeClasses(packages = "dev.ordeal", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.ordeal", importOptions = MainClasses.class)
 class TimeAndChanceTest {
   private static final DescribedPredicate<JavaClass> AN_EDGE =
       DescribedPredicate.describe(

@@ -25,13 +25,12 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.sensors.SamplingIntervals;
 import dev.ordeal.sensors.Sensors;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.mistakes.Mistakes;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.World;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -139,7 +138,7 @@ final class ClientRouteTest {
         7,
         SimulationLimits.USUAL,
         world -> {
-          var cluster = new SimulatedCluster(plan, world, new Mistakes(Set.of()), Delays.shipped());
+          var cluster = new SimulatedCluster(plan, world, Decorator.NONE, Delays.shipped());
           cluster.start();
           var sensors =
               new Sensors(

@@ -5,10 +5,9 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
-import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.simulation.ports.TurningPoints;
 import dev.ordeal.simulation.postgres.SimulatedArchive;
 import dev.ordeal.simulation.proxy.SimulatedProxy;
@@ -26,7 +25,7 @@ import java.util.random.RandomGenerator;
 final class SimulatedCluster {
   private final EnvironmentPlan plan;
   private final SimulatedWorld world;
-  private final Mistakes mistakes;
+  private final Decorator decorator;
   private final Delays delays;
   private final Network network;
   private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -40,10 +39,10 @@ final class SimulatedCluster {
   private final RandomGenerator random;
   private final TurningPoints turningPoints;
 
-  SimulatedCluster(EnvironmentPlan plan, SimulatedWorld world, Mistakes mistakes, Delays delays) {
+  SimulatedCluster(EnvironmentPlan plan, SimulatedWorld world, Decorator decorator, Delays delays) {
     this.plan = plan;
     this.world = world;
-    this.mistakes = mistakes;
+    this.decorator = decorator;
     this.delays = delays;
     this.network = new Network(world, delays);
     this.random = world.random("cluster");
@@ -53,16 +52,7 @@ final class SimulatedCluster {
     }
     this.store = SimulatedStores.of(plan.store(), world, network, delays);
     for (ProxyPlan proxy : plan.route().proxies()) {
-      proxies.put(
-          proxy.name(),
-          new SimulatedProxy(
-              world,
-              network,
-              proxy,
-              plan.nodes(),
-              delays,
-              includes(Misbehaviour.LEAVES_OLD_SESSIONS_OPEN),
-              includes(Misbehaviour.ROUTES_TO_ANY_SERVER)));
+      proxies.put(proxy.name(), new SimulatedProxy(world, network, proxy, plan.nodes(), delays));
     }
     this.clients = new OsProcess(network.host(Link.CLIENTS), "clients");
     this.judge = new OsProcess(network.host(Network.JUDGE), "judge");
@@ -101,17 +91,12 @@ final class SimulatedCluster {
     return delays.agentStart().sample(random);
   }
 
-  /** The planted mistakes. */
-  Mistakes mistakes() {
-    return mistakes;
+  Decorator decorator() {
+    return decorator;
   }
 
   TurningPoints turningPoints() {
     return turningPoints;
-  }
-
-  boolean includes(Misbehaviour misbehaviour) {
-    return mistakes.include(misbehaviour);
   }
 
   SimulatedArchive archive() {

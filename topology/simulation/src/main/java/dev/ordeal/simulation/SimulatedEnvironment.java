@@ -21,8 +21,7 @@ import dev.ordeal.environment.steady.SteadyStart;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.DelaysFile;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
-import dev.ordeal.simulation.mistakes.Mistakes;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.simulation.ports.TurningPoint;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
@@ -53,10 +52,10 @@ public final class SimulatedEnvironment implements Environment {
 
   private final EnvironmentPlan plan;
   private final World world;
-  private final Mistakes mistakes;
+  private final Decorator decorator;
   private final DelaysFile delays;
   private final Faults faults = new SimulatedFaults(this::running);
-  private final Sessions sessions = new SimulatedSessions(this::running);
+  private final Sessions sessions;
   private final Probes probes = new SimulatedProbes(this::running);
   private final Operations operations =
       new SimulatedOperations(this::running, limit -> probes.cluster(limit).leader());
@@ -68,18 +67,20 @@ public final class SimulatedEnvironment implements Environment {
    * Creates an environment without starting it.
    *
    * @param world must be a {@link SimulatedWorld} for {@link #start}
-   * @param planted the planted mistakes; usually none
+   * @param decorators none, except in tests
    */
-  public SimulatedEnvironment(EnvironmentPlan plan, World world, Set<Misbehaviour> planted) {
-    this(plan, world, planted, DelaysFile.shipped());
+  public SimulatedEnvironment(
+      EnvironmentPlan plan, World world, Set<? extends Decorator> decorators) {
+    this(plan, world, decorators, DelaysFile.shipped());
   }
 
   /** The same with other delays. */
   public SimulatedEnvironment(
-      EnvironmentPlan plan, World world, Set<Misbehaviour> planted, DelaysFile delays) {
+      EnvironmentPlan plan, World world, Set<? extends Decorator> decorators, DelaysFile delays) {
     this.plan = plan;
     this.world = world;
-    this.mistakes = new Mistakes(planted);
+    this.decorator = Decorator.all(decorators);
+    this.sessions = decorator.decorate(Sessions.class, new SimulatedSessions(this::running));
     this.delays = delays;
   }
 
@@ -107,7 +108,11 @@ public final class SimulatedEnvironment implements Environment {
       throw new EnvironmentFailed("a SimulatedEnvironment requires a SimulatedWorld");
     }
     SimulatedCluster started =
-        new SimulatedCluster(plan, simulated, mistakes, delays.microseconds());
+        new SimulatedCluster(
+            decorator.decorate(EnvironmentPlan.class, plan),
+            simulated,
+            decorator,
+            delays.microseconds());
     cluster = Optional.of(started);
     started.start();
     if (ObservedStart.isNeeded(plan)) {
@@ -120,12 +125,7 @@ public final class SimulatedEnvironment implements Environment {
       firstState = firstState.or(() -> Optional.of(result));
       return;
     }
-    new SteadyStart(
-            plan,
-            world,
-            probes,
-            limit -> makeTables(started, limit),
-            started.includes(Misbehaviour.ROUTES_TO_ANY_SERVER))
+    new SteadyStart(started.plan(), world, probes, limit -> makeTables(started, limit))
         .await(world.monotonic().plus(START_LIMIT));
   }
 

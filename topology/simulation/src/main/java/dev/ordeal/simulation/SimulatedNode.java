@@ -4,7 +4,6 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.agent.AgentLog;
 import dev.ordeal.simulation.agent.SimulatedAgent;
 import dev.ordeal.simulation.agent.SimulatedGuardian;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.ports.DisturbedCalls;
@@ -35,18 +34,8 @@ final class SimulatedNode {
     this.calls = new DisturbedCalls(cluster.world(), name.value());
     this.server =
         new SimulatedServer(
-            cluster.world(),
-            cluster.network(),
-            host,
-            cluster.delays(),
-            cluster.archive(),
-            cluster.includes(Misbehaviour.LOSES_ACKNOWLEDGED_WRITES));
-    this.guardian =
-        new SimulatedGuardian(
-            cluster.world(),
-            host,
-            server,
-            cluster.includes(Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE));
+            cluster.world(), cluster.network(), host, cluster.delays(), cluster.archive());
+    this.guardian = new SimulatedGuardian(cluster.world(), host, server);
   }
 
   NodeName name() {
@@ -124,7 +113,7 @@ final class SimulatedNode {
                 log,
                 cluster.turningPoints(),
                 calls,
-                cluster.mistakes()));
+                cluster.decorator()));
     agent = started;
     cluster.world().skew(started.group(), skew);
     started.start();

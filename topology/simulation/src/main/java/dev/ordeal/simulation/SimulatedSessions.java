@@ -4,8 +4,6 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.running.Session;
 import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
-import dev.ordeal.simulation.mistakes.RepeatingSession;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -19,10 +17,7 @@ final class SimulatedSessions implements Sessions {
 
   @Override
   public Session open(Entry entry, Duration limit) throws SessionFailure {
-    SimulatedCluster cluster = running.get();
-    return cluster.includes(Misbehaviour.REPEATS_COMMITS_OF_UNKNOWN_OUTCOME)
-        ? new RepeatingSession(() -> open(cluster, entry, limit))
-        : open(cluster, entry, limit);
+    return open(running.get(), entry, limit);
   }
 
   static SimulatedSession open(SimulatedCluster cluster, Entry entry, Duration limit)

@@ -18,7 +18,7 @@ final class SteadyStartTest {
         (world, environment) -> {
           var start =
               new SteadyStart(
-                  environment.plan(), world, environment.probes(), _ -> Lsn.parse("0/1"), false);
+                  environment.plan(), world, environment.probes(), _ -> Lsn.parse("0/1"));
           var deadline = world.monotonic().plus(Duration.ofSeconds(1));
           start.await(deadline);
 

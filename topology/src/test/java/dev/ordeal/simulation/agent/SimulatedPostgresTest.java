@@ -140,7 +140,7 @@ final class SimulatedPostgresTest implements PostgresContract {
 
     private Node node(String name, boolean withData) {
       SimulatedServer server =
-          new SimulatedServer(world, network, network.host(name), Delays.shipped(), archive, false);
+          new SimulatedServer(world, network, network.host(name), Delays.shipped(), archive);
       if (withData) {
         server.data().initialize(SAME_CLUSTER);
       }

@@ -9,10 +9,10 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.simulation.ports.DisturbedCalls;
 import dev.ordeal.simulation.postgres.Query;
 import dev.ordeal.simulation.postgres.QueryResult;
@@ -68,7 +68,7 @@ record SimulatedServerNode(
     OsProcess process = new OsProcess(network.host(name), "agent");
     DelaySampler delays = new DelaySampler(Delays.shipped(), world.random("agent " + name));
     return new SimulatedPostgres(world, network, process, world.group("agent"), servers, delays)
-        .connect(Mistakes.NONE, calls);
+        .connect(Decorator.NONE, calls);
   }
 
   @Override

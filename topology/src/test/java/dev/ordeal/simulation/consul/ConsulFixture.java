@@ -10,9 +10,9 @@ import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.agent.AgentLog;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.simulation.store.SimulatedStore;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
@@ -59,7 +59,7 @@ record ConsulFixture(SimulatedConsul consul, Dcs dcs, Dcs another, Dcs otherClus
                 "/service",
                 scope,
                 new AgentLog(consul.world()),
-                Mistakes.NONE));
+                Decorator.NONE));
     dcs.useTiming(StoreFixture.LIMIT, StoreFixture.LIMIT);
     return dcs;
   }

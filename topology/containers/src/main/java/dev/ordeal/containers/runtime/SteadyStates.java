@@ -48,11 +48,7 @@ final class SteadyStates {
       latestNotes = result.notes();
     } else {
       new SteadyStart(
-              plan,
-              world,
-              clients.probes(),
-              limit -> createTables(addresses, clients, limit),
-              false)
+              plan, world, clients.probes(), limit -> createTables(addresses, clients, limit))
           .await(wait);
     }
     // Query the names now, since an agent may be down when its name is needed.

@@ -20,11 +20,8 @@ import java.util.Optional;
 /**
  * Waits until an environment is exactly as its plan says and creates its tables, the same in
  * containers and in simulation. A user's own configuration needs an {@link ObservedStart}.
- *
- * @param writesGoAnywhere whether the proxy is configured to route writes to every server
  */
-public record SteadyStart(
-    EnvironmentPlan plan, World world, Probes probes, Tables tables, boolean writesGoAnywhere) {
+public record SteadyStart(EnvironmentPlan plan, World world, Probes probes, Tables tables) {
   static final String SUBJECT = "the cluster to become healthy";
 
   private static final Duration PROBE_LIMIT = Duration.ofMillis(600);
@@ -75,8 +72,7 @@ public record SteadyStart(
     }
     Map<NodeName, ProxyView> proxies = new LinkedHashMap<>();
     plan.proxyNames().forEach(proxy -> proxies.put(proxy, probes.proxy(proxy, PROBE_LIMIT)));
-    return new ArrayList<>(
-        SteadyState.missing(plan, cluster, servers(), proxies, writesGoAnywhere));
+    return new ArrayList<>(SteadyState.missing(plan, cluster, servers(), proxies));
   }
 
   private Map<NodeName, ServerView> servers() {

@@ -26,14 +26,12 @@ final class SteadyState {
    *
    * @param servers the view of every node
    * @param proxies the view of every proxy
-   * @param writesGoAnywhere whether a proxy may route writes to every server
    */
   static List<String> missing(
       EnvironmentPlan plan,
       ClusterView cluster,
       Map<NodeName, ServerView> servers,
-      Map<NodeName, ProxyView> proxies,
-      boolean writesGoAnywhere) {
+      Map<NodeName, ProxyView> proxies) {
     if (cluster.leader().isEmpty()) {
       return List.of(noLeader(cluster));
     }
@@ -50,7 +48,7 @@ final class SteadyState {
       boolean checksPortOnly = proxy.check() == ProxyPlan.Check.TCP;
       Set<NodeName> writes = view.up(Event.PRIMARY);
       Set<NodeName> reads = view.up(Event.REPLICAS);
-      if (!writes.equals(checksPortOnly || writesGoAnywhere ? all : Set.of(leader))
+      if (!writes.equals(checksPortOnly ? all : Set.of(leader))
           || (plan.takesReads() && !reads.equals(checksPortOnly ? all : readable))) {
         missing.add(proxy.name() + " routes writes to " + writes + " and reads to " + reads);
       }

@@ -119,7 +119,7 @@ class SteadyStateTest {
             new ProxyView(Reach.ANSWERED, lines),
             second.name(),
             new ProxyView(Reach.REFUSED, List.of()));
-    assertThat(SteadyState.missing(plan, cluster, servers, views, false))
+    assertThat(SteadyState.missing(plan, cluster, servers, views))
         .containsExactly("proxy2 routes writes to [] and reads to []");
   }
 

@@ -15,10 +15,10 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Host;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.simulation.ports.DisturbedCalls;
 import dev.ordeal.simulation.ports.TurningPoints;
 import dev.ordeal.simulation.postgres.SimulatedServer;
@@ -53,7 +53,7 @@ public final class SimulatedAgent {
       AgentLog log,
       TurningPoints turningPoints,
       DisturbedCalls calls,
-      Mistakes mistakes) {}
+      Decorator decorator) {}
 
   public SimulatedAgent(Context context) {
     this.world = context.world();
@@ -69,18 +69,22 @@ public final class SimulatedAgent {
         context
             .store()
             .connect(
-                new SimulatedStore.Client(
-                    process,
-                    group,
-                    context.mistakes().endpoints(plan.store().members()),
-                    () -> delays.nanos(Delays::agentStep),
-                    configuration.local().namespace(),
-                    scope,
-                    context.log(),
-                    context.mistakes()));
+                context
+                    .decorator()
+                    .decorate(
+                        SimulatedStore.Client.class,
+                        new SimulatedStore.Client(
+                            process,
+                            group,
+                            plan.store().members(),
+                            () -> delays.nanos(Delays::agentStep),
+                            configuration.local().namespace(),
+                            scope,
+                            context.log(),
+                            context.decorator())));
     Postgres postgres =
         new SimulatedPostgres(world, context.network(), process, group, context.servers(), delays)
-            .connect(context.mistakes(), context.calls());
+            .connect(context.decorator(), context.calls());
     postgres.keptConfiguration().ifPresent(configuration::startFrom);
     MemberIdentity identity =
         new MemberIdentity(scope, node.value(), MemberIdentity.CONTRACT_VERSION);
@@ -115,7 +119,11 @@ public final class SimulatedAgent {
             // kill() ends the calling task's own group, so the world runs it.
             code -> world.after(0, this::kill));
     this.agent =
-        new Agent(context.mistakes().in(context.turningPoints().observed(node, parts)), group);
+        new Agent(
+            context
+                .decorator()
+                .decorate(AgentParts.class, context.turningPoints().observed(node, parts)),
+            group);
     this.port =
         new AgentPort(
             world,

@@ -23,7 +23,6 @@ public final class SimulatedGuardian implements GuardianControl {
   private final SimulatedWorld world;
   private final Host host;
   private final SimulatedServer server;
-  private final boolean neverKills;
   private final RandomGenerator random;
   private OsProcess process;
   private long frozenAt;
@@ -31,15 +30,10 @@ public final class SimulatedGuardian implements GuardianControl {
   private long deadline = NONE;
   private long nextCheck = NONE;
 
-  /**
-   * @param neverKills a planted mistake: it never kills
-   */
-  public SimulatedGuardian(
-      SimulatedWorld world, Host host, SimulatedServer server, boolean neverKills) {
+  public SimulatedGuardian(SimulatedWorld world, Host host, SimulatedServer server) {
     this.world = world;
     this.host = host;
     this.server = server;
-    this.neverKills = neverKills;
     this.random = world.random("guardian " + host.name());
     this.process = new OsProcess(host, "guardian");
   }
@@ -82,7 +76,7 @@ public final class SimulatedGuardian implements GuardianControl {
       return;
     }
     nextCheck = NONE;
-    if (deadline == NONE || neverKills) {
+    if (deadline == NONE) {
       return;
     }
     long left = deadline - now();

@@ -14,10 +14,9 @@ import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
-import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.simulation.ports.DisturbedCalls;
 import dev.ordeal.simulation.ports.InterceptedPort;
 import dev.ordeal.simulation.postgres.SimulatedServer;
@@ -64,8 +63,8 @@ public record SimulatedPostgres(
           "checkpoint",
           "setSynchronousNames");
 
-  /** The agent's view of the server of its node, with the planted mistakes and disturbed calls. */
-  public Postgres connect(Mistakes mistakes, DisturbedCalls calls) {
+  /** The agent's view of the server of its node, with disturbed calls. */
+  public Postgres connect(Decorator decorator, DisturbedCalls calls) {
     String name = process.host().name();
     SimulatedServer server = servers.apply(name);
     var connections = new OutgoingConnections(world, network, process);
@@ -78,8 +77,13 @@ public record SimulatedPostgres(
                 new SimulatedDataFiles(
                     world, server, calls.on(WalFolder.class, server.data().walFolder()), delays)),
             new ServerConfiguration(
-                calls.on(ConfigurationWriter.class, new SimulatedConfigurationWriter(server))),
-            mistakes.in(calls.on(LocalQueries.class, new SimulatedQueries(world, server, delays))),
+                calls.on(
+                    ConfigurationWriter.class,
+                    decorator.decorate(
+                        ConfigurationWriter.class, new SimulatedConfigurationWriter(server)))),
+            decorator.decorate(
+                LocalQueries.class,
+                calls.on(LocalQueries.class, new SimulatedQueries(world, server, delays))),
             calls.on(UpstreamQueries.class, new SimulatedUpstreams(world, servers, connections)));
     var copies = new SimulatedReplicaCreation(world, server, servers, connections, delays);
     var postgres =
@@ -91,8 +95,6 @@ public record SimulatedPostgres(
                     new SimulatedTools(world, server, delays, copies, operations)));
     Map<String, InterceptedPort.Interceptor> delayed = new HashMap<>();
     for (String call : DELAYED) {
-      boolean isSkipped =
-          call.equals("stop") && mistakes.include(Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE);
       delayed.put(
           call,
           (_, invocation) -> {
@@ -102,7 +104,7 @@ public record SimulatedPostgres(
                         postmaster.hasCrashed()
                             ? Delays::agentStepAfterCrash
                             : Delays::agentStep)));
-            return isSkipped && server.isPrimary() ? null : invocation.proceed();
+            return invocation.proceed();
           });
     }
     return InterceptedPort.on(Postgres.class, postgres, delayed);

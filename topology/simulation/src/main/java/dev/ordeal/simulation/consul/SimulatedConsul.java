@@ -10,7 +10,6 @@ import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.Delays;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.simulation.raft.RaftCluster;
@@ -99,16 +98,13 @@ public final class SimulatedConsul extends RaftCluster<Command, ConsulServer> {
 
   @Override
   public Dcs connect(Client client) {
-    Session.Behavior behavior =
-        client.mistakes().include(Misbehaviour.KEEPS_THE_SESSION_BEHAVIOR_RELEASE)
-            ? Session.Behavior.RELEASE
-            : Session.Behavior.DELETE;
-    ConsulApi api = api(client.process(), client.members(), behavior, client.stepNanos());
+    ConsulApi api =
+        api(client.process(), client.members(), Session.Behavior.DELETE, client.stepNanos());
     return new KeyValueDcs(
         world(),
         new ConsulStore(
             world(),
-            List.of(new MistakenApi(api, client.mistakes())),
+            List.of(client.decorator().decorate(ConsulApi.class, api)),
             client.tasks(),
             client.namespace(),
             client.scope(),

@@ -5,6 +5,7 @@ import dev.ordeal.agent.etcd.EtcdMemberApi;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
 import dev.ordeal.agent.etcd.EtcdStore;
 import dev.ordeal.agent.store.KeyValueDcs;
+import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.names.NodeName;
@@ -100,8 +101,9 @@ public final class SimulatedEtcd extends RaftCluster<EntryCommand, EtcdServer> {
     return new KeyValueDcs(
         world(),
         client
-            .mistakes()
-            .in(
+            .decorator()
+            .decorate(
+                KeyValueStore.class,
                 new EtcdStore(
                     world(), members, client.tasks(), client.namespace(), client.scope())));
   }

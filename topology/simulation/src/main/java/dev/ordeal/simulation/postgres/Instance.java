@@ -45,7 +45,6 @@ final class Instance implements Host.Listener {
   private boolean promoting;
 
   /**
-   * @param acknowledgesEarly a planted mistake: see {@link SynchronousReplication}
    * @param onEnd runs when the server ends by itself or by a shutdown
    */
   Instance(
@@ -53,7 +52,6 @@ final class Instance implements Host.Listener {
       SimulatedDataDirectory data,
       DataDisk disk,
       ArchiveAccess archive,
-      boolean acknowledgesEarly,
       Consumer<Instance> onEnd) {
     this.postmaster = postmaster;
     this.data = data;
@@ -69,7 +67,7 @@ final class Instance implements Host.Listener {
     this.backends = new Backends(maxConnections);
     this.senders = new WalSenders(postmaster, data, this::standbyAdvanced, this::waitsForStandbys);
     this.commits = new Commits(position -> data.tables.applyTo(data.wal, position));
-    this.synchronous = new SynchronousReplication(data, commits, senders, acknowledgesEarly);
+    this.synchronous = new SynchronousReplication(data, commits, senders);
     this.wal = new WalWriter(postmaster, data, disk, commits, this::flushed);
     this.checkpointer =
         new Checkpointer(

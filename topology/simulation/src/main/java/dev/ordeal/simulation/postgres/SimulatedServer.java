@@ -35,7 +35,6 @@ public final class SimulatedServer {
   private final Network network;
   private final Host host;
   private final DelaySampler delays;
-  private final boolean acknowledgesEarly;
   private final SimulatedDataDirectory data = new SimulatedDataDirectory();
   private final DataDisk disk = new DataDisk();
   private final ArchiveAccess archive;
@@ -44,22 +43,13 @@ public final class SimulatedServer {
   private long process = 100;
   private long incarnation;
 
-  /**
-   * @param acknowledgesEarly a planted mistake: commits do not wait for standbys
-   */
   public SimulatedServer(
-      SimulatedWorld world,
-      Network network,
-      Host host,
-      Delays delays,
-      SimulatedArchive archive,
-      boolean acknowledgesEarly) {
+      SimulatedWorld world, Network network, Host host, Delays delays, SimulatedArchive archive) {
     this.archive = new ArchiveAccess(archive);
     this.world = world;
     this.network = network;
     this.host = host;
     this.delays = new DelaySampler(delays, world.random("server " + host.name()));
-    this.acknowledgesEarly = acknowledgesEarly;
   }
 
   /** Its persistent state, also while it is down. */
@@ -84,8 +74,7 @@ public final class SimulatedServer {
     }
     SimulatedPostmaster postmaster =
         new SimulatedPostmaster(world, network, new OsProcess(host, "postgres"), delays);
-    Instance started =
-        new Instance(postmaster, data, disk, archive, acknowledgesEarly, this::removeInstance);
+    Instance started = new Instance(postmaster, data, disk, archive, this::removeInstance);
     instance = started;
     process++;
     incarnation++;

@@ -12,20 +12,14 @@ final class SynchronousReplication {
   private final SimulatedDataDirectory data;
   private final Commits commits;
   private final WalSenders senders;
-  private final boolean acknowledgesEarly;
   private String names = "";
   private boolean standbysDefined;
   private SynchronousWait wait = SynchronousWait.NONE;
 
-  /**
-   * @param acknowledgesEarly a planted mistake: commits do not wait for standbys
-   */
-  SynchronousReplication(
-      SimulatedDataDirectory data, Commits commits, WalSenders senders, boolean acknowledgesEarly) {
+  SynchronousReplication(SimulatedDataDirectory data, Commits commits, WalSenders senders) {
     this.data = data;
     this.commits = commits;
     this.senders = senders;
-    this.acknowledgesEarly = acknowledgesEarly;
   }
 
   /** The checkpointer rereads whether any standby is named; only that makes commits wait. */
@@ -48,7 +42,7 @@ final class SynchronousReplication {
 
   /** Whether commits wait for standbys, unless they are local. */
   boolean waits() {
-    return standbysDefined && !acknowledgesEarly;
+    return standbysDefined;
   }
 
   /** Completes the commits that are flushed here and on enough standbys. */

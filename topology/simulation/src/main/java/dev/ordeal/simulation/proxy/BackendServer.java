@@ -172,7 +172,7 @@ final class BackendServer {
     passed = good ? passed + 1 : 0;
     if (up && failed >= timing.fall()) {
       up = false;
-      if (timing.shutdownSessions() && !proxy.leavesSessionsOpen()) {
+      if (timing.shutdownSessions()) {
         openSessions().forEach(ProxySession::end);
       }
     } else if (!up && passed >= timing.rise()) {

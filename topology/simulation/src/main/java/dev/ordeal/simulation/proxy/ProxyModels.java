@@ -16,10 +16,7 @@ import java.util.stream.IntStream;
 final class ProxyModels {
   private ProxyModels() {}
 
-  /**
-   * @param anyServerTakesWrites a mistake to plant in the template
-   */
-  static ProxyModel of(ProxyPlan plan, int nodes, boolean anyServerTakesWrites) {
+  static ProxyModel of(ProxyPlan plan, int nodes) {
     Check check = plan.check() == ProxyPlan.Check.TCP ? Check.SERVER_PORT : Check.AGENT;
     return plan.imported()
         .map(ImportedProxy::model)
@@ -29,7 +26,7 @@ final class ProxyModels {
                     plan,
                     ProxyPlan.Balance.ROUND_ROBIN,
                     Request.FOR_PRIMARY,
-                    servers(plan, nodes, anyServerTakesWrites ? Check.SERVER_PORT : check)),
+                    servers(plan, nodes, check)),
                 listener(
                     plan,
                     plan.balance(),

@@ -36,31 +36,19 @@ public final class SimulatedProxy {
   private final List<NodeName> nodes;
   private final Delays delays;
   private final ProxyModel model;
-  private final boolean leavesSessionsOpen;
   private final Host host;
   private OsProcess process;
   private ProxyPort primary;
   private ProxyPort replicas;
 
-  /**
-   * @param leavesSessionsOpen a planted mistake: sessions to a server that is marked down stay open
-   * @param anyServerTakesWrites a planted mistake: writes go to any server whose port is open
-   */
   public SimulatedProxy(
-      SimulatedWorld world,
-      Network network,
-      ProxyPlan plan,
-      List<NodeName> nodes,
-      Delays delays,
-      boolean leavesSessionsOpen,
-      boolean anyServerTakesWrites) {
+      SimulatedWorld world, Network network, ProxyPlan plan, List<NodeName> nodes, Delays delays) {
     this.world = world;
     this.network = network;
     this.plan = plan;
     this.nodes = nodes;
     this.delays = delays;
-    this.model = ProxyModels.of(plan, nodes.size(), anyServerTakesWrites);
-    this.leavesSessionsOpen = leavesSessionsOpen;
+    this.model = ProxyModels.of(plan, nodes.size());
     this.host = network.host(plan.name().value());
     this.process = new OsProcess(host, "haproxy");
     this.primary = new ProxyPort(this, model.writes(), List.of());
@@ -161,10 +149,6 @@ public final class SimulatedProxy {
 
   Moment now() {
     return world.monotonic();
-  }
-
-  boolean leavesSessionsOpen() {
-    return leavesSessionsOpen;
   }
 
   void after(long nanos, Runnable work) {

@@ -3,9 +3,9 @@ package dev.ordeal.simulation.store;
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.simulation.mistakes.Mistakes;
 import dev.ordeal.simulation.network.HostPresence;
 import dev.ordeal.simulation.network.OsProcess;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.world.TaskGroup;
 import java.util.List;
 import java.util.OptionalLong;
@@ -85,5 +85,5 @@ public interface SimulatedStore {
       String namespace,
       String scope,
       AgentMessages log,
-      Mistakes mistakes) {}
+      Decorator decorator) {}
 }

@@ -109,9 +109,11 @@ public final class SimulatedZooKeeper extends RaftCluster<Transaction, ZooKeeper
     List<ZooKeeperApi> members =
         client.members().stream()
             .<ZooKeeperApi>map(member ->
-                new MistakenApi(
-                    new MemberClient(this, client.process(), member, client.stepNanos()),
-                    client.mistakes()))
+                client
+                    .decorator()
+                    .decorate(
+                        ZooKeeperApi.class,
+                        new MemberClient(this, client.process(), member, client.stepNanos())))
             .toList();
     return new KeyValueDcs(
         world(),

@@ -32,12 +32,7 @@ class ServerCrashTest {
           var network = new Network(world, Delays.shipped());
           var server =
               new SimulatedServer(
-                  world,
-                  network,
-                  network.host("one"),
-                  Delays.shipped(),
-                  new SimulatedArchive(),
-                  false);
+                  world, network, network.host("one"), Delays.shipped(), new SimulatedArchive());
           server.data().initialize("7000000000000000001");
           server.start();
           while (!server.acceptsConnections()) {

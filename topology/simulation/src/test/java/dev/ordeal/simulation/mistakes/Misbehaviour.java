@@ -1,10 +1,12 @@
 package dev.ordeal.simulation.mistakes;
 
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.simulation.ports.Decorator;
 import java.util.Optional;
+import java.util.Set;
 
 /** A mistake planted into a simulated environment, to prove that a check detects it. */
-public enum Misbehaviour {
+public enum Misbehaviour implements Decorator {
   // ---- mistakes outside the agents
 
   /** Neither the agent nor the guardian stops a primary that has lost its lease. */
@@ -129,6 +131,11 @@ public enum Misbehaviour {
 
   Misbehaviour(StoreKind store) {
     this.store = Optional.of(store);
+  }
+
+  @Override
+  public <T> T decorate(Class<T> type, T part) {
+    return type.cast(new Mistakes(Set.of(this)).plantIn(part));
   }
 
   /** The only store on which it has an effect; empty if it has one on all. */

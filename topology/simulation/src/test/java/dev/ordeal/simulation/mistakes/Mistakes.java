@@ -1,40 +1,95 @@
 package dev.ordeal.simulation.mistakes;
 
+import dev.ordeal.agent.consul.ConsulApi;
 import dev.ordeal.agent.cycle.AgentParts;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Policy;
 import dev.ordeal.agent.policy.rules.HaPolicy;
+import dev.ordeal.agent.postgres.configuration.ConfigurationWriter;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.connection.SyncRepProcess;
 import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.store.KeyValueStore;
+import dev.ordeal.agent.zookeeper.ZooKeeperApi;
+import dev.ordeal.environment.plan.ClientRoute;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.simulation.consul.ReleasingSessions;
 import dev.ordeal.simulation.ports.InterceptedPort;
+import dev.ordeal.simulation.store.SimulatedStore;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** The mistakes planted into an environment; usually none. */
-public final class Mistakes {
-  public static final Mistakes NONE = new Mistakes(Set.of());
+/** The mistakes planted into an environment. */
+final class Mistakes {
 
   private final Set<Misbehaviour> planted;
 
-  public Mistakes(Set<Misbehaviour> planted) {
+  Mistakes(Set<Misbehaviour> planted) {
     this.planted = EnumSet.noneOf(Misbehaviour.class);
     this.planted.addAll(planted);
   }
 
-  public boolean include(Misbehaviour misbehaviour) {
+  boolean include(Misbehaviour misbehaviour) {
     return planted.contains(misbehaviour);
   }
 
+  /** A part of the same type, with the mistakes that concern it. */
+  Object plantIn(Object part) {
+    return switch (part) {
+      case AgentParts agent -> in(agent);
+      case LocalQueries queries -> in(queries);
+      case KeyValueStore store -> in(store);
+      case ZooKeeperApi api -> new MistakenZooKeeper(api, this);
+      case ConsulApi api when include(Misbehaviour.KEEPS_THE_SESSION_BEHAVIOR_RELEASE) ->
+          ReleasingSessions.in(api);
+      case ConsulApi api -> new MistakenConsul(api, this);
+      case SimulatedStore.Client client when include(Misbehaviour.KEEPS_ONE_STORE_ENDPOINT) ->
+          Records.with(client, "members", client.members().subList(0, 1));
+      case Sessions sessions when include(Misbehaviour.REPEATS_COMMITS_OF_UNKNOWN_OUTCOME) ->
+          (Sessions) (entry, limit) -> new RepeatingSession(() -> sessions.open(entry, limit));
+      case EnvironmentPlan plan when include(Misbehaviour.ROUTES_TO_ANY_SERVER) ->
+          withProxies(plan, "check", ProxyPlan.Check.TCP);
+      case EnvironmentPlan plan when include(Misbehaviour.LEAVES_OLD_SESSIONS_OPEN) ->
+          withProxies(plan, "shutdownSessions", false);
+      case ConfigurationWriter writer when include(Misbehaviour.LOSES_ACKNOWLEDGED_WRITES) ->
+          withLocalCommits(writer);
+      default -> part;
+    };
+  }
+
+  private static EnvironmentPlan withProxies(EnvironmentPlan plan, String setting, Object value) {
+    return plan.withRoute(
+        new ClientRoute.Proxied(
+            plan.route().proxies().stream()
+                .map(each -> Records.with(each, setting, value))
+                .toList()));
+  }
+
+  private static ConfigurationWriter withLocalCommits(ConfigurationWriter writer) {
+    InterceptedPort.Interceptor write =
+        (arguments, call) -> {
+          var settings = (DynamicSettings) arguments[0];
+          var parameters = new TreeMap<>(settings.postgresql().parameters());
+          parameters.put("synchronous_commit", "local");
+          arguments[0] =
+              Records.with(
+                  settings,
+                  "postgresql",
+                  Records.with(settings.postgresql(), "parameters", parameters));
+          return call.proceed();
+        };
+    return InterceptedPort.on(ConfigurationWriter.class, writer, Map.of("write", write));
+  }
+
   /** Adds the planted mistakes to the parts of one agent. */
-  public AgentParts in(AgentParts original) {
-    if (planted.isEmpty()) {
-      return original;
-    }
+  private AgentParts in(AgentParts original) {
     var ports = new MistakenPorts(planted, original);
     var observation = new MistakenObservation(planted);
     Policy policy = MistakenPolicy.of(HaPolicy.STANDARD, planted);
@@ -58,7 +113,7 @@ public final class Mistakes {
   }
 
   /** Adds the planted mistakes to one agent's queries of its server. */
-  public LocalQueries in(LocalQueries original) {
+  private LocalQueries in(LocalQueries original) {
     LocalQueries queries = original;
     if (include(Misbehaviour.VOTES_WITH_THE_REPLAYED_POSITION)) {
       queries = withStatus(queries, Mistakes::receivedAsReplayed);
@@ -94,7 +149,7 @@ public final class Mistakes {
   }
 
   /** Adds the planted mistakes to one agent's transactions. */
-  public KeyValueStore in(KeyValueStore original) {
+  private KeyValueStore in(KeyValueStore original) {
     return include(Misbehaviour.TAKES_OVER_WITHOUT_COMPARING_SYNC)
         ? UncomparedSync.in(original)
         : original;
@@ -135,10 +190,5 @@ public final class Mistakes {
                     old.sizes())),
         answer.names(),
         answer.clients());
-  }
-
-  /** The members of the store that an agent uses. */
-  public <T> List<T> endpoints(List<T> all) {
-    return include(Misbehaviour.KEEPS_ONE_STORE_ENDPOINT) ? all.subList(0, 1) : all;
   }
 }

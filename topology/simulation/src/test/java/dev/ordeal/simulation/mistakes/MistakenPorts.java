@@ -31,6 +31,7 @@ final class MistakenPorts {
   private final GuardianControl guard;
   private StoreView lastRead = StoreView.EMPTY;
   private boolean guardStopped;
+  private boolean primary;
 
   MistakenPorts(Set<Misbehaviour> planted, AgentParts original) {
     this.planted = planted;
@@ -132,6 +133,23 @@ final class MistakenPorts {
             return answer.equals(Optional.empty()) ? continues : answer;
           });
     }
+    if (planted.contains(Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE)) {
+      for (String call : List.of("bootstrap", "startAsPrimary", "promote", "startAsReplica")) {
+        interceptors.put(
+            call,
+            (_, invocation) -> {
+              primary = !call.equals("startAsReplica");
+              return invocation.proceed();
+            });
+      }
+      interceptors.put(
+          "stop",
+          (_, invocation) -> {
+            // The agent repeats the call, so simulated time must pass.
+            original.world().sleep(Duration.ofMillis(5));
+            return primary ? null : invocation.proceed();
+          });
+    }
     if (planted.contains(Misbehaviour.KEEPS_FRAGMENTS)) {
       interceptors.put("removeFragments", (_, _) -> List.of());
     }
@@ -142,6 +160,9 @@ final class MistakenPorts {
     Map<String, InterceptedPort.Interceptor> interceptors = new HashMap<>();
     if (planted.contains(Misbehaviour.STOPS_THE_GUARDIAN_BEFORE_THE_SERVER)) {
       interceptors.put("allowUntil", (_, invocation) -> guardStopped ? null : invocation.proceed());
+    }
+    if (planted.contains(Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE)) {
+      interceptors.put("allowUntil", (_, _) -> null);
     }
     if (planted.contains(Misbehaviour.DEMOTES_AFTER_THE_LEASE_RAN_OUT)) {
       interceptors.put(

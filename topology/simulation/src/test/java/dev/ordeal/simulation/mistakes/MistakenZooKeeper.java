@@ -1,18 +1,16 @@
-package dev.ordeal.simulation.zookeeper;
+package dev.ordeal.simulation.mistakes;
 
 import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.agent.zookeeper.ZooKeeperApi;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
-import dev.ordeal.simulation.mistakes.Mistakes;
 import java.time.Duration;
 import java.util.List;
 
 /** Adds planted mistakes to an agent's requests. */
-final class MistakenApi implements ZooKeeperApi {
+final class MistakenZooKeeper implements ZooKeeperApi {
   private final ZooKeeperApi member;
   private final Mistakes mistakes;
 
-  MistakenApi(ZooKeeperApi member, Mistakes mistakes) {
+  MistakenZooKeeper(ZooKeeperApi member, Mistakes mistakes) {
     this.member = member;
     this.mistakes = mistakes;
   }

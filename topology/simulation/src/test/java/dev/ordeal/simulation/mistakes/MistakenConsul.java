@@ -1,15 +1,13 @@
-package dev.ordeal.simulation.consul;
+package dev.ordeal.simulation.mistakes;
 
 import dev.ordeal.agent.consul.ConsulApi;
 import dev.ordeal.agent.consul.ConsulFailure;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
-import dev.ordeal.simulation.mistakes.Mistakes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Adds planted mistakes to an agent's requests. */
-record MistakenApi(ConsulApi original, Mistakes mistakes) implements ConsulApi {
+record MistakenConsul(ConsulApi original, Mistakes mistakes) implements ConsulApi {
   @Override
   public Listing list(String prefix, Consistency consistency, Duration limit) throws ConsulFailure {
     boolean stale = mistakes.include(Misbehaviour.READS_FROM_ANY_CONSUL_SERVER);
