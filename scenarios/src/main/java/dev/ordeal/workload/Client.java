@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Client {
   private static final Duration IDLE = Duration.ofHours(1);
-  private final Logins.OfClient logins;
+  private final LoginQueue.OfClient logins;
   private final Entry entry;
   private final Duration limit;
   private final OperationLog log;
@@ -50,7 +50,7 @@ final class Client {
    * @param idle called after each operation
    */
   Client(
-      Logins.OfClient logins,
+      LoginQueue.OfClient logins,
       Entry entry,
       Duration limit,
       OperationLog log,

@@ -181,7 +181,8 @@ public final class Workload {
     var created = new AtomicInteger();
     List<Client> all = new CopyOnWriteArrayList<>();
     boolean allAtOnce = plan.reconnect() == WorkloadPlan.Reconnect.ALL_AT_ONCE;
-    var logins = new Logins(world, sessions, allAtOnce ? () -> reconnect(entry, all) : () -> {});
+    var logins =
+        new LoginQueue(world, sessions, allAtOnce ? () -> reconnect(entry, all) : () -> {});
     boolean scarce = sessions.areScarce();
     Moment endOfFirstLogins = world.monotonic().plus(FIRST_LOGINS_LIMIT);
     return new ClientPool(

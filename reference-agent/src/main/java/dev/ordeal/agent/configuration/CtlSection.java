@@ -1,6 +1,6 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.BasicCredentials;
 import dev.ordeal.agent.configuration.values.Section;
 import dev.ordeal.agent.configuration.values.TlsFiles;
 import java.util.Optional;
@@ -11,7 +11,8 @@ import java.util.Optional;
  *
  * @param insecure whether a peer's certificate is accepted unchecked
  */
-public record CtlSection(Optional<Credentials> authentication, boolean insecure, TlsFiles tls) {
+public record CtlSection(
+    Optional<BasicCredentials> authentication, boolean insecure, TlsFiles tls) {
 
   static CtlSection of(Section ctl, Section restApi) {
     TlsFiles own =
@@ -21,8 +22,8 @@ public record CtlSection(Optional<Credentials> authentication, boolean insecure,
             ctl.text("keyfile_password"),
             ctl.path("cacert").or(() -> restApi.path("cafile")));
     return new CtlSection(
-        Credentials.of(ctl.section("authentication"))
-            .or(() -> Credentials.of(restApi.section("authentication"))),
+        BasicCredentials.of(ctl.section("authentication"))
+            .or(() -> BasicCredentials.of(restApi.section("authentication"))),
         ctl.truth("insecure", false),
         own.certificate().isPresent() ? own : withCertificateOf(restApi, own));
   }

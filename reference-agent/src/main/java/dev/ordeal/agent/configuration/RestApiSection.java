@@ -1,6 +1,6 @@
 package dev.ordeal.agent.configuration;
 
-import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.BasicCredentials;
 import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.configuration.values.ListenAddress;
 import dev.ordeal.agent.configuration.values.Section;
@@ -25,7 +25,7 @@ import java.util.SortedMap;
 public record RestApiSection(
     ListenAddress listen,
     HostAndPort connectAddress,
-    Optional<Credentials> authentication,
+    Optional<BasicCredentials> authentication,
     TlsFiles tls,
     Optional<String> ciphers,
     VerifyClient verifyClient,
@@ -81,7 +81,7 @@ public record RestApiSection(
         new RestApiSection(
             address,
             connect.orElse(new HostAndPort(address.hosts().getFirst(), address.port())),
-            Credentials.of(section.section("authentication")),
+            BasicCredentials.of(section.section("authentication")),
             new TlsFiles(
                 section.path("certfile"),
                 section.path("keyfile"),

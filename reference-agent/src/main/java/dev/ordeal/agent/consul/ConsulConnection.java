@@ -3,7 +3,7 @@ package dev.ordeal.agent.consul;
 import com.google.common.net.HostAndPort;
 import dev.ordeal.agent.configuration.consul.ConsulSection;
 import dev.ordeal.agent.configuration.values.TlsFiles;
-import dev.ordeal.agent.tls.ClientTls;
+import dev.ordeal.agent.tls.OutgoingTls;
 import dev.ordeal.agent.tls.PemFiles;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.TaskGroup;
@@ -71,7 +71,7 @@ final class ConsulConnection implements AutoCloseable {
     }
     try {
       builder.withSslContext(
-          ClientTls.of(
+          OutgoingTls.of(
               files.certificate(),
               files.key(),
               Optional.empty(),

@@ -138,11 +138,7 @@ final class ActionExecutor {
         pending.restartOfReplica();
         yield wake(true);
       }
-      case Action.GuardServer(LeaseId lease) ->
-          done(() ->
-              Optional.of(lease)
-                  .filter(keeper::guardServer)
-                  .ifPresent(_ -> keeper.activateWatchdog()));
+      case Action.GuardServer(LeaseId lease) -> done(() -> armGuardianAndWatchdog(lease));
       case Action.ReleaseServer() -> done(keeper::releaseServer);
       case Action.StopFeedingWatchdog() -> done(keeper::anotherLeads);
       case Action.ExtendByFailsafe() ->
@@ -155,7 +151,7 @@ final class ActionExecutor {
               "bootstrap",
               _ ->
                   bootstrap.createCluster(
-                      me, seen.store().timelines().claim(), this::leaseToLeadBy));
+                      me, seen.store().timelines().claim(), this::guardWithCurrentLease));
       case Action.BootstrapFromRemote(var remote) -> {
         boolean configured = seen.store().configuration().value().isPresent();
         yield begin(
@@ -180,7 +176,7 @@ final class ActionExecutor {
           work.replacementWaits(seen)
               || begin(Job.Kind.CLONE, "bootstrap", _ -> work.replaceData(seen, replace));
       case Action.StartAsPrimary() -> {
-        if (!isKeyMine(seen) || !keeper.guardServer(lease(seen))) {
+        if (!rewriteKeyIfInDoubt(seen) || !keeper.guardServer(lease(seen))) {
           yield false;
         }
         if (!keeper.activateWatchdog()) {
@@ -202,7 +198,7 @@ final class ActionExecutor {
                 ? Optional.of(TimelineClaim.next(seen))
                 : TimelineClaim.withKey(seen);
         TimelineClaim claim = claimed.orElseGet(() -> TimelineClaim.next(seen));
-        if (!isKeyMine(seen)
+        if (!rewriteKeyIfInDoubt(seen)
             || !keeper.guardServer(lease(seen))
             || claimed.isEmpty() && !dcs.claimTimeline(claim, me)) {
           yield false;
@@ -231,7 +227,8 @@ final class ActionExecutor {
                         stopLimit(seen),
                         handingOver,
                         () ->
-                            whileCurrent(handingOver, () -> stillHoldsKey(me) && isBeforeFence())));
+                            whileCurrent(
+                                handingOver, () -> rewriteKeyAndGuard(me) && isBeforeFence())));
       }
       case Action.Demote demotion ->
           begin(Job.Kind.DEMOTE, "demote", job -> demote(seen, demotion, job));
@@ -327,8 +324,10 @@ final class ActionExecutor {
   /**
    * After a handover or release without an answer the key is rewritten: the old request can then no
    * longer take effect, since it compares the key's revision.
+   *
+   * @return false if the key has passed to another node
    */
-  private boolean isKeyMine(Observation seen) {
+  private boolean rewriteKeyIfInDoubt(Observation seen) {
     if (agentState.keyMayPass() && !parts.dcs().moveLeaderKey(seen.me(), lease(seen))) {
       return false;
     }
@@ -341,7 +340,7 @@ final class ActionExecutor {
    * store's answer long after its lease has expired. In maintenance mode a primary needs no key.
    */
   private boolean mayLeadAgain(Observation seen) {
-    return seen.settings().paused() || stillHoldsKey(seen.me()) && isBeforeFence();
+    return seen.settings().paused() || rewriteKeyAndGuard(seen.me()) && isBeforeFence();
   }
 
   /** The job may be replaced, or the agent stopped, while {@code condition} waits for the store. */
@@ -358,14 +357,12 @@ final class ActionExecutor {
    * Whether this node still holds the key. Rewrites it, since the last read may be outdated. If the
    * store does not answer, the last read counts, as for a running server.
    */
-  private boolean stillHoldsKey(String me) {
+  private boolean rewriteKeyAndGuard(String me) {
     try {
-      return keeper
-          .view()
-          .id()
-          .filter(id -> parts.dcs().moveLeaderKey(me, id))
-          .filter(keeper::guardServer)
-          .isPresent();
+      Optional<LeaseId> lease = keeper.view().id();
+      return lease.isPresent()
+          && parts.dcs().moveLeaderKey(me, lease.get())
+          && keeper.guardServer(lease.get());
     } catch (PortFailure.Unavailable e) {
       return cycle.store().isLeader(me);
     }
@@ -389,8 +386,13 @@ final class ActionExecutor {
    * Starts guarding a server that accepts writes; the lease to lead by, or empty if this node may
    * not lead.
    */
-  private Optional<LeaseId> leaseToLeadBy() {
-    return keeper.view().id().filter(keeper::guardServer).filter(_ -> keeper.activateWatchdog());
+  private Optional<LeaseId> guardWithCurrentLease() {
+    Optional<LeaseId> lease = keeper.view().id();
+    return lease.isPresent() && armGuardianAndWatchdog(lease.get()) ? lease : Optional.empty();
+  }
+
+  private boolean armGuardianAndWatchdog(LeaseId lease) {
+    return keeper.guardServer(lease) && keeper.activateWatchdog();
   }
 
   private boolean holdsLease() {

@@ -66,8 +66,8 @@ final class LeaderProbe {
     }
 
     void run() {
-      try (ServerProbe probe = parts.postgres().probe(target.server())) {
-        Mailbox<ServerProbe.Reply> replies = parts.world().mailbox();
+      try (LivenessProbe probe = parts.postgres().probe(target.server())) {
+        Mailbox<LivenessProbe.Reply> replies = parts.world().mailbox();
         while (isCurrent()) {
           parts.world().sleep(ask(probe, replies));
         }
@@ -79,20 +79,20 @@ final class LeaderProbe {
     }
 
     /** Returns the time until the next probe. */
-    private Duration ask(ServerProbe probe, Mailbox<ServerProbe.Reply> replies) {
+    private Duration ask(LivenessProbe probe, Mailbox<LivenessProbe.Reply> replies) {
       Moment sent = parts.world().monotonic();
       Task asking = group.spawn("probe", () -> replies.put(probe.ask()));
       while (!asking.join(target.timeout().dividedBy(2))) {
         // The probe has time limits of its own.
         silent(sent);
       }
-      ServerProbe.Reply reply = replies.take(Duration.ZERO).orElse(ServerProbe.Reply.NONE);
-      if (reply == ServerProbe.Reply.NONE) {
+      LivenessProbe.Reply reply = replies.take(Duration.ZERO).orElse(LivenessProbe.Reply.NONE);
+      if (reply == LivenessProbe.Reply.NONE) {
         silent(sent);
       } else {
         change(new LeaderContact(Optional.of(sent), Optional.empty()));
       }
-      boolean cannotLogIn = reply == ServerProbe.Reply.REJECTED || contact.answered().isEmpty();
+      boolean cannotLogIn = reply == LivenessProbe.Reply.REJECTED || contact.answered().isEmpty();
       return cannotLogIn ? BEFORE_ANOTHER_LOGIN : target.timeout().dividedBy(PROBES_IN_TIMEOUT);
     }
 

@@ -160,7 +160,7 @@ public interface Postgres {
   void endRecoveryConflict();
 
   /** Does not connect yet. */
-  ServerProbe probe(Upstream server);
+  LivenessProbe probe(Upstream server);
 
   /**
    * By the name of each standby in lower case, a text that changes whenever it confirms WAL or

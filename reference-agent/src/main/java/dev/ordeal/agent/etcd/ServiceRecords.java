@@ -2,7 +2,7 @@ package dev.ordeal.agent.etcd;
 
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
-import dev.ordeal.agent.tls.ClientTls;
+import dev.ordeal.agent.tls.OutgoingTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -115,7 +115,7 @@ final class ServiceRecords {
     var call = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
     if (call instanceof HttpsURLConnection secure) {
       SSLContext trustAll =
-          ClientTls.of(
+          OutgoingTls.of(
               Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), true);
       secure.setSSLSocketFactory(trustAll.getSocketFactory());
       secure.setHostnameVerifier((host, session) -> true);

@@ -129,7 +129,7 @@ public final class Program {
     var postgres = new PostgresServer(local.parts(), local::tools);
     var installed = new InstalledServer(settings);
     var effective =
-        new EffectiveSettings(
+        new NodeSettings(
             reloading::configuration,
             installed::parameters,
             postgres::keptConfiguration,

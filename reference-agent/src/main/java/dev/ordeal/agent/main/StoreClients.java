@@ -11,7 +11,7 @@ import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.etcd.EtcdAccess;
 import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.agent.store.StoreAccess;
-import dev.ordeal.agent.tls.ClientTls;
+import dev.ordeal.agent.tls.OutgoingTls;
 import dev.ordeal.agent.zookeeper.ZooKeeperAccess;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -57,7 +57,7 @@ final class StoreClients {
     if (section.https()
         || section.endpoints().stream().anyMatch(each -> "https".equals(each.getScheme()))) {
       try {
-        ClientTls.of(
+        OutgoingTls.of(
             files.certificate(), files.key(), Optional.empty(), files.authorities(), false);
       } catch (IOException e) {
         throw new IOException(

@@ -7,13 +7,13 @@ import dev.ordeal.agent.configuration.PostgresqlSection;
 import dev.ordeal.agent.configuration.RestApiSection;
 import dev.ordeal.agent.configuration.ServerUser;
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
-import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.BasicCredentials;
 import dev.ordeal.agent.configuration.values.ListenAddress;
 import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.etcd.EtcdSettings;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.rest.RestSettings;
-import dev.ordeal.agent.tls.ClientTls;
+import dev.ordeal.agent.tls.OutgoingTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,8 +40,8 @@ final class Wiring {
         section.discovery(),
         section.discoverySuffix(),
         section.useProxies(),
-        section.authentication().map(Credentials::username),
-        section.authentication().map(Credentials::password),
+        section.authentication().map(BasicCredentials::username),
+        section.authentication().map(BasicCredentials::password),
         section.tls().authorities(),
         section.tls().certificate(),
         section.tls().keyOrCertificate());
@@ -102,7 +102,7 @@ final class Wiring {
 
   private static SSLContext tls(CtlSection section) throws IOException {
     TlsFiles files = section.tls();
-    return ClientTls.of(
+    return OutgoingTls.of(
         files.certificate(),
         files.key(),
         files.keyPassword(),

@@ -1,8 +1,8 @@
 package dev.ordeal.agent.postgres;
 
+import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
-import dev.ordeal.agent.cycle.ServerProbe;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
@@ -251,7 +251,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
-  public ServerProbe probe(Upstream server) {
+  public LivenessProbe probe(Upstream server) {
     return parts.upstream().probe(server);
   }
 

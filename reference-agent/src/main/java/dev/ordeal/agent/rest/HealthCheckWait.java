@@ -28,7 +28,7 @@ final class HealthCheckWait {
     if (state == null || patience == null || !state.startsWith("DOWN")) {
       return Duration.ZERO;
     }
-    return DurationText.of(patience)
+    return PostgresDuration.of(patience)
         .filter(Duration::isPositive)
         .map(requested -> min(requested, MAXIMUM))
         .orElse(Duration.ZERO);

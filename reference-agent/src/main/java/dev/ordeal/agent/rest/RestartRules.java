@@ -57,7 +57,7 @@ final class RestartRules {
           filters.put("postgres_version", version);
         }
         case "timeout" -> {
-          timeout = DurationText.of(value).filter(time -> time.toSeconds() > 0);
+          timeout = PostgresDuration.of(value).filter(time -> time.toSeconds() > 0);
           if (timeout.isEmpty()) {
             throw new RequestRejected(400, "Timeout should be a positive number of seconds");
           }

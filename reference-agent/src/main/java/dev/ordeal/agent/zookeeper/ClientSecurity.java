@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Permission;
-import dev.ordeal.agent.tls.ClientTls;
+import dev.ordeal.agent.tls.OutgoingTls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ record ClientSecurity(ZKClientConfig config, List<AuthInfo> authentication, List
   private static void useTls(ZKClientConfig config, TlsFiles tls, boolean verify)
       throws IOException {
     SuppliedContext.context =
-        ClientTls.of(tls.certificate(), tls.key(), tls.keyPassword(), tls.authorities(), !verify);
+        OutgoingTls.of(tls.certificate(), tls.key(), tls.keyPassword(), tls.authorities(), !verify);
     config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
     config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "ClientCnxnSocketNetty");
     config.setProperty("zookeeper.ssl.context.supplier.class", SuppliedContext.class.getName());

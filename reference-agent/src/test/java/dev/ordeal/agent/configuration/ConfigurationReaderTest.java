@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.ordeal.agent.configuration.etcd.EtcdSection;
-import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.BasicCredentials;
 import dev.ordeal.agent.configuration.values.ListenAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -170,7 +170,7 @@ class ConfigurationReaderTest {
             Map.of());
     RestApiSection restApi = local.restApi();
     assertThat(restApi.url()).isEqualTo("https://node1:8008/patroni");
-    assertThat(restApi.authentication()).contains(new Credentials("admin", "geheim"));
+    assertThat(restApi.authentication()).contains(new BasicCredentials("admin", "geheim"));
     assertThat(restApi.authentication().toString()).doesNotContain("geheim");
     assertThat(restApi.tls().keyOrCertificate()).contains(Path.of("/tls/a.key"));
     assertThat(restApi.verifyClient()).isEqualTo(RestApiSection.VerifyClient.OPTIONAL);
@@ -178,7 +178,7 @@ class ConfigurationReaderTest {
     assertThat(restApi.allowListIncludesMembers()).isTrue();
     assertThat(restApi.extraHeaders()).isEqualTo(Map.of("X-One", "1"));
     assertThat(restApi.serverTokens()).isEqualTo(RestApiSection.ServerTokens.MINIMAL);
-    assertThat(local.ctl().authentication()).contains(new Credentials("admin", "geheim"));
+    assertThat(local.ctl().authentication()).contains(new BasicCredentials("admin", "geheim"));
     assertThat(local.ctl().tls().authorities()).contains(Path.of("/tls/ca.pem"));
   }
 
@@ -192,7 +192,7 @@ class ConfigurationReaderTest {
               insecure: true
               cacert: /tls/other.pem
             """);
-    assertThat(local.ctl().authentication()).contains(new Credentials("caller", "x"));
+    assertThat(local.ctl().authentication()).contains(new BasicCredentials("caller", "x"));
     assertThat(local.ctl().insecure()).isTrue();
     assertThat(local.ctl().tls().authorities()).contains(Path.of("/tls/other.pem"));
   }
@@ -223,7 +223,7 @@ class ConfigurationReaderTest {
     assertThat(etcd.discovery().isPresent()).isEqualTo(keys.contains("srv"));
     assertThat(etcd.authentication())
         .isEqualTo(
-            keys.contains("u:p@") ? Optional.of(new Credentials("u", "p")) : Optional.empty());
+            keys.contains("u:p@") ? Optional.of(new BasicCredentials("u", "p")) : Optional.empty());
   }
 
   @Test
@@ -240,7 +240,7 @@ class ConfigurationReaderTest {
     assertThat(etcd.endpoints()).isEmpty();
     assertThat(etcd.discovery()).contains("example.org");
     assertThat(etcd.discoverySuffix()).contains("prod");
-    assertThat(etcd.authentication()).contains(new Credentials("u", "p"));
+    assertThat(etcd.authentication()).contains(new BasicCredentials("u", "p"));
     assertThat(etcd.tls().authorities()).contains(Path.of("/ca"));
   }
 

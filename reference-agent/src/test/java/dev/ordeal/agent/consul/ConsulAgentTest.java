@@ -15,7 +15,7 @@ import dev.ordeal.agent.consul.ConsulApi.Consistency;
 import dev.ordeal.agent.consul.ConsulApi.Operation;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.tls.Certificates;
-import dev.ordeal.agent.tls.ClientTls;
+import dev.ordeal.agent.tls.OutgoingTls;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -166,7 +166,8 @@ final class ConsulAgentTest {
     Optional<Path> authority = Optional.of(certificates.certificateFile("ca"));
     HttpsServer server = HttpsServer.create(ANY_PORT, 0);
     server.setHttpsConfigurator(
-        new HttpsConfigurator(ClientTls.of(certificate, key, Optional.empty(), authority, false)) {
+        new HttpsConfigurator(
+            OutgoingTls.of(certificate, key, Optional.empty(), authority, false)) {
           @Override
           public void configure(HttpsParameters parameters) {
             SSLParameters required = getSSLContext().getDefaultSSLParameters();

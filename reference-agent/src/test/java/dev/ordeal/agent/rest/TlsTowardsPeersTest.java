@@ -7,7 +7,7 @@ import dev.ordeal.agent.peers.PeerCalls.Reply;
 import dev.ordeal.agent.rest.RestSettings.Tls;
 import dev.ordeal.agent.rest.RestSettings.VerifyClient;
 import dev.ordeal.agent.tls.Certificates;
-import dev.ordeal.agent.tls.ClientTls;
+import dev.ordeal.agent.tls.OutgoingTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,7 +55,7 @@ final class TlsTowardsPeersTest {
 
   private static SSLContext client(String presented, String trusted, boolean insecure)
       throws Exception {
-    return ClientTls.of(
+    return OutgoingTls.of(
         Optional.of(certificates.certificateFile(presented)),
         Optional.of(certificates.keyFile(presented)),
         Optional.empty(),
@@ -64,7 +64,7 @@ final class TlsTowardsPeersTest {
   }
 
   private static SSLContext trustingTheJvm(boolean insecure) throws Exception {
-    return ClientTls.of(
+    return OutgoingTls.of(
         Optional.of(certificates.certificateFile("client")),
         Optional.of(certificates.keyFile("client")),
         Optional.empty(),

@@ -3,7 +3,7 @@ package dev.ordeal.contracts.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.agent.cycle.ServerProbe;
+import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.postgres.process.ServerProcess;
@@ -65,22 +65,22 @@ public interface VotingContract extends ServerFixture {
   default void a_probe_shows_as_activity_and_delays_no_shutdown() {
     at(place -> {
       Node one = Cluster.primary(place);
-      try (ServerProbe probe = place.two().postgres().probe(one.upstream())) {
-        assertThat(probe.ask()).isEqualTo(ServerProbe.Reply.ANSWERED);
+      try (LivenessProbe probe = place.two().postgres().probe(one.upstream())) {
+        assertThat(probe.ask()).isEqualTo(LivenessProbe.Reply.ANSWERED);
         place.world().sleep(SECOND);
         Map<String, String> before = one.postgres().standbyActivity().orElseThrow();
         assertThat(before).containsOnlyKeys(place.two().name());
         assertThat(one.postgres().standbyActivity()).contains(before);
         assertThat(one.postgres().inspect().replication().standbys()).isEmpty();
 
-        assertThat(probe.ask()).isEqualTo(ServerProbe.Reply.ANSWERED);
+        assertThat(probe.ask()).isEqualTo(LivenessProbe.Reply.ANSWERED);
         assertThat(one.postgres().standbyActivity().orElseThrow()).isNotEqualTo(before);
 
         one.postgres().stop(StopMode.FAST, LIMIT);
         assertThat(one.postgres().shutdownCheckpoint()).isPresent();
         // The first one may still read the error with which its session ended.
         probe.ask();
-        assertThat(probe.ask()).isEqualTo(ServerProbe.Reply.NONE);
+        assertThat(probe.ask()).isEqualTo(LivenessProbe.Reply.NONE);
       }
     });
   }

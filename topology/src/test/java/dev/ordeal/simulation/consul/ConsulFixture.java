@@ -75,13 +75,13 @@ record ConsulFixture(SimulatedConsul consul, Dcs dcs, Dcs another, Dcs otherClus
   }
 
   /** The API of a new client agent on {@code node4} that knows only these servers. */
-  ConsulApi api(Session.Behavior behavior, List<NodeName> servers) {
+  ConsulApi api(SessionSettings.Behavior behavior, List<NodeName> servers) {
     var process = new OsProcess(consul.network().host("node4"), "agent");
     return consul.api(process, servers, behavior, () -> 0);
   }
 
   ConsulApi api(NodeName server) {
-    return api(Session.Behavior.DELETE, List.of(server));
+    return api(SessionSettings.Behavior.DELETE, List.of(server));
   }
 
   NodeName follower() {

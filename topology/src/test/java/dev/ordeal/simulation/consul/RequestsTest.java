@@ -160,7 +160,7 @@ final class RequestsTest {
   @Test
   void a_client_agent_leaves_a_silent_server_only_if_gossip_does_not_reach_it_either() {
     ConsulFixture.run(place -> {
-      ConsulApi api = place.api(Session.Behavior.DELETE, place.members());
+      ConsulApi api = place.api(SessionSettings.Behavior.DELETE, place.members());
       put(api, "value");
       place.cut(
           place.members().stream()
@@ -179,7 +179,7 @@ final class RequestsTest {
   @Test
   void a_blocking_query_merges_changes_and_misses_those_below_its_index_after_a_restore() {
     ConsulFixture.run(place -> {
-      ConsulApi api = place.api(Session.Behavior.DELETE, place.members());
+      ConsulApi api = place.api(SessionSettings.Behavior.DELETE, place.members());
       put(api, "first");
       long first = list(api, Consistency.DEFAULT).index();
       Runnable restore = place.consul().snapshot();

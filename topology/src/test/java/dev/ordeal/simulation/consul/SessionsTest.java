@@ -67,7 +67,7 @@ final class SessionsTest {
   @Test
   void the_behavior_release_keeps_the_key() {
     ConsulFixture.run(place -> {
-      ConsulApi api = place.api(Session.Behavior.RELEASE, place.members());
+      ConsulApi api = place.api(SessionSettings.Behavior.RELEASE, place.members());
       lock(api, session(api, 1));
 
       place.world().sleep(Duration.ofSeconds(3));

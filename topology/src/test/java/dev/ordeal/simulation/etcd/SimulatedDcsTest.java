@@ -107,9 +107,9 @@ final class SimulatedDcsTest implements EtcdContract {
   private static KeyValueDcs connect(
       SimulatedWorld world, Network network, String node, String scope) {
     OsProcess agent = new OsProcess(network.host(node), "agent");
-    List<MemberClient> clients =
+    List<EtcdMemberClient> clients =
         MEMBERS.stream()
-            .map(member -> new MemberClient(world, network, agent, member, () -> 0))
+            .map(member -> new EtcdMemberClient(world, network, agent, member, () -> 0))
             .toList();
     KeyValueDcs dcs =
         new KeyValueDcs(
@@ -286,7 +286,8 @@ final class SimulatedDcsTest implements EtcdContract {
     EtcdMemberApi member =
         InterceptedPort.on(
             EtcdMemberApi.class,
-            new MemberClient(place.world(), place.network(), agent, MEMBERS.getFirst(), () -> 0),
+            new EtcdMemberClient(
+                place.world(), place.network(), agent, MEMBERS.getFirst(), () -> 0),
             Map.of("transact", (_, right) -> transact.apply(right)));
     return new KeyValueDcs(
         place.world(),

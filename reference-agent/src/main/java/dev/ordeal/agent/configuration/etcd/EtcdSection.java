@@ -1,6 +1,6 @@
 package dev.ordeal.agent.configuration.etcd;
 
-import dev.ordeal.agent.configuration.values.Credentials;
+import dev.ordeal.agent.configuration.values.BasicCredentials;
 import dev.ordeal.agent.configuration.values.DcsKind;
 import dev.ordeal.agent.configuration.values.DcsSection;
 import dev.ordeal.agent.configuration.values.HostAndPort;
@@ -30,7 +30,7 @@ public record EtcdSection(
     Optional<String> discoverySuffix,
     boolean useProxies,
     boolean https,
-    Optional<Credentials> authentication,
+    Optional<BasicCredentials> authentication,
     TlsFiles tls)
     implements DcsSection {
   static final int PORT = 2379;
@@ -80,7 +80,7 @@ public record EtcdSection(
             section.text("srv_suffix"),
             where.get().equals("proxy") || section.truth("use_proxies", false),
             https,
-            inAddress(section, where.get()).or(() -> Credentials.of(section)),
+            inAddress(section, where.get()).or(() -> BasicCredentials.of(section)),
             new TlsFiles(
                 section.path("cert"),
                 section.path("key"),
@@ -106,13 +106,13 @@ public record EtcdSection(
   }
 
   /** The credentials in {@code http://user:password@host:port}, the form of a URL or a proxy. */
-  private static Optional<Credentials> inAddress(Section section, String where) {
+  private static Optional<BasicCredentials> inAddress(Section section, String where) {
     return Optional.of(where)
         .filter(key -> key.equals("url") || key.equals("proxy"))
         .flatMap(section::text)
         .map(WITH_USER::matcher)
         .filter(Matcher::matches)
-        .map(parts -> new Credentials(parts.group(2), parts.group(3)));
+        .map(parts -> new BasicCredentials(parts.group(2), parts.group(3)));
   }
 
   private static List<String> one(Section section, String key) {

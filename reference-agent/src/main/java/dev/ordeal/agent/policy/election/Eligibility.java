@@ -4,7 +4,7 @@ import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.SyncState;
-import dev.ordeal.agent.policy.model.SynchronousCommit;
+import dev.ordeal.agent.policy.model.SynchronousCommitSetting;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Lsn;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class Eligibility {
    */
   static boolean isExemptFromLagLimit(Observation seen, SyncState sync, String name) {
     return seen.settings().isSynchronous()
-        && SynchronousCommit.of(seen.settings()).waitsForStandbys()
+        && SynchronousCommitSetting.of(seen.settings()).waitsForStandbys()
         && sync.isStandby(name);
   }
 

@@ -11,14 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How a synchronous standby gives up its role before its server restarts, stops or is copied anew:
- * it publishes the tag {@code nosync}, waits until the leader has removed it from the key {@code
- * sync}, and only then stops, so that no commit waits for it. Pure.
+ * How a synchronous standby gives up its role before its server restarts, stops or is
+ * reinitialized: it publishes the tag {@code nosync}, waits until the leader has removed it from
+ * the key {@code sync}, and only then stops, so that no commit waits for it. Pure.
  */
 public final class SynchronousStandbyExit {
   private SynchronousStandbyExit() {}
 
-  /** Whether this node, not the leader, restarts, stops or is copied anew, now or soon. */
+  /** Whether this node, not the leader, restarts, stops or is reinitialized, now or soon. */
   public static boolean isLeaving(Observation seen) {
     boolean requested = seen.wanted().restart() || seen.wanted().stop();
     boolean restarts = seen.job().filter(job -> job.kind() == Job.Kind.RESTART).isPresent();

@@ -9,7 +9,7 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
-import dev.ordeal.agent.policy.model.SynchronousCommit;
+import dev.ordeal.agent.policy.model.SynchronousCommitSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public final class FastFailover {
   /** Whether a node announces the feature: its own file may keep commits from waiting. */
   public static boolean takesPart(DynamicSettings settings) {
     return settings.failover().fastTimeout().isPresent()
-        && SynchronousCommit.of(settings).waitsForStandbys();
+        && SynchronousCommitSetting.of(settings).waitsForStandbys();
   }
 
   /** Whether the standbys could replace the present leader. */
@@ -63,7 +63,7 @@ public final class FastFailover {
           seen.isStandbyCluster() ? "this is a standby cluster" : "synchronous_mode is off");
     }
     if (!takesPart(settings)) {
-      return Optional.of("synchronous_commit is " + SynchronousCommit.of(settings).level());
+      return Optional.of("synchronous_commit is " + SynchronousCommitSetting.of(settings).level());
     }
     if (settings.failover().fastTimeout().get().compareTo(settings.timing().timeToLive()) >= 0) {
       return Optional.of("fast_failover_timeout is not shorter than ttl");

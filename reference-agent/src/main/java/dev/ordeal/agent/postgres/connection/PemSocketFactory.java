@@ -1,6 +1,6 @@
 package dev.ordeal.agent.postgres.connection;
 
-import dev.ordeal.agent.tls.ClientTls;
+import dev.ordeal.agent.tls.OutgoingTls;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ public final class PemSocketFactory extends WrappedFactory {
     Path key = file("sslkey", "postgresql.key");
     checkPermissions(key);
     factory =
-        ClientTls.of(
+        OutgoingTls.of(
                 Optional.of(file("sslcert", "postgresql.crt")),
                 Optional.of(key),
                 Optional.ofNullable(connection.getProperty("sslpassword")),

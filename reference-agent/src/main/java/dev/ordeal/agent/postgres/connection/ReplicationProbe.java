@@ -1,6 +1,6 @@
 package dev.ordeal.agent.postgres.connection;
 
-import dev.ordeal.agent.cycle.ServerProbe;
+import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import java.lang.reflect.Proxy;
@@ -20,7 +20,7 @@ import org.postgresql.util.PSQLException;
  * Probes a server over a replication connection, which {@code pg_hba.conf} permits to every
  * standby. It takes one of {@code max_wal_senders}, but does not stream and so delays no shutdown.
  */
-public final class ReplicationProbe implements ServerProbe {
+public final class ReplicationProbe implements LivenessProbe {
   /**
    * An idle WAL sender has no timeout, and would keep its place for hours after a standby has died.
    */

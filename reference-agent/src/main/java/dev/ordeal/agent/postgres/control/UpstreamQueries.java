@@ -1,6 +1,6 @@
 package dev.ordeal.agent.postgres.control;
 
-import dev.ordeal.agent.cycle.ServerProbe;
+import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
 import dev.ordeal.names.Lsn;
@@ -15,5 +15,5 @@ public interface UpstreamQueries {
   boolean hasWal(Upstream source, int timeline, Lsn next) throws SQLException;
 
   /** Does not connect yet. */
-  ServerProbe probe(Upstream source);
+  LivenessProbe probe(Upstream source);
 }

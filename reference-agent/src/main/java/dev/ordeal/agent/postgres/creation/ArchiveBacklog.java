@@ -51,7 +51,7 @@ final class ArchiveBacklog {
   /** The number of server starts at which {@link #isSafeToFollow} last finished its work. */
   private volatile long safeAtStarts = -1;
 
-  ArchiveBacklog(Installation installation, ServerComponents parts) {
+  ArchiveBacklog(ServerInstallation installation, ServerComponents parts) {
     this.settings = installation.settings();
     this.directory = installation.directory();
     this.parts = parts;

@@ -21,14 +21,14 @@ public final class BootstrapProcedure {
   private static final Duration RECOVERY = Duration.ofDays(1);
   private static final Duration START = Duration.ofSeconds(60);
 
-  private final Installation installation;
+  private final ServerInstallation installation;
   private final ServerComponents parts;
   private final ConfigurationReload reload;
   private final ServerStart serverStart;
   private final ServerStop serverStop;
   private final NewCluster cluster;
 
-  public BootstrapProcedure(Installation installation, ServerOperations operations) {
+  public BootstrapProcedure(ServerInstallation installation, ServerOperations operations) {
     this.installation = installation;
     this.parts = operations.parts();
     this.reload = operations.reload();

@@ -41,7 +41,7 @@ public final class ReplicaCreation {
   private final RewindProcedure rewind;
   private final StagedCopy staged;
 
-  public ReplicaCreation(Installation installation, ServerComponents parts) {
+  public ReplicaCreation(ServerInstallation installation, ServerComponents parts) {
     this.settings = installation.settings();
     this.directory = installation.directory();
     this.slotCopies = installation.slotCopies();

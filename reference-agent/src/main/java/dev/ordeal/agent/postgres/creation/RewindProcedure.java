@@ -47,13 +47,13 @@ final class RewindProcedure {
   /** The highest value on 32-bit systems. */
   private static final String KEEP_ALL_WAL = "--wal_keep_size=2097151MB";
 
-  private final Installation installation;
+  private final ServerInstallation installation;
   private final ServerSettings settings;
   private final DataDirectory directory;
   private final ServerComponents parts;
   private final ArchiveBacklog backlog;
 
-  RewindProcedure(Installation installation, ServerComponents parts, ArchiveBacklog backlog) {
+  RewindProcedure(ServerInstallation installation, ServerComponents parts, ArchiveBacklog backlog) {
     this.installation = installation;
     this.settings = installation.settings();
     this.directory = installation.directory();

@@ -7,7 +7,7 @@ import dev.ordeal.agent.postgres.connection.ServerSessions;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerTools;
-import dev.ordeal.agent.postgres.creation.Installation;
+import dev.ordeal.agent.postgres.creation.ServerInstallation;
 import dev.ordeal.agent.postgres.process.Postmaster;
 import dev.ordeal.agent.postgres.process.ProcessTitles;
 import dev.ordeal.agent.postgres.process.ServerSettings;
@@ -20,7 +20,7 @@ import dev.ordeal.world.World;
 
 /** The PostgreSQL server on this machine, behind its ports. */
 public record LocalServer(
-    Installation installation, Postmaster postmaster, ServerComponents parts) {
+    ServerInstallation installation, Postmaster postmaster, ServerComponents parts) {
   public static LocalServer of(World world, ServerSettings settings) {
     var postmaster = new Postmaster(settings, world);
     var directory = new DataDirectory(settings.dataDirectory());
@@ -49,7 +49,7 @@ public record LocalServer(
                 world, settings, address, sessions, new LockedStandby(settings, titles, files)),
             new ReplicationQueries(settings));
     return new LocalServer(
-        new Installation(settings, directory, address, sessions.work(), slotCopies),
+        new ServerInstallation(settings, directory, address, sessions.work(), slotCopies),
         postmaster,
         ServerComponents.of(
             world,

@@ -8,21 +8,21 @@ import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerTools;
 import dev.ordeal.agent.postgres.creation.BootstrapProcedure;
-import dev.ordeal.agent.postgres.creation.Installation;
 import dev.ordeal.agent.postgres.creation.ReplicaCreation;
+import dev.ordeal.agent.postgres.creation.ServerInstallation;
 import dev.ordeal.agent.postgres.storage.ArchiveCommand;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import java.util.Optional;
 
 /** PostgreSQL's programs and the user's methods on this machine. */
 final class LocalTools implements ServerTools {
-  private final Installation installation;
+  private final ServerInstallation installation;
   private final ServerComponents parts;
   private final BootstrapProcedure bootstrap;
   private final ReplicaCreation replicas;
   private final LogicalSlotKeeping logicalSlots;
 
-  LocalTools(Installation installation, ServerOperations operations) {
+  LocalTools(ServerInstallation installation, ServerOperations operations) {
     this.installation = installation;
     parts = operations.parts();
     bootstrap = new BootstrapProcedure(installation, operations);

@@ -6,7 +6,7 @@ import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.LocalSession;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.control.ServerInspection;
-import dev.ordeal.agent.postgres.creation.Installation;
+import dev.ordeal.agent.postgres.creation.ServerInstallation;
 import dev.ordeal.agent.postgres.slots.LogicalSlots;
 import dev.ordeal.agent.postgres.slots.PhysicalSlots;
 import java.sql.SQLException;
@@ -19,12 +19,12 @@ import java.util.SortedMap;
  * database and may take long.
  */
 final class LogicalSlotKeeping {
-  private final Installation installation;
+  private final ServerInstallation installation;
   private final ServerComponents parts;
   private final ServerInspection inspection;
 
   LogicalSlotKeeping(
-      Installation installation, ServerComponents parts, ServerInspection inspection) {
+      ServerInstallation installation, ServerComponents parts, ServerInspection inspection) {
     this.installation = installation;
     this.parts = parts;
     this.inspection = inspection;

@@ -1,6 +1,6 @@
 package dev.ordeal.agent.postgres.local;
 
-import dev.ordeal.agent.cycle.ServerProbe;
+import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.LeaderConnection;
 import dev.ordeal.agent.postgres.connection.ReplicationProbe;
@@ -23,7 +23,7 @@ record ReplicationQueries(ServerSettings settings) implements UpstreamQueries {
   }
 
   @Override
-  public ServerProbe probe(Upstream source) {
+  public LivenessProbe probe(Upstream source) {
     return new ReplicationProbe(settings, source);
   }
 }

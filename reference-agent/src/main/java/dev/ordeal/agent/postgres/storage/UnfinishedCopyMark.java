@@ -83,7 +83,7 @@ public record UnfinishedCopyMark(Path mark, Path data) {
             : UUID.nameUUIDFromBytes(Files.readAllBytes(file)).toString());
   }
 
-  /** Only a new copy creates this file anew. */
+  /** Only a new copy recreates this file. */
   private String version() throws IOException {
     Path file = data.resolve("PG_VERSION");
     return VERSION

@@ -68,7 +68,7 @@ public final class AgentReplacing {
     }
     processes.signal("TERM", pid);
     Stopping.awaitEnd(context, processes, pid);
-    new ControlFile(processes.node(), KIND_FILE).write(Scalars.word(by));
+    new FaultControlFile(processes.node(), KIND_FILE).write(Scalars.word(by));
     processes.startAgent();
   }
 }

@@ -22,7 +22,7 @@ final class ArchiveFaults {
       throw new FaultUnavailable("the environment has no WAL archive; set `archive: on`");
     }
     MemberContainer node = context.container(fault.node());
-    var control = new ControlFile(node, CONTROL);
+    var control = new FaultControlFile(node, CONTROL);
     control.write(setting);
     return InjectedFault.lasting(
         context.world(),

@@ -26,7 +26,7 @@ final class ClockSkewing {
           "cannot skew a clock: the nodes were started without libfaketime; start the environment"
               + " from a plan with `withSkewableClocks()`");
     }
-    var control = new ControlFile(context.container(fault.node()), CONTROL);
+    var control = new FaultControlFile(context.container(fault.node()), CONTROL);
     control.write(offset(fault.offset()));
     return InjectedFault.lasting(
         context.world(),

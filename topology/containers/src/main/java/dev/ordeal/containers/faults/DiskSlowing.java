@@ -48,11 +48,11 @@ final class DiskSlowing {
     NodeName host = fault.component().host();
     MemberContainer member = context.container(host);
     long millis = fault.fsync().toMillis();
-    ControlFile control;
+    FaultControlFile control;
     InjectedFault.Check check;
     switch (fault.component()) {
       case Component.Node _ -> {
-        control = new ControlFile(member, NODE_CONTROL);
+        control = new FaultControlFile(member, NODE_CONTROL);
         check = () -> check(new NodeProcesses(member), millis);
       }
       case Component.StoreMember _ -> {
@@ -64,7 +64,7 @@ final class DiskSlowing {
                   + " and see the container's log for the reason");
         }
 
-        control = new ControlFile(member, store.user(), STORE_CONTROL);
+        control = new FaultControlFile(member, store.user(), STORE_CONTROL);
         check = new SlowFsyncs(() -> context.store().fsyncs(host), millis);
       }
       default -> throw new FaultUnavailable(fault.component() + " has no disk that can be slowed");

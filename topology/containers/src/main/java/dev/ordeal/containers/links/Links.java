@@ -30,7 +30,7 @@ public final class Links implements AutoCloseable {
   private final Toxiproxy api;
   private final PacketFilter filter;
   private final World world;
-  private final Refusals refusals = new Refusals(this);
+  private final RefusingLinks refusals = new RefusingLinks(this);
   private final Set<Toxics.Toxic> toxics = new LinkedHashSet<>();
 
   public Links(Addresses addresses, MemberContainer toxiproxy, World world) {
@@ -53,7 +53,7 @@ public final class Links implements AutoCloseable {
     return filter;
   }
 
-  public Refusals refusals() {
+  public RefusingLinks refusals() {
     return refusals;
   }
 

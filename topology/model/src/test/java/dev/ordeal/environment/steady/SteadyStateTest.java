@@ -52,24 +52,23 @@ class SteadyStateTest {
     return new ProxyLine(backend, node, true, 0, 0);
   }
 
-  private List<String> missing(boolean writesGoAnywhere) {
+  private List<String> missing() {
     return SteadyState.missing(
         plan,
         cluster,
         servers,
-        Map.of(plan.proxyNames().getFirst(), new ProxyView(Reach.ANSWERED, lines)),
-        writesGoAnywhere);
+        Map.of(plan.proxyNames().getFirst(), new ProxyView(Reach.ANSWERED, lines)));
   }
 
   @Test
   void nothing_is_missing() {
-    assertThat(missing(false)).isEmpty();
+    assertThat(missing()).isEmpty();
   }
 
   @Test
   void there_is_no_leader() {
     cluster = new ClusterView(Optional.empty(), List.of(), false, List.of());
-    assertThat(missing(false)).containsExactly("no node holds the leader key");
+    assertThat(missing()).containsExactly("no node holds the leader key");
   }
 
   @Test
@@ -77,7 +76,7 @@ class SteadyStateTest {
     servers.put(NODE1, server(Role.REPLICA, 1));
     servers.put(NODE2, server(Role.REPLICA, 2));
     servers.remove(NODE3);
-    assertThat(missing(false))
+    assertThat(missing())
         .containsExactly(
             "node1 holds the leader key, but is not a primary",
             "node2 is not on the leader's timeline",
@@ -87,16 +86,14 @@ class SteadyStateTest {
   @Test
   void there_is_no_synchronous_standby() {
     cluster = new ClusterView(Optional.of(NODE1), List.of(), true, List.of(NODE2, NODE3));
-    assertThat(missing(false)).containsExactly("only 0 of 1 synchronous standbys are active");
+    assertThat(missing()).containsExactly("only 0 of 1 synchronous standbys are active");
   }
 
   @Test
   void a_proxy_with_http_checks_routes_writes_to_the_leader_alone() {
     lines.add(up("primary", NODE2));
-    assertThat(missing(false))
+    assertThat(missing())
         .containsExactly("proxy1 routes writes to [node1, node2] and reads to [node2, node3]");
-    lines.add(up("primary", NODE3));
-    assertThat(missing(true)).isEmpty();
   }
 
   @Test
@@ -126,9 +123,9 @@ class SteadyStateTest {
   @Test
   void a_proxy_with_tcp_checks_routes_to_every_server() {
     plan = Plans.read("knocks", "nodes: 3\nproxy: { check: tcp }\n");
-    assertThat(missing(false)).hasSize(1);
+    assertThat(missing()).hasSize(1);
     lines.addAll(List.of(up("primary", NODE2), up("primary", NODE3), up("replicas", NODE1)));
-    assertThat(missing(false)).isEmpty();
+    assertThat(missing()).isEmpty();
   }
 
   @Test
@@ -143,6 +140,6 @@ class SteadyStateTest {
             """);
     cluster = new ClusterView(Optional.of(NODE1), List.of(), true, List.of(NODE2, NODE3));
 
-    assertThat(missing(false)).isEmpty();
+    assertThat(missing()).isEmpty();
   }
 }

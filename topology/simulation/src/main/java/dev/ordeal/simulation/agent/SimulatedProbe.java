@@ -1,6 +1,6 @@
 package dev.ordeal.simulation.agent;
 
-import dev.ordeal.agent.cycle.ServerProbe;
+import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.postgres.SimulatedServer;
@@ -9,7 +9,7 @@ import dev.ordeal.world.SimulatedWorld;
 import java.util.Optional;
 
 /** An idle replication connection to a simulated server. The login takes no extra round trips. */
-final class SimulatedProbe implements ServerProbe {
+final class SimulatedProbe implements LivenessProbe {
   private static final int BYTES = 60;
 
   private final SimulatedWorld world;

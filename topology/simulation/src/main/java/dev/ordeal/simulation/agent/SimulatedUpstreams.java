@@ -1,6 +1,6 @@
 package dev.ordeal.simulation.agent;
 
-import dev.ordeal.agent.cycle.ServerProbe;
+import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.UpstreamQueries;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
@@ -41,7 +41,7 @@ record SimulatedUpstreams(
   }
 
   @Override
-  public ServerProbe probe(Upstream source) {
+  public LivenessProbe probe(Upstream source) {
     return new SimulatedProbe(world, connections, source, servers.apply(source.host()));
   }
 

@@ -19,14 +19,14 @@ final class BlockingQueries {
   /**
    * @param end the instant at which it is answered in any case
    */
-  private record Blocked(Request.Query query, long end, Consumer<Response> answer) {}
+  private record Blocked(Request.Query query, long end, Consumer<ConsulResponse> answer) {}
 
   BlockingQueries(ConsulServer server, RandomGenerator random) {
     this.server = server;
     this.random = random;
   }
 
-  void serve(Request.Query query, Consumer<Response> answer) {
+  void serve(Request.Query query, Consumer<ConsulResponse> answer) {
     long wait = query.longestWait().toNanos();
     run(new Blocked(query, server.now() + wait + Hold.jitter(wait, random), answer));
   }
@@ -42,7 +42,7 @@ final class BlockingQueries {
   private void evaluate(Blocked call) {
     Listing listing = server.state().list(call.query().prefix());
     if (listing.index() > call.query().index() || server.now() >= call.end()) {
-      call.answer().accept(new Response.Listed(listing));
+      call.answer().accept(new ConsulResponse.Listed(listing));
       return;
     }
     blocked.add(call);

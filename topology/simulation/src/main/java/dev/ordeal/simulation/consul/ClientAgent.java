@@ -43,13 +43,13 @@ final class ClientAgent implements Gossip.Listener {
     servers.add(server);
   }
 
-  void call(Request request, Consumer<Response> answer) {
+  void call(Request request, Consumer<ConsulResponse> answer) {
     hold.repeat(request, reply -> attempt(request, reply), answer);
   }
 
-  private void attempt(Request request, Consumer<Response> answer) {
+  private void attempt(Request request, Consumer<ConsulResponse> answer) {
     if (servers.isEmpty()) {
-      answer.accept(Response.NO_SERVERS);
+      answer.accept(ConsulResponse.NO_SERVERS);
       return;
     }
     NodeName server = servers.getFirst();
@@ -58,7 +58,7 @@ final class ClientAgent implements Gossip.Listener {
         .call(
             request,
             response -> {
-              if (response instanceof Response.Failed && servers.indexOf(server) == 0) {
+              if (response instanceof ConsulResponse.Failed && servers.indexOf(server) == 0) {
                 Collections.rotate(servers, -1);
               }
               answer.accept(response);

@@ -29,7 +29,7 @@ final class ConsulInspection extends RaftInspection<ConsulServer> {
   protected void writeAt(ConsulServer server, String key, String value, Consumer<Boolean> answer) {
     server.handle(
         new Request.Transact(List.of(new ConsulApi.Operation.Put(SimulatedConsul.key(key), value))),
-        response -> answer.accept(response instanceof Response.Transacted));
+        response -> answer.accept(response instanceof ConsulResponse.Transacted));
   }
 
   @Override
@@ -38,7 +38,7 @@ final class ConsulInspection extends RaftInspection<ConsulServer> {
         new Request.Query(SimulatedConsul.key(key), Consistency.CONSISTENT),
         response ->
             answer.accept(
-                response instanceof Response.Listed(Listing listing)
+                response instanceof ConsulResponse.Listed(Listing listing)
                     ? Optional.of(new Entry(entryIn(listing).map(ConsulApi.Entry::value)))
                     : Optional.empty()));
   }
@@ -74,7 +74,7 @@ final class ConsulInspection extends RaftInspection<ConsulServer> {
       server.call(
           new Request.Query(key, Consistency.STALE, index, WAIT),
           response -> {
-            if (response instanceof Response.Listed(Listing listing)) {
+            if (response instanceof ConsulResponse.Listed(Listing listing)) {
               boolean restored = listing.index() < index;
               if (restored || reported.filter(last -> last.index() >= listing.index()).isEmpty()) {
                 report(listing);

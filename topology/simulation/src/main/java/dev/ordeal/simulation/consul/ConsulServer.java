@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** A running Consul server. Except for stale reads, it forwards all requests to the leader. */
-final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulServer> {
+final class ConsulServer extends RaftMember<ConsulCommand, StateStore.Applied, ConsulServer> {
   private static final Duration LONGEST_TTL = Duration.ofHours(24);
 
   private final SimulatedConsul cluster;
@@ -31,7 +31,7 @@ final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulS
   private final Map<String, Long> lockDelays = new HashMap<>();
 
   /** The answers of requests that wait for a majority; they fail when the leadership ends. */
-  private final Map<Long, Consumer<Response>> inFlight = new LinkedHashMap<>();
+  private final Map<Long, Consumer<ConsulResponse>> inFlight = new LinkedHashMap<>();
 
   private long lastInFlight;
 
@@ -58,13 +58,13 @@ final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulS
   }
 
   @Override
-  protected StateStore.Applied apply(long index, Command command) {
+  protected StateStore.Applied apply(long index, ConsulCommand command) {
     return state.apply(index, command);
   }
 
   @Override
-  protected void applied(Command command, StateStore.Applied result) {
-    if (command instanceof Command.DestroySession(String id)) {
+  protected void applied(ConsulCommand command, StateStore.Applied result) {
+    if (command instanceof ConsulCommand.DestroySession(String id)) {
       timers.stop(id);
       result.changed().forEach(key -> lockDelays.put(key, now() + result.lockDelay().toNanos()));
     }
@@ -80,12 +80,12 @@ final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulS
   @Override
   protected void lostLeadership() {
     timers.stopAll();
-    List<Consumer<Response>> failed = List.copyOf(inFlight.values());
+    List<Consumer<ConsulResponse>> failed = List.copyOf(inFlight.values());
     inFlight.clear();
-    failed.forEach(answer -> answer.accept(Response.LEADERSHIP_LOST));
+    failed.forEach(answer -> answer.accept(ConsulResponse.LEADERSHIP_LOST));
   }
 
-  void handle(Request request, Consumer<Response> answer) {
+  void handle(Request request, Consumer<ConsulResponse> answer) {
     if (request instanceof Request.Query query && query.consistency() == Consistency.STALE) {
       queries.serve(query, answer);
     } else {
@@ -93,7 +93,7 @@ final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulS
     }
   }
 
-  private void forward(Request request, Consumer<Response> answer) {
+  private void forward(Request request, Consumer<ConsulResponse> answer) {
     if (isLeader()) {
       serve(request, answer);
     } else if (leader().isPresent()) {
@@ -101,21 +101,21 @@ final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulS
           .computeIfAbsent(leader().get(), leader -> cluster.connection(process(), leader))
           .call(request, answer);
     } else {
-      answer.accept(Response.NO_LEADER);
+      answer.accept(ConsulResponse.NO_LEADER);
     }
   }
 
-  private void serve(Request request, Consumer<Response> answer) {
+  private void serve(Request request, Consumer<ConsulResponse> answer) {
     switch (request) {
       case Request.Query query -> queries.serve(query, answer);
       case Request.Transact transaction -> transact(transaction, answer);
-      case Request.CreateSession(Session session) -> create(session, answer);
+      case Request.CreateSession(SessionSettings session) -> create(session, answer);
       case Request.Renew(String id) -> answer.accept(renew(id));
     }
   }
 
   /** The leader enforces lock delays on its own clock, before the transaction enters the log. */
-  private void transact(Request.Transact transaction, Consumer<Response> answer) {
+  private void transact(Request.Transact transaction, Consumer<ConsulResponse> answer) {
     List<Operation> operations = transaction.operations();
     List<Failed> delayed = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
@@ -125,31 +125,31 @@ final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulS
       }
     }
     if (!delayed.isEmpty()) {
-      answer.accept(new Response.Transacted(new Outcome.RolledBack(delayed)));
+      answer.accept(new ConsulResponse.Transacted(new Outcome.RolledBack(delayed)));
     } else if (transaction.onlyChecks()) {
       whenConfirmed(() -> answer.accept(state.check(operations)), answer);
     } else {
-      commit(new Command.Transact(operations), answer);
+      commit(new ConsulCommand.Transact(operations), answer);
     }
   }
 
-  private void create(Session session, Consumer<Response> answer) {
+  private void create(SessionSettings session, Consumer<ConsulResponse> answer) {
     Duration ttl = session.timeToLive();
     Duration least = cluster.timers().sessionTtlMin();
     if (ttl.compareTo(least) < 0 || ttl.compareTo(LONGEST_TTL) > 0) {
       String minimum =
           least.toMillisPart() == 0 ? least.toSeconds() + "s" : least.toMillis() + "ms";
       answer.accept(
-          new Response.Failed(
+          new ConsulResponse.Failed(
               "Invalid Session TTL '%s', must be between [%s=24h0m0s]"
                   .formatted(ttl.toNanos(), minimum)));
       return;
     }
     String id = cluster.nextSession();
     commit(
-        new Command.CreateSession(id, session),
+        new ConsulCommand.CreateSession(id, session),
         response -> {
-          if (response instanceof Response.Created) {
+          if (response instanceof ConsulResponse.Created) {
             timers.reset(id, session);
           }
           answer.accept(response);
@@ -157,18 +157,18 @@ final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulS
   }
 
   /** From this server's own state: no majority confirms that it still leads. */
-  private Response renew(String id) {
-    Session session = state.sessions().get(id);
+  private ConsulResponse renew(String id) {
+    SessionSettings session = state.sessions().get(id);
     if (session != null) {
       timers.reset(id, session);
     }
-    return new Response.Renewed(session != null);
+    return new ConsulResponse.Renewed(session != null);
   }
 
   /** Appends a command, and answers when it is applied or this server does not lead. */
-  void commit(Command command, Consumer<Response> answer) {
+  void commit(ConsulCommand command, Consumer<ConsulResponse> answer) {
     if (!isLeader()) {
-      answer.accept(Response.NOT_LEADER);
+      answer.accept(ConsulResponse.NOT_LEADER);
       return;
     }
     long number = begin(answer);
@@ -176,16 +176,16 @@ final class ConsulServer extends RaftMember<Command, StateStore.Applied, ConsulS
   }
 
   /** Runs {@code read} once a majority has confirmed that this server leads. */
-  void whenConfirmed(Runnable read, Consumer<Response> onFailure) {
+  void whenConfirmed(Runnable read, Consumer<ConsulResponse> onFailure) {
     if (!isLeader()) {
-      onFailure.accept(Response.NOT_LEADER);
+      onFailure.accept(ConsulResponse.NOT_LEADER);
       return;
     }
     long number = begin(onFailure);
     confirmLeadership(index -> whenApplied(index, () -> end(number, read)));
   }
 
-  private long begin(Consumer<Response> onFailure) {
+  private long begin(Consumer<ConsulResponse> onFailure) {
     inFlight.put(++lastInFlight, onFailure);
     return lastInFlight;
   }

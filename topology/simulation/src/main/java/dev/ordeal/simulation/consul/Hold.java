@@ -14,7 +14,7 @@ record Hold(SimulatedWorld world, OsProcess process, long nanos, RandomGenerator
 
   /** One attempt at a request. */
   interface Attempt {
-    void run(Consumer<Response> answer);
+    void run(Consumer<ConsulResponse> answer);
   }
 
   /** A random time of up to a sixteenth of {@code nanos}. */
@@ -22,15 +22,15 @@ record Hold(SimulatedWorld world, OsProcess process, long nanos, RandomGenerator
     return nanos < JITTER_FRACTION ? 0 : random.nextLong(nanos / JITTER_FRACTION);
   }
 
-  void repeat(Request request, Attempt attempt, Consumer<Response> answer) {
+  void repeat(Request request, Attempt attempt, Consumer<ConsulResponse> answer) {
     repeat(request, attempt, answer, world.nanos() + nanos);
   }
 
-  private void repeat(Request request, Attempt attempt, Consumer<Response> answer, long end) {
+  private void repeat(Request request, Attempt attempt, Consumer<ConsulResponse> answer, long end) {
     attempt.run(response -> {
       boolean repeatable =
-          Response.NO_LEADER.equals(response)
-              || (Response.CONNECTION_LOST.equals(response) && request.isRead());
+          ConsulResponse.NO_LEADER.equals(response)
+              || (ConsulResponse.CONNECTION_LOST.equals(response) && request.isRead());
       if (repeatable && world.nanos() < end) {
         world.after(
             jitter(nanos, random),

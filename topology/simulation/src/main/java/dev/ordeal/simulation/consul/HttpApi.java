@@ -17,7 +17,8 @@ import java.util.function.LongSupplier;
  * @param behavior of the sessions that it creates
  * @param agentDelay the delay of the process before it sends a transaction, in nanoseconds
  */
-record HttpApi(World world, ClientAgent agent, Session.Behavior behavior, LongSupplier agentDelay)
+record HttpApi(
+    World world, ClientAgent agent, SessionSettings.Behavior behavior, LongSupplier agentDelay)
     implements ConsulApi {
   private static final int MOST_OPERATIONS = 64;
   private static final int TOO_LARGE = 413;
@@ -39,7 +40,7 @@ record HttpApi(World world, ClientAgent agent, Session.Behavior behavior, LongSu
       String prefix, Consistency consistency, long index, Duration wait, Duration limit)
       throws ConsulFailure {
     var query = new Request.Query(prefix, consistency, index, wait);
-    return call(query, Response.Listed.class, limit).listing();
+    return call(query, ConsulResponse.Listed.class, limit).listing();
   }
 
   @Override
@@ -53,7 +54,7 @@ record HttpApi(World world, ClientAgent agent, Session.Behavior behavior, LongSu
     Duration delay = Duration.ofNanos(agentDelay.getAsLong());
     world.sleep(delay);
     var request = new Request.Transact(List.copyOf(operations));
-    return call(request, Response.Transacted.class, limit.minus(delay)).outcome();
+    return call(request, ConsulResponse.Transacted.class, limit.minus(delay)).outcome();
   }
 
   @Override
@@ -61,13 +62,13 @@ record HttpApi(World world, ClientAgent agent, Session.Behavior behavior, LongSu
     if (!request.checks().isEmpty()) {
       throw notSimulated("health checks");
     }
-    var session = new Session(request.timeToLive(), request.lockDelay(), behavior);
-    return call(new Request.CreateSession(session), Response.Created.class, limit).session();
+    var session = new SessionSettings(request.timeToLive(), request.lockDelay(), behavior);
+    return call(new Request.CreateSession(session), ConsulResponse.Created.class, limit).session();
   }
 
   @Override
   public boolean renewSession(String session, Duration limit) throws ConsulFailure {
-    return call(new Request.Renew(session), Response.Renewed.class, limit).exists();
+    return call(new Request.Renew(session), ConsulResponse.Renewed.class, limit).exists();
   }
 
   @Override
@@ -87,15 +88,15 @@ record HttpApi(World world, ClientAgent agent, Session.Behavior behavior, LongSu
     return ConsulFailure.answered(NOT_IMPLEMENTED, what + " are not simulated");
   }
 
-  private <T extends Response> T call(Request request, Class<T> expected, Duration limit)
+  private <T extends ConsulResponse> T call(Request request, Class<T> expected, Duration limit)
       throws ConsulFailure {
-    Mailbox<Response> responses = world.mailbox();
+    Mailbox<ConsulResponse> responses = world.mailbox();
     agent.call(request, responses::put);
-    Response response =
+    ConsulResponse response =
         responses
             .take(limit.isNegative() ? Duration.ZERO : limit)
             .orElseThrow(() -> ConsulFailure.unanswered("no answer in time"));
-    if (response instanceof Response.Failed(String text)) {
+    if (response instanceof ConsulResponse.Failed(String text)) {
       throw ConsulFailure.answered(SERVER_ERROR, text);
     }
     return expected.cast(response);

@@ -30,7 +30,7 @@ sealed interface Request {
     }
   }
 
-  record CreateSession(Session session) implements Request {}
+  record CreateSession(SessionSettings session) implements Request {}
 
   record Renew(String session) implements Request {}
 

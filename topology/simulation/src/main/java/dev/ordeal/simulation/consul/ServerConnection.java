@@ -34,9 +34,9 @@ final class ServerConnection {
   /** Compared by identity, since equal requests may be under way. */
   private static final class Call {
     final Request request;
-    final Consumer<Response> answer;
+    final Consumer<ConsulResponse> answer;
 
-    Call(Request request, Consumer<Response> answer) {
+    Call(Request request, Consumer<ConsulResponse> answer) {
       this.request = request;
       this.answer = answer;
     }
@@ -49,7 +49,7 @@ final class ServerConnection {
     this.link = link;
   }
 
-  void call(Request request, Consumer<Response> answer) {
+  void call(Request request, Consumer<ConsulResponse> answer) {
     var call = new Call(request, answer);
     calls.add(call);
     if (connection != null) {
@@ -76,7 +76,7 @@ final class ServerConnection {
   private void dialFailed(String why) {
     dialing = null;
     fail(
-        new Response.Failed(
+        new ConsulResponse.Failed(
             "rpc error getting client: failed to get conn: dial tcp %s:%s: %s"
                 .formatted(link.destination(), link.port(), why)));
   }
@@ -122,10 +122,10 @@ final class ServerConnection {
 
   private void lost() {
     connection = null;
-    fail(Response.CONNECTION_LOST);
+    fail(ConsulResponse.CONNECTION_LOST);
   }
 
-  private void fail(Response failure) {
+  private void fail(ConsulResponse failure) {
     List<Call> failed = List.copyOf(calls);
     calls.clear();
     failed.forEach(call -> call.answer.accept(failure));

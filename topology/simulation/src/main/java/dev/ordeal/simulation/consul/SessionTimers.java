@@ -22,7 +22,7 @@ final class SessionTimers {
   }
 
   /** Restarts the timer of a session. */
-  void reset(String id, Session session) {
+  void reset(String id, SessionSettings session) {
     long nanos = session.timeToLive().toNanos() * TTL_MULTIPLIER;
     long expiry = server.now() + nanos;
     expiries.put(id, expiry);
@@ -46,9 +46,9 @@ final class SessionTimers {
   /** A later attempt succeeds if this server leads again, whatever was renewed in between. */
   private void invalidate(String id, int attempt) {
     server.commit(
-        new Command.DestroySession(id),
+        new ConsulCommand.DestroySession(id),
         response -> {
-          if (response instanceof Response.Failed && attempt + 1 < ATTEMPTS) {
+          if (response instanceof ConsulResponse.Failed && attempt + 1 < ATTEMPTS) {
             server.after(FIRST_RETRY_NANOS << attempt, () -> invalidate(id, attempt + 1));
           }
         });

@@ -34,7 +34,7 @@ import java.util.function.LongSupplier;
  * autopilot; the periodic change of a client agent's server; flags and lock indexes of keys; the
  * removal of tombstones; ACLs, TLS, other datacenters, and limits of rates and sizes.
  */
-public final class SimulatedConsul extends RaftCluster<Command, ConsulServer> {
+public final class SimulatedConsul extends RaftCluster<ConsulCommand, ConsulServer> {
   private final StoreTimers.Consul timers;
   private final Gossip gossip;
   private long lastSession;
@@ -72,7 +72,7 @@ public final class SimulatedConsul extends RaftCluster<Command, ConsulServer> {
           Optional.ofNullable(leader.state().list(key(key)).entries().get(""))
               .flatMap(ConsulApi.Entry::session);
       if (session.isPresent()) {
-        leader.append(new Command.DestroySession(session.get()));
+        leader.append(new ConsulCommand.DestroySession(session.get()));
         return OptionalLong.of(UUID.fromString(session.get()).getLeastSignificantBits());
       }
     }
@@ -92,14 +92,18 @@ public final class SimulatedConsul extends RaftCluster<Command, ConsulServer> {
       return 0;
     }
     int keys = leaders.getFirst().state().list(key(prefix)).entries().size();
-    leaders.getFirst().append(new Command.DeleteTree(key(prefix)));
+    leaders.getFirst().append(new ConsulCommand.DeleteTree(key(prefix)));
     return keys;
   }
 
   @Override
   public Dcs connect(Client client) {
     ConsulApi api =
-        api(client.process(), client.members(), Session.Behavior.DELETE, client.stepNanos());
+        api(
+            client.process(),
+            client.members(),
+            SessionSettings.Behavior.DELETE,
+            client.stepNanos());
     return new KeyValueDcs(
         world(),
         new ConsulStore(
@@ -114,7 +118,10 @@ public final class SimulatedConsul extends RaftCluster<Command, ConsulServer> {
 
   /** Starts a client agent that knows {@code servers}, and returns its API. */
   ConsulApi api(
-      OsProcess process, List<NodeName> servers, Session.Behavior behavior, LongSupplier delay) {
+      OsProcess process,
+      List<NodeName> servers,
+      SessionSettings.Behavior behavior,
+      LongSupplier delay) {
     var agent = new ClientAgent(this, process, servers);
     gossip.join(process, servers, agent);
     return new HttpApi(world(), agent, behavior, delay);

@@ -25,7 +25,7 @@ final class StateStore {
   /** The index of the last change of each key that ever existed, deletions included. */
   private final SortedMap<String, Long> changes = new TreeMap<>();
 
-  private final Map<String, Session> sessions = new LinkedHashMap<>();
+  private final Map<String, SessionSettings> sessions = new LinkedHashMap<>();
   private long lastChange = 1;
 
   /**
@@ -34,30 +34,30 @@ final class StateStore {
    * @param changed the keys that were written or deleted
    * @param lockDelay how long these keys cannot be locked
    */
-  record Applied(Response response, List<String> changed, Duration lockDelay) {
-    Applied(Response response, List<String> changed) {
+  record Applied(ConsulResponse response, List<String> changed, Duration lockDelay) {
+    Applied(ConsulResponse response, List<String> changed) {
       this(response, changed, Duration.ZERO);
     }
   }
 
-  Applied apply(long index, Command command) {
+  Applied apply(long index, ConsulCommand command) {
     return switch (command) {
-      case Command.Transact(List<Operation> operations) -> transact(index, operations);
-      case Command.DeleteTree(String prefix) -> {
+      case ConsulCommand.Transact(List<Operation> operations) -> transact(index, operations);
+      case ConsulCommand.DeleteTree(String prefix) -> {
         List<String> deleted = List.copyOf(below(keys, prefix).keySet());
         deleted.forEach(key -> change(key, Optional.empty(), index));
-        yield new Applied(new Response.Done(), deleted);
+        yield new Applied(new ConsulResponse.Done(), deleted);
       }
-      case Command.CreateSession(String id, Session session) -> {
+      case ConsulCommand.CreateSession(String id, SessionSettings session) -> {
         sessions.put(id, session);
-        yield new Applied(new Response.Created(id), List.of());
+        yield new Applied(new ConsulResponse.Created(id), List.of());
       }
-      case Command.DestroySession(String id) -> destroy(index, id);
+      case ConsulCommand.DestroySession(String id) -> destroy(index, id);
     };
   }
 
   /** Evaluates a transaction that consists of checks. */
-  Response check(List<Operation> operations) {
+  ConsulResponse check(List<Operation> operations) {
     return transact(0, operations).response();
   }
 
@@ -82,11 +82,11 @@ final class StateStore {
       greatest = Math.max(greatest, after.map(Entry::modifyIndex).orElse(0L));
     }
     if (!errors.isEmpty()) {
-      return new Applied(new Response.Transacted(new Outcome.RolledBack(errors)), List.of());
+      return new Applied(new ConsulResponse.Transacted(new Outcome.RolledBack(errors)), List.of());
     }
     staged.forEach((key, entry) -> change(key, entry, index));
     return new Applied(
-        new Response.Transacted(new Outcome.Applied(greatest)), List.copyOf(staged.keySet()));
+        new ConsulResponse.Transacted(new Outcome.Applied(greatest)), List.copyOf(staged.keySet()));
   }
 
   private Optional<String> error(Operation operation, Optional<Entry> entry) {
@@ -136,9 +136,9 @@ final class StateStore {
   }
 
   private Applied destroy(long index, String id) {
-    Session session = sessions.remove(id);
+    SessionSettings session = sessions.remove(id);
     if (session == null) {
-      return new Applied(new Response.Done(), List.of());
+      return new Applied(new ConsulResponse.Done(), List.of());
     }
     Map<String, Entry> locked = new TreeMap<>(keys);
     locked.values().removeIf(entry -> !entry.session().equals(Optional.of(id)));
@@ -150,7 +150,8 @@ final class StateStore {
               case DELETE -> Optional.empty();
             },
             index));
-    return new Applied(new Response.Done(), List.copyOf(locked.keySet()), session.lockDelay());
+    return new Applied(
+        new ConsulResponse.Done(), List.copyOf(locked.keySet()), session.lockDelay());
   }
 
   private void change(String key, Optional<Entry> entry, long index) {
@@ -172,7 +173,7 @@ final class StateStore {
   }
 
   /** The sessions by their IDs. */
-  Map<String, Session> sessions() {
+  Map<String, SessionSettings> sessions() {
     return Collections.unmodifiableMap(sessions);
   }
 }

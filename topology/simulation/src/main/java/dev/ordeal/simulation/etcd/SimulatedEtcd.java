@@ -93,10 +93,11 @@ public final class SimulatedEtcd extends RaftCluster<EntryCommand, EtcdServer> {
 
   @Override
   public Dcs connect(Client client) {
-    List<MemberClient> members =
+    List<EtcdMemberClient> members =
         client.members().stream()
             .map(member ->
-                new MemberClient(world(), network(), client.process(), member, client.stepNanos()))
+                new EtcdMemberClient(
+                    world(), network(), client.process(), member, client.stepNanos()))
             .toList();
     return new KeyValueDcs(
         world(),

@@ -20,7 +20,7 @@ final class ProxySession implements SqlPort {
   private static final long LONGEST_TURN_AROUND_NANOS = 1_000_000_000;
 
   private final SimulatedProxy proxy;
-  private final ProxyPort port;
+  private final ProxyListener port;
   private final Connection client;
   private final Listener plan;
   private Optional<Consumer<QueryResult>> pendingLogin = Optional.empty();
@@ -30,7 +30,7 @@ final class ProxySession implements SqlPort {
   private int attempt;
   private boolean ended;
 
-  ProxySession(SimulatedProxy proxy, ProxyPort port, Connection client) {
+  ProxySession(SimulatedProxy proxy, ProxyListener port, Connection client) {
     this.proxy = proxy;
     this.port = port;
     this.client = client;

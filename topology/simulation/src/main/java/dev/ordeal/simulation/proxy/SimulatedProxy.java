@@ -38,8 +38,8 @@ public final class SimulatedProxy {
   private final ProxyModel model;
   private final Host host;
   private OsProcess process;
-  private ProxyPort primary;
-  private ProxyPort replicas;
+  private ProxyListener primary;
+  private ProxyListener replicas;
 
   public SimulatedProxy(
       SimulatedWorld world, Network network, ProxyPlan plan, List<NodeName> nodes, Delays delays) {
@@ -51,7 +51,7 @@ public final class SimulatedProxy {
     this.model = ProxyModels.of(plan, nodes.size());
     this.host = network.host(plan.name().value());
     this.process = new OsProcess(host, "haproxy");
-    this.primary = new ProxyPort(this, model.writes(), List.of());
+    this.primary = new ProxyListener(this, model.writes(), List.of());
     this.replicas = primary;
     process.die();
   }
@@ -75,8 +75,8 @@ public final class SimulatedProxy {
         });
   }
 
-  private ProxyPort port(String name, Listener listener) {
-    return new ProxyPort(
+  private ProxyListener port(String name, Listener listener) {
+    return new ProxyListener(
         this,
         listener,
         model.servers(listener, nodes.size()).stream()
@@ -86,7 +86,7 @@ public final class SimulatedProxy {
   }
 
   /** Spreads the first checks over one interval. */
-  private void startChecks(ProxyPort port) {
+  private void startChecks(ProxyListener port) {
     long step = plan.checkInterval().toNanos() / Math.max(1, nodes.size());
     for (int i = 0; i < port.servers().size(); i++) {
       after(i * step, port.servers().get(i)::check);

@@ -58,7 +58,7 @@ final class ClientHandler {
     role()
         .ifPresent(role ->
             role.submit(
-                new Transaction.CreateSession(cluster.nextSession(), timeout),
+                new LoggedTransaction.CreateSession(cluster.nextSession(), timeout),
                 response -> connected(response, answer)));
   }
 
@@ -108,19 +108,19 @@ final class ClientHandler {
   }
 
   void multi(List<Operation> operations, Consumer<Response> answer) {
-    write(new Transaction.Multi(session().session(), operations), answer);
+    write(new LoggedTransaction.Multi(session().session(), operations), answer);
   }
 
   void closeSession(Consumer<Response> answer) {
     closing = true;
-    write(new Transaction.CloseSession(session().session()), answer);
+    write(new LoggedTransaction.CloseSession(session().session()), answer);
   }
 
   private void local(Function<DataTree, Response> work, Consumer<Response> answer) {
     receive(new Request(done -> done.accept(work.apply(server.tree())), false, answer));
   }
 
-  private void write(Transaction transaction, Consumer<Response> answer) {
+  private void write(LoggedTransaction transaction, Consumer<Response> answer) {
     receive(new Request(done -> role().ifPresent(r -> r.submit(transaction, done)), true, answer));
   }
 
@@ -182,8 +182,8 @@ final class ClientHandler {
   }
 
   /** The role of the member; if it serves no clients, the connection is closed. */
-  private Optional<Role> role() {
-    Optional<Role> role = server.serving().filter(_ -> connection.isOpenAtServer());
+  private Optional<EnsembleRole> role() {
+    Optional<EnsembleRole> role = server.serving().filter(_ -> connection.isOpenAtServer());
     if (role.isEmpty()) {
       close();
     }

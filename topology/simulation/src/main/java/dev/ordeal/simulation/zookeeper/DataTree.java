@@ -65,20 +65,21 @@ final class DataTree {
         .toList();
   }
 
-  Applied apply(long zxid, Transaction transaction) {
+  Applied apply(long zxid, LoggedTransaction transaction) {
     return switch (transaction) {
-      case Transaction.CreateSession(long session, Duration timeout) -> {
+      case LoggedTransaction.CreateSession(long session, Duration timeout) -> {
         sessions.put(session, timeout);
         yield new Applied(zxid, new Response.Connected(session, timeout), List.of());
       }
-      case Transaction.CloseSession(long session) -> {
+      case LoggedTransaction.CloseSession(long session) -> {
         sessions.remove(session);
         yield delete(zxid, ephemerals(session));
       }
-      case Transaction.Multi(long session, List<Operation> all) -> multi(zxid, session, all);
-      case Transaction.Failed(Response response) -> new Applied(zxid, response, List.of());
-      case Transaction.Put(String path, String data) -> multi(zxid, 0, put(path, data));
-      case Transaction.DeleteBelow(String prefix) -> delete(zxid, subtrees(prefix).reversed());
+      case LoggedTransaction.Multi(long session, List<Operation> all) -> multi(zxid, session, all);
+      case LoggedTransaction.Failed(Response response) -> new Applied(zxid, response, List.of());
+      case LoggedTransaction.Put(String path, String data) -> multi(zxid, 0, put(path, data));
+      case LoggedTransaction.DeleteBelow(String prefix) ->
+          delete(zxid, subtrees(prefix).reversed());
     };
   }
 

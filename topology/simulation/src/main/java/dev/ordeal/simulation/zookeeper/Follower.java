@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * only in its reply to the leader's next ping. It serves its clients until that connection is
  * closed or has been silent for {@code syncLimit} ticks.
  */
-final class Follower implements Role {
+final class Follower implements EnsembleRole {
   static final int PACKET_BYTES = 100;
 
   private final ZooKeeperServer server;
@@ -105,7 +105,7 @@ final class Follower implements Role {
   }
 
   @Override
-  public void submit(Transaction transaction, Consumer<Response> answer) {
+  public void submit(LoggedTransaction transaction, Consumer<Response> answer) {
     send(handler ->
         handler
             .leader()

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * A member as leader. It expires sessions, pings its followers twice in a tick, and steps down when
  * no majority has answered for {@code syncLimit} ticks or is connected any more.
  */
-final class Leader implements Role {
+final class Leader implements EnsembleRole {
   private final ZooKeeperServer server;
   private final StoreTimers.ZooKeeper timers;
   private final int majority;
@@ -66,7 +66,7 @@ final class Leader implements Role {
 
   private void close(long session) {
     sessions.end(session);
-    server.append(new Transaction.CloseSession(session));
+    server.append(new LoggedTransaction.CloseSession(session));
   }
 
   /** Ticks are counted, not measured: a frozen leader misses them. */
@@ -106,12 +106,12 @@ final class Leader implements Role {
   }
 
   @Override
-  public void submit(Transaction transaction, Consumer<Response> answer) {
+  public void submit(LoggedTransaction transaction, Consumer<Response> answer) {
     propose(this, transaction, applied -> answer.accept(applied.response()));
   }
 
   /** Proposes a request that came through {@code origin}. That does not touch its session. */
-  void propose(Object origin, Transaction transaction, Consumer<DataTree.Applied> answer) {
+  void propose(Object origin, LoggedTransaction transaction, Consumer<DataTree.Applied> answer) {
     server.append(
         prepare(origin, transaction),
         applied -> {
@@ -121,18 +121,18 @@ final class Leader implements Role {
         });
   }
 
-  private Transaction prepare(Object origin, Transaction transaction) {
+  private LoggedTransaction prepare(Object origin, LoggedTransaction transaction) {
     switch (transaction) {
-      case Transaction.CreateSession(long session, Duration timeout) -> {
+      case LoggedTransaction.CreateSession(long session, Duration timeout) -> {
         sessions.track(session, timeout, server.now());
         sessions.move(session, origin);
       }
-      case Transaction.CloseSession(long session) -> sessions.end(session);
-      case Transaction.Multi multi when !sessions.isLive(multi.session()) -> {
-        return new Transaction.Failed(new Response.SessionExpired());
+      case LoggedTransaction.CloseSession(long session) -> sessions.end(session);
+      case LoggedTransaction.Multi multi when !sessions.isLive(multi.session()) -> {
+        return new LoggedTransaction.Failed(new Response.SessionExpired());
       }
-      case Transaction.Multi multi when !sessions.isOwnedBy(multi.session(), origin) -> {
-        return new Transaction.Failed(new Response.SessionMoved());
+      case LoggedTransaction.Multi multi when !sessions.isOwnedBy(multi.session(), origin) -> {
+        return new LoggedTransaction.Failed(new Response.SessionMoved());
       }
       default -> {}
     }

@@ -43,7 +43,7 @@ import java.util.OptionalLong;
  * observers, read-only mode, epochs in zxids, the refusal of a client that has seen a later zxid,
  * quotas, and limits of sizes, connections and request rates.
  */
-public final class SimulatedZooKeeper extends RaftCluster<Transaction, ZooKeeperServer> {
+public final class SimulatedZooKeeper extends RaftCluster<LoggedTransaction, ZooKeeperServer> {
   private static final long FIRST_SESSION = 0x0100_0000_0000_0001L;
 
   private final StoreTimers.ZooKeeper timers;
@@ -78,9 +78,9 @@ public final class SimulatedZooKeeper extends RaftCluster<Transaction, ZooKeeper
   public OptionalLong revokeLeaseOf(String key) {
     for (ZooKeeperServer server : leaders()) {
       long owner = server.tree().at(key).map(stored -> stored.node().owner()).orElse(0L);
-      Optional<Role> role = server.serving();
+      Optional<EnsembleRole> role = server.serving();
       if (owner != 0 && role.isPresent()) {
-        role.get().submit(new Transaction.CloseSession(owner), _ -> {});
+        role.get().submit(new LoggedTransaction.CloseSession(owner), _ -> {});
         return OptionalLong.of(owner);
       }
     }
@@ -97,7 +97,7 @@ public final class SimulatedZooKeeper extends RaftCluster<Transaction, ZooKeeper
   public int deleteBelow(String prefix) {
     for (ZooKeeperServer server : leaders()) {
       if (server.serving().isPresent()) {
-        server.append(new Transaction.DeleteBelow(prefix));
+        server.append(new LoggedTransaction.DeleteBelow(prefix));
         return server.tree().below(prefix).size();
       }
     }
@@ -113,7 +113,8 @@ public final class SimulatedZooKeeper extends RaftCluster<Transaction, ZooKeeper
                     .decorator()
                     .decorate(
                         ZooKeeperApi.class,
-                        new MemberClient(this, client.process(), member, client.stepNanos())))
+                        new ZooKeeperMemberClient(
+                            this, client.process(), member, client.stepNanos())))
             .toList();
     return new KeyValueDcs(
         world(),

@@ -31,7 +31,7 @@ final class ZooKeeperInspection extends RaftInspection<ZooKeeperServer> {
         .ifPresentOrElse(
             role ->
                 role.submit(
-                    new Transaction.Put(key, value),
+                    new LoggedTransaction.Put(key, value),
                     response -> answer.accept(response instanceof Response.Transacted)),
             () -> answer.accept(false));
   }

@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
  * A running ZooKeeper member: leader, follower, or looking for a leader. Whenever it loses its role
  * it closes the connections of all clients, and it accepts none until it has a new one.
  */
-final class ZooKeeperServer extends RaftMember<Transaction, DataTree.Applied, ZooKeeperServer> {
+final class ZooKeeperServer
+    extends RaftMember<LoggedTransaction, DataTree.Applied, ZooKeeperServer> {
   /** How long an election takes at least (FastLeaderElection.finalizeWait). */
   private static final long ELECTION_NANOS = 200_000_000;
 
   private final SimulatedZooKeeper cluster;
   private final DataTree tree = new DataTree();
   private final List<ClientHandler> clients = new ArrayList<>();
-  private @Nullable Role role;
+  private @Nullable EnsembleRole role;
   private long searches;
   private boolean started;
 
@@ -35,8 +36,8 @@ final class ZooKeeperServer extends RaftMember<Transaction, DataTree.Applied, Zo
   }
 
   /** The role of this member, if it serves clients. */
-  Optional<Role> serving() {
-    return Optional.ofNullable(role).filter(Role::serves);
+  Optional<EnsembleRole> serving() {
+    return Optional.ofNullable(role).filter(EnsembleRole::serves);
   }
 
   @Override
@@ -77,10 +78,10 @@ final class ZooKeeperServer extends RaftMember<Transaction, DataTree.Applied, Zo
 
   /** Watches fire before the client that caused the change is answered. */
   @Override
-  protected DataTree.Applied apply(long index, Transaction transaction) {
+  protected DataTree.Applied apply(long index, LoggedTransaction transaction) {
     DataTree.Applied applied = tree.apply(index, transaction);
     applied.changes().forEach(change -> clients.forEach(client -> client.report(change)));
-    if (transaction instanceof Transaction.CloseSession(long session)) {
+    if (transaction instanceof LoggedTransaction.CloseSession(long session)) {
       disconnect(session);
     }
     return applied;

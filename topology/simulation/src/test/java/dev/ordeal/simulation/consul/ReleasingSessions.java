@@ -8,6 +8,7 @@ public final class ReleasingSessions {
 
   public static ConsulApi in(ConsulApi original) {
     var api = (HttpApi) original;
-    return new HttpApi(api.world(), api.agent(), Session.Behavior.RELEASE, api.agentDelay());
+    return new HttpApi(
+        api.world(), api.agent(), SessionSettings.Behavior.RELEASE, api.agentDelay());
   }
 }

@@ -2,7 +2,7 @@ package dev.ordeal.simulation.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.cycle.ServerProbe;
+import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.UpstreamQueries;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
@@ -73,7 +73,7 @@ class DisturbedCallsTest {
     private int calls;
 
     @Override
-    public ServerProbe probe(Upstream source) {
+    public LivenessProbe probe(Upstream source) {
       throw new UnsupportedOperationException();
     }
 

@@ -56,7 +56,8 @@ record Ensemble(SimulatedWorld world, Network network, SimulatedZooKeeper store)
   }
 
   ZooKeeperApi client(NodeName member) {
-    return new MemberClient(store, new OsProcess(network.host(NODE), "agent"), member, () -> 0);
+    return new ZooKeeperMemberClient(
+        store, new OsProcess(network.host(NODE), "agent"), member, () -> 0);
   }
 
   Connection open(NodeName member, int seconds) throws MemberFailure {

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** A one-line file through which a fault controls the processes of a container. */
-record ControlFile(MemberContainer container, String user, String path) {
+record FaultControlFile(MemberContainer container, String user, String path) {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String WRITE = "printf '%s\\n' \"$2\" >\"$1.new\" && mv \"$1.new\" \"$1\"";
 
   /** A file of a PostgreSQL node. */
-  ControlFile(MemberContainer node, String path) {
+  FaultControlFile(MemberContainer node, String path) {
     this(node, "postgres", path);
   }
 

@@ -11,8 +11,8 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** TLS of a client. */
-public final class ClientTls {
-  private ClientTls() {}
+public final class OutgoingTls {
+  private OutgoingTls() {}
 
   /**
    * @param certificate a chain that may contain the key too; presented if the server requests it

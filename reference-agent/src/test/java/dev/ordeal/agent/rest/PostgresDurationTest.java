@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DurationTextTest {
+class PostgresDurationTest {
   @ParameterizedTest
   @CsvSource({
     "30, PT30S",
@@ -20,12 +20,12 @@ class DurationTextTest {
     "-1, PT-1S"
   })
   void times(String text, Duration time) {
-    assertThat(DurationText.of(text)).contains(time);
+    assertThat(PostgresDuration.of(text)).contains(time);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "soon", "5 minutes", "999999999d", "null"})
   void no_times(String text) {
-    assertThat(DurationText.of(text)).isEmpty();
+    assertThat(PostgresDuration.of(text)).isEmpty();
   }
 }

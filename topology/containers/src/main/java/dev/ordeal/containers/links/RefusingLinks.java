@@ -14,13 +14,13 @@ import java.util.Set;
  * Makes links refuse connections: a proxy is disabled while at least one holder requests it, which
  * also closes its open connections at once.
  */
-public final class Refusals {
+public final class RefusingLinks {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final Links links;
   private final Map<Object, List<Link>> holders = new LinkedHashMap<>();
 
-  Refusals(Links links) {
+  RefusingLinks(Links links) {
     this.links = links;
   }
 

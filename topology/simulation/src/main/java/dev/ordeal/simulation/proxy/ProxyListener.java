@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** A proxy port with its backend servers. */
-final class ProxyPort implements Host.Listener {
+final class ProxyListener implements Host.Listener {
   private final SimulatedProxy proxy;
   private final Listener settings;
   private final List<BackendServer> servers;
   private int nextServer;
 
-  ProxyPort(SimulatedProxy proxy, Listener settings, List<BackendServer> servers) {
+  ProxyListener(SimulatedProxy proxy, Listener settings, List<BackendServer> servers) {
     this.proxy = proxy;
     this.settings = settings;
     this.servers = List.copyOf(servers);

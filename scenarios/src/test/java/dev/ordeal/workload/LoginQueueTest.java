@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-class LoginsTest {
+class LoginQueueTest {
   private static final Duration LOGIN = Duration.ofMillis(10);
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
@@ -54,7 +54,7 @@ class LoginsTest {
         world -> {
           var database = new SlowDatabase(world);
           behaviour.accept(database);
-          var logins = new Logins(world, database, () -> {});
+          var logins = new LoginQueue(world, database, () -> {});
           var group = world.group("clients");
           for (int i = 0; i < clients; i++) {
             group.spawn("client " + i, () -> tryLogin(logins));
@@ -66,7 +66,7 @@ class LoginsTest {
     return loginStarts;
   }
 
-  private static void tryLogin(Logins logins) {
+  private static void tryLogin(LoginQueue logins) {
     try {
       logins.ofClient(0).open(new Sessions.Entry.Primary(), LIMIT).close();
     } catch (SessionFailure refused) {
@@ -86,7 +86,7 @@ class LoginsTest {
 
   @Test
   void a_login_without_an_answer_delays_others_only_briefly() {
-    long turnLimit = Logins.TURN_LIMIT.toMillis();
+    long turnLimit = LoginQueue.TURN_LIMIT.toMillis();
     assertThat(loginStarts(3, database -> database.silent = 1))
         .containsExactly(0L, turnLimit, turnLimit);
   }

@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The configured {@code synchronous_commit}, in lower case. */
-public record SynchronousCommit(String level) {
+public record SynchronousCommitSetting(String level) {
   private static final Set<String> WITHOUT_STANDBYS = Set.of("off", "local", "false", "no", "0");
 
-  public static SynchronousCommit of(DynamicSettings settings) {
+  public static SynchronousCommitSetting of(DynamicSettings settings) {
     String level = settings.postgresql().parameters().getOrDefault("synchronous_commit", "on");
-    return new SynchronousCommit(level.toLowerCase(Locale.ROOT));
+    return new SynchronousCommitSetting(level.toLowerCase(Locale.ROOT));
   }
 
   public boolean waitsForStandbys() {

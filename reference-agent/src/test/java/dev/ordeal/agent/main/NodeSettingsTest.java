@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class EffectiveSettingsTest {
+final class NodeSettingsTest {
   private static final Map<String, Object> MISSPELT = parameters(Map.of("work_men", "64MB"));
 
   private static final KnownParameters KNOWN =
@@ -26,10 +26,10 @@ final class EffectiveSettingsTest {
   private final KeptLog log = new KeptLog();
   private LocalConfiguration local = ReadingLocal.minimal();
   private final ServerSettings server = Wiring.server(local, local.postgresql());
-  private final EffectiveSettings settings = after(Map.of());
+  private final NodeSettings settings = after(Map.of());
 
-  private EffectiveSettings after(Map<String, Object> kept) {
-    return new EffectiveSettings(() -> local, () -> KNOWN, () -> Optional.of(kept), server, log);
+  private NodeSettings after(Map<String, Object> kept) {
+    return new NodeSettings(() -> local, () -> KNOWN, () -> Optional.of(kept), server, log);
   }
 
   private static Map<String, Object> parameters(Object value) {

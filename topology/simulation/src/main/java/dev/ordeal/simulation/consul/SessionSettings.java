@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param lockDelay how long its keys cannot be locked after its end
  */
-record Session(Duration timeToLive, Duration lockDelay, Behavior behavior) {
+record SessionSettings(Duration timeToLive, Duration lockDelay, Behavior behavior) {
   /** What becomes of the keys that a session has locked when it ends. */
   enum Behavior {
     /** They stay, without a session. This is Consul's default. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Replaces jetcd and gRPC. Not simulated: their threads and buffers.
  */
-public final class MemberClient implements EtcdMemberApi {
+public final class EtcdMemberClient implements EtcdMemberApi {
   private static final long RECONNECT_NANOS = 1_000_000_000;
   private static final long WATCH_RETRY_NANOS = 300_000_000;
   private static final int REQUEST_BYTES = 300;
@@ -45,7 +45,7 @@ public final class MemberClient implements EtcdMemberApi {
    * @param agentDelay the delay of the process before it sends a transaction, in nanoseconds;
    *     called for each one
    */
-  public MemberClient(
+  public EtcdMemberClient(
       SimulatedWorld world,
       Network network,
       OsProcess process,

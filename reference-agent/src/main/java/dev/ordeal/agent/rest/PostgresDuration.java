@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
  * A duration as PostgreSQL writes it: {@code 5min}; units {@code us ms s min h d}, seconds without
  * a unit.
  */
-public final class DurationText {
+public final class PostgresDuration {
   private static final Pattern AMOUNT =
       Pattern.compile("\\s*([-+]?[0-9]{0,9}\\.?[0-9]{1,9})\\s*([A-Za-z]*)\\s*");
 
-  private DurationText() {}
+  private PostgresDuration() {}
 
   /** The duration; empty when {@code value} is not one. */
   public static Optional<Duration> of(Object value) {

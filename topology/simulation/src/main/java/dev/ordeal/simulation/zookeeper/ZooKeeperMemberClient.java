@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Replaces ZooKeeper's client library. Not simulated: its threads and buffers.
  */
-final class MemberClient implements ZooKeeperApi {
+final class ZooKeeperMemberClient implements ZooKeeperApi {
   private final SimulatedWorld world;
   private final Network network;
   private final OsProcess process;
@@ -32,7 +32,7 @@ final class MemberClient implements ZooKeeperApi {
    * @param agentDelay the delay of the process before it sends a transaction that changes nodes, in
    *     nanoseconds; called for each one
    */
-  MemberClient(
+  ZooKeeperMemberClient(
       SimulatedZooKeeper cluster, OsProcess process, NodeName member, LongSupplier agentDelay) {
     this.world = cluster.world();
     this.network = cluster.network();

@@ -1,7 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 /** A connection to another server that only shows whether it is alive. For one task at a time. */
-public interface ServerProbe extends AutoCloseable {
+public interface LivenessProbe extends AutoCloseable {
   /** The {@code application_name} of a probe is the name of its member and this. */
   String SUFFIX = " probe";
 

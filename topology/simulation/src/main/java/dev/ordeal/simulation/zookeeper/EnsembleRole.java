@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /**
  * What a member does for its clients under one leader. No callback runs after the role has ended.
  */
-interface Role {
+interface EnsembleRole {
   /** Whether the member has caught up with the leader and accepts clients. */
   boolean serves();
 
@@ -14,7 +14,7 @@ interface Role {
   void touch(long session, Duration timeout);
 
   /** {@code answer} runs once this member has applied the transaction. */
-  void submit(Transaction transaction, Consumer<Response> answer);
+  void submit(LoggedTransaction transaction, Consumer<Response> answer);
 
   /**
    * Has the leader touch a session and give it to this member; {@code valid} gets whether it is

@@ -11,7 +11,7 @@ import dev.ordeal.agent.postgres.storage.DataDirectory;
  *
  * @param work the session for changes
  */
-public record Installation(
+public record ServerInstallation(
     ServerSettings settings,
     DataDirectory directory,
     LocalAddress address,

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * PgBouncer do. Hundreds of concurrent logins during and after an outage would take CPU time that
  * the nodes need to recover. A login without an answer delays the others only briefly.
  */
-final class Logins {
+final class LoginQueue {
   /**
    * How long to wait for a turn: much longer than a login takes, much shorter than one that times
    * out.
@@ -44,7 +44,7 @@ final class Logins {
   /**
    * @param onRecovery called when the first session opens after an outage
    */
-  Logins(World world, Sessions sessions, Runnable onRecovery) {
+  LoginQueue(World world, Sessions sessions, Runnable onRecovery) {
     this.world = world;
     this.sessions = sessions;
     this.onRecovery = onRecovery;
@@ -59,7 +59,7 @@ final class Logins {
   }
 
   /** A client's sessions may come from an address of its own. */
-  record OfClient(Logins pool, Sessions sessions) {
+  record OfClient(LoginQueue pool, Sessions sessions) {
     /**
      * Waits for its turn, for {@link #TURN_LIMIT} at most, and opens a session.
      *

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * The effective settings of this node, read in every cycle. An invalid value changes nothing and is
  * logged only when it first appears.
  */
-final class EffectiveSettings implements SettingsReader {
+final class NodeSettings implements SettingsReader {
   private final Supplier<LocalConfiguration> local;
   private final Supplier<KnownParameters> known;
   private final Supplier<Optional<Map<String, Object>>> kept;
@@ -32,7 +32,7 @@ final class EffectiveSettings implements SettingsReader {
    * @param kept the dynamic configuration in effect when the agent last ended
    * @param server kept up to date with the section {@code postgresql} of both configurations
    */
-  EffectiveSettings(
+  NodeSettings(
       Supplier<LocalConfiguration> local,
       Supplier<KnownParameters> known,
       Supplier<Optional<Map<String, Object>>> kept,

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ClientTlsTest {
+class OutgoingTlsTest {
   @TempDir Path folder;
 
   @Test
@@ -41,7 +41,7 @@ class ClientTlsTest {
         null,
         null);
     SSLContext client =
-        ClientTls.of(
+        OutgoingTls.of(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

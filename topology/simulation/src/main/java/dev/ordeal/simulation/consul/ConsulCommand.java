@@ -1,0 +1,15 @@
+package dev.ordeal.simulation.consul;
+
+import dev.ordeal.agent.consul.ConsulApi.Operation;
+import java.util.List;
+
+/** The command of a log entry. */
+sealed interface ConsulCommand {
+  record Transact(List<Operation> operations) implements ConsulCommand {}
+
+  record DeleteTree(String prefix) implements ConsulCommand {}
+
+  record CreateSession(String id, SessionSettings session) implements ConsulCommand {}
+
+  record DestroySession(String id) implements ConsulCommand {}
+}
