@@ -28,7 +28,7 @@ promises:
 expected:
   patroni:
     breaks: story
-    may-break: acknowledged-writes-lost
+    inconclusive: acknowledged-writes-lost
     because: >-
-      Under Patroni 4.1.5 the promotion waits for the query. Commits that the new leader has not
-      replayed by the end of the run are counted as lost.
+      Under Patroni 4.1.5 the promotion waits for the query. The new leader is still in recovery
+      at the end of the run, so its rows cannot show whether a commit was lost.

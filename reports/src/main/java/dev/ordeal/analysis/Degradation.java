@@ -12,21 +12,34 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * The longest time from a fault until service was back and stayed so.
+ * The degraded service that followed one fault.
  *
  * <p>Service is that of the user's application if the run has one; otherwise that of Ordeal's
  * writers and readers, each on their own. It is degraded wherever too few of the operations of one
- * second, and at least 20, succeeded. Such a period counts from the latest fault before it, and
- * ends with the first success after its last failure.
+ * second, and at least 20, succeeded, or none did for a second. Such a period lasts from its first
+ * failure to the first success after its last one.
  *
  * @param subject {@code the application}, {@code the writers} or {@code the readers}
+ * @param fromNs the start of the first period
+ * @param toNs the end of the last period
+ * @param lengthNs the length of the periods, without the healthy time between them
  * @param restored false if it lasted until the end of the run
- * @param failed how many operations failed in that time
+ * @param failed how many operations failed in the periods
  */
 public record Degradation(
-    String subject, long fromNs, long toNs, boolean restored, int failed, int scheduled) {
+    String subject,
+    CausingFault cause,
+    long fromNs,
+    long toNs,
+    long lengthNs,
+    boolean restored,
+    int failed,
+    int scheduled) {
   /** The default for the share of operations that must succeed. */
   public static final double USUAL_SHARE = 0.95;
+
+  /** The subject of reads through the replica port. */
+  public static final String READERS = "the readers";
 
   /** The fewest operations from which a share is computed. */
   public static final int LEAST_WINDOW = 20;
@@ -57,7 +70,7 @@ public record Degradation(
       for (Event.ClientOperation each : run.operations()) {
         if (each.path().equals(Run.PRIMARY) || each.path().equals(Run.REPLICAS)) {
           add.accept(
-              each.path().equals(Run.PRIMARY) ? "the writers" : "the readers",
+              each.path().equals(Run.PRIMARY) ? "the writers" : READERS,
               new Attempt(each.scheduledNs(), each.atNs(), Run.isServed(each)));
         }
       }
@@ -66,22 +79,20 @@ public record Degradation(
     return all;
   }
 
-  /** Every period in which less than {@code share} of the operations succeeded after a fault. */
+  /**
+   * One for each subject and fault after which less than {@code share} of the operations succeeded.
+   */
   public static List<Degradation> all(Run run, double share) {
     return attempts(run).entrySet().stream()
         .flatMap(each -> periods(run, each.getKey(), each.getValue(), share).stream())
         .toList();
   }
 
-  /** Empty if service was never degraded after a fault. */
-  public static Optional<Degradation> longest(Run run, double share) {
-    return all(run, share).stream().max(Comparator.comparingLong(Degradation::lengthNs));
-  }
-
   /** Present if service was degraded for twice as long as writes were out, and 3 s longer. */
   public static Optional<Degradation> beyondOutage(Run run) {
     long outNs = Outage.longest(run).map(Outage::lengthNs).orElse(Long.MAX_VALUE / 4);
-    return longest(run, USUAL_SHARE)
+    return all(run, USUAL_SHARE).stream()
+        .max(Comparator.comparingLong(Degradation::lengthNs))
         .filter(found -> found.lengthNs() > Math.max(2 * outNs, outNs + LEAST_EXCESS_NS));
   }
 
@@ -96,50 +107,68 @@ public record Degradation(
     List<Degradation> periods = new ArrayList<>();
     int first = -1;
     int last = -1;
-    // Each run of one failure more than tolerated that fits into a window is degraded.
-    for (int i = 0; i + tolerated < failures.length; i++) {
-      if (failures[i + tolerated] - failures[i] < window) {
-        if (first >= 0 && failures[i] - last >= window) {
-          period(run, subject, attempts, first, last, window).ifPresent(periods::add);
+    int inARowSince = 0;
+    for (int i = 0; i < failures.length; i++) {
+      int failure = failures[i];
+      if (i == 0 || failures[i - 1] != failure - 1) {
+        inARowSince = failure;
+      }
+      boolean tooMany = i >= tolerated && failure - failures[i - tolerated] < window;
+      if (tooMany
+          || attempts.get(failure).scheduledNs - attempts.get(inARowSince).scheduledNs
+              >= SECOND_NS) {
+        int since = tooMany ? failures[i - tolerated] : inARowSince;
+        if (first >= 0 && since - last >= window) {
+          addPeriod(run, subject, attempts, first, last, window, periods);
           first = -1;
         }
-        first = first < 0 ? failures[i] : first;
-        last = failures[i + tolerated];
+        first = first < 0 ? since : first;
+        last = failure;
       }
     }
     if (first >= 0) {
-      period(run, subject, attempts, first, last, window).ifPresent(periods::add);
+      addPeriod(run, subject, attempts, first, last, window, periods);
     }
     return periods;
   }
 
   /** Service counts as restored only if a whole window follows. */
-  private static Optional<Degradation> period(
-      Run run, String subject, List<Attempt> attempts, int first, int last, int window) {
-    long beganNs = onsetNs(attempts, first);
+  private static void addPeriod(
+      Run run,
+      String subject,
+      List<Attempt> attempts,
+      int first,
+      int last,
+      int window,
+      List<Degradation> periods) {
     boolean restored = last + window < attempts.size();
-    long toNs = restored ? attempts.get(last + 1).atNs : attempts.get(last).scheduledNs;
-    // A switchover or a command has its effect before it is marked as applied.
-    Optional<Long> fault =
-        run.faults().stream()
-            .filter(span -> span.askedNs() <= beganNs)
-            .reduce((_, later) -> later)
-            .map(span -> span.startNs() <= beganNs ? span.startNs() : span.askedNs())
-            .or(() -> run.firstFaultNs().filter(at -> at <= toNs));
-    return fault.map(fromNs -> {
-      long sinceNs = Math.min(fromNs, attempts.get(first).scheduledNs);
-      List<Attempt> during =
-          attempts.subList(0, last + 1).stream()
-              .filter(each -> each.scheduledNs >= sinceNs)
-              .toList();
-      return new Degradation(
-          subject,
-          fromNs,
-          Math.max(fromNs, toNs),
-          restored,
-          (int) during.stream().filter(each -> !each.succeeded).count(),
-          during.size());
-    });
+    long endNs = restored ? attempts.get(last + 1).atNs : attempts.get(last).scheduledNs;
+    long onsetNs = onsetNs(attempts, first);
+    if (run.firstFaultNs().filter(at -> at <= Math.max(onsetNs, endNs)).isEmpty()) {
+      return;
+    }
+    var cause = CausingFault.of(run, onsetNs, periods.isEmpty() ? 0 : periods.getLast().toNs);
+    long fromNs = Math.max(cause.atNs(), attempts.get(first).scheduledNs);
+    long toNs = Math.max(fromNs, endNs);
+    List<Attempt> during = attempts.subList(first, last + 1);
+    int failed = (int) during.stream().filter(each -> !each.succeeded).count();
+    var period =
+        new Degradation(
+            subject, cause, fromNs, toNs, toNs - fromNs, restored, failed, during.size());
+    boolean isRelapse = !periods.isEmpty() && periods.getLast().cause.fault().equals(cause.fault());
+    periods.add(isRelapse ? periods.removeLast().with(period) : period);
+  }
+
+  private Degradation with(Degradation relapse) {
+    return new Degradation(
+        subject,
+        cause,
+        fromNs,
+        relapse.toNs,
+        lengthNs + relapse.lengthNs,
+        relapse.restored,
+        failed + relapse.failed,
+        scheduled + relapse.scheduled);
   }
 
   /**
@@ -152,8 +181,9 @@ public record Degradation(
     return Math.min(failed.atNs, Math.max(failed.scheduledNs, servedNs) + ONSET_SLACK_NS);
   }
 
-  public long lengthNs() {
-    return toNs - fromNs;
+  /** The time from the fault until service was back and stayed so. */
+  public long recoveryNs() {
+    return toNs - cause.atNs();
   }
 
   /** The sentence for readers of a run whose outage of writes was much shorter. */

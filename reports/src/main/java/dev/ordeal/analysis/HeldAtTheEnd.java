@@ -1,6 +1,7 @@
 package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
+import dev.ordeal.names.Role;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -8,7 +9,8 @@ import java.util.TreeMap;
 /**
  * The rows of each writer on the last holder of the leader key, after all faults were healed.
  *
- * @param rows by writer; a writer whose rows were not read is missing
+ * @param rows by writer; a writer whose rows were not read is missing, as are rows of a server in
+ *     recovery, which may not have replayed all commits yet
  */
 public record HeldAtTheEnd(String leader, SortedMap<String, Event.FinalRows> rows) {
   /** Empty if no node held the key at the end. */
@@ -20,9 +22,28 @@ public record HeldAtTheEnd(String leader, SortedMap<String, Event.FinalRows> row
           run.evidence()
               .of(Event.FinalRows.class)
               .filter(each -> each.node().equals(leader))
+              .filter(each -> !wasInRecovery(run, leader, each.atNs()))
               .forEach(each -> rows.put(each.writer(), each));
           return new HeldAtTheEnd(leader, rows);
         });
+  }
+
+  /** Whether the last role that the server reported up to {@code atNs} was that of a replica. */
+  public static boolean wasInRecovery(Run run, String node, long atNs) {
+    return run.evidence()
+        .of(Event.ServerSample.class)
+        .filter(sample -> sample.node().equals(node) && sample.atNs() <= atNs)
+        .filter(sample -> sample.role().isPresent())
+        .reduce((_, later) -> later)
+        .filter(sample -> sample.role().equals(Optional.of(Role.REPLICA.name())))
+        // A later commit proves the promotion, also if the sensor was switched off.
+        .filter(sample ->
+            run.commits().stream()
+                .noneMatch(commit ->
+                    commit.node().equals(node)
+                        && commit.atNs() >= sample.sentNs()
+                        && commit.atNs() <= atNs))
+        .isPresent();
   }
 
   /** Whether the rows of the writer of this append were read. */

@@ -2,6 +2,7 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,12 @@ public record Leaders(List<Event.LeaderKeyChanged> changes, List<Span> spans) {
         .filter(s -> s.fromNs() <= ns && ns <= s.toNs())
         .map(Span::node)
         .reduce((first, second) -> second);
+  }
+
+  /** The last span that began by {@code ns}, even if the key was free by then. */
+  @Internal
+  public Optional<Span> lastUpTo(long ns) {
+    return spans.stream().filter(s -> s.fromNs() <= ns).reduce((_, later) -> later);
   }
 
   /** The holder at the end of the run; empty if the key was free then, or never observed. */

@@ -23,8 +23,8 @@ import java.util.TreeSet;
  * figures give the time from the first to the last lost acknowledgement, and from the first to the
  * next fault.
  *
- * <p>Inconclusive if no node held the key at the end, if the final rows of a writer are missing, or
- * if fewer than 100 appends were acknowledged.
+ * <p>Inconclusive if no node held the key at the end or it was still in recovery, if the final rows
+ * of a writer are missing, or if fewer than 100 appends were acknowledged.
  */
 public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check {
   public AcknowledgedWritesLost {
@@ -58,6 +58,14 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
       return findings.verdict("");
     }
     HeldAtTheEnd held = end.get();
+    if (held.rows().isEmpty() && HeldAtTheEnd.wasInRecovery(run, held.leader(), run.endNs())) {
+      findings.gap(
+          held.leader()
+              + " was still in recovery at the end of the run, so it may hold commits that it had"
+              + " not replayed yet");
+      findings.figure("writes lost", Double.NaN, "1");
+      return findings.verdict("");
+    }
     for (String writer : new TreeSet<>(acknowledged.stream().map(o -> o.key()).toList())) {
       if (!held.rows().containsKey(writer)) {
         findings.gap(

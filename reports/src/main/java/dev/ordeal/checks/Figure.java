@@ -14,6 +14,7 @@ public record Figure(String name, double value, String unit) {
     return switch (name) {
       case "loss reaches back" -> "first lost write to fault";
       case "writes that failed and are there" -> "failed writes present";
+      case "service degraded" -> "fault to restored service";
       case "slowest closing" -> "longest time to close a session";
       case "reads that went back" -> "reads of older data";
       default -> name;

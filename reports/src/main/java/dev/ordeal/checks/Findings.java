@@ -1,6 +1,7 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.PriorFailover;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Sensor;
@@ -145,11 +146,12 @@ final class Findings {
     }
   }
 
-  /** Notes a gap if no fault was applied. */
+  /** Notes a gap if no fault was applied, or a failover had begun before it. */
   void needFault() {
     if (run.faults().stream().noneMatch(fault -> fault.appliedNs().isPresent())) {
       gap("No fault was applied");
     }
+    PriorFailover.of(run).map(PriorFailover::words).ifPresent(this::gap);
   }
 
   /** The verdict; {@code held} is the explanation of a pass. */

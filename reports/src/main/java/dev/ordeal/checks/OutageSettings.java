@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.ProxyChecks;
@@ -40,7 +41,10 @@ final class OutageSettings {
   /** Whether the proxy had marked the old primary down before the client phase began. */
   private final boolean wasMarkedDown;
 
-  /** False for agents without Patroni's settings, such as repmgr, and if a step changed them. */
+  /**
+   * False for agents without Patroni's settings, such as repmgr, if a step changed them, and if the
+   * leader took its key again, so that no replica acted.
+   */
   private final boolean agentTimingApplies;
 
   OutageSettings(Run run, Outage outage) {
@@ -58,6 +62,7 @@ final class OutageSettings {
             .anyMatch(part -> before.filter(old -> isDown(run, old, part.fromNs())).isPresent());
     agentTimingApplies =
         !this.run.agent().equals("other")
+            && !run.leaders().lastUpTo(outage.fromNs()).map(Span::node).equals(outage.backAt())
             && run.faults().stream()
                 .noneMatch(
                     step -> step.fault().equals("reconfigure") && step.askedNs() < outage.toNs());

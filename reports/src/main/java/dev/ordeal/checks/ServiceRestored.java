@@ -7,9 +7,11 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -18,7 +20,8 @@ import java.util.stream.Collectors;
  * share} within the time, and stayed there; see {@link Degradation}.
  *
  * <p>Inconclusive if the application never worked, if no fault was applied or one could not be
- * healed, if fewer than 100 operations were scheduled, or if the run ended while service was
+ * healed, if fewer than 100 operations were scheduled, or fewer than two in the promised time, if
+ * the verdict depends on which of two faults was the cause, or if the run ended while service was
  * degraded and before the time was up.
  */
 public record ServiceRestored(Duration within, double share) implements Check {
@@ -43,7 +46,8 @@ public record ServiceRestored(Duration within, double share) implements Check {
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
     findings.needFault();
-    Collection<List<Degradation.Attempt>> attempts = Degradation.attempts(run).values();
+    Map<String, List<Degradation.Attempt>> subjects = Degradation.attempts(run);
+    Collection<List<Degradation.Attempt>> attempts = subjects.values();
     findings.needAtLeast(
         LEAST_OPERATIONS,
         attempts.stream().mapToLong(List::size).sum(),
@@ -67,35 +71,84 @@ public record ServiceRestored(Duration within, double share) implements Check {
               + before.getFirst().error().orElseThrow());
       return findings.verdict("");
     }
-    Optional<Degradation> longest = Degradation.longest(run, share);
-    findings.seconds("service degraded", longest.map(Degradation::lengthNs).orElse(0L));
-    if (longest.isEmpty()) {
-      return findings.verdict(
-          "At least " + CheckText.percent(share) + " of the operations succeeded throughout");
-    }
-    Degradation found = longest.get();
+    subjects.forEach((subject, all) -> needRate(subject, all, findings));
+    List<Degradation> all = Degradation.all(run, share);
+    Optional<Degradation> longest =
+        all.stream().max(Comparator.comparingLong(Degradation::recoveryNs));
+    findings.seconds("service degraded", longest.map(Degradation::recoveryNs).orElse(0L));
     String sentence =
-        "Service was degraded for %s, %s%s: %d of %d operations of %s failed"
+        longest
+            .map(found -> judge(run, found, findings))
+            .orElse(
+                "At least " + CheckText.percent(share) + " of the operations succeeded throughout");
+    all.forEach(each -> needCause(each, findings));
+    if (all.stream().anyMatch(each -> !each.restored())) {
+      findings.gap("Service was still degraded when the run ended; let the scenario wait longer");
+    }
+    if (subjects.keySet().equals(Set.of(Degradation.READERS))) {
+      findings.figure("writes tested", 0, "1");
+      sentence += "; the workload only reads, so writes were not tested";
+    }
+    return findings.verdict(sentence);
+  }
+
+  /** Returns the description of {@code found}. */
+  private String judge(Run run, Degradation found, Findings findings) {
+    String degraded =
+        "degraded for %s between %s and %s: %d of %d operations of %s failed"
             .formatted(
                 DurationText.of(found.lengthNs()),
-                CheckText.from(found.fromNs(), found.toNs()),
-                found.restored() ? "" : ", when the run ended",
+                DurationText.seconds(found.fromNs()),
+                DurationText.seconds(found.toNs()),
                 found.failed(),
                 found.scheduled(),
                 found.subject());
+    String time = DurationText.of(found.recoveryNs()) + " after " + found.cause().fault().words();
+    String recovery =
+        found.restored()
+            ? "Service was restored " + time
+            : "Service was not restored " + time + ", when the run ended";
     findings.figure("failed operations", found.failed(), "1");
-    findings.witness(sentence, List.of(), found.fromNs(), found.toNs());
+    findings.witness("Service was " + degraded, List.of(), found.fromNs(), found.toNs());
     long judgedNs =
-        Math.min(found.toNs(), run.unhealedNs().orElse(Long.MAX_VALUE)) - found.fromNs();
+        Math.min(found.toNs(), run.unhealedNs().orElse(Long.MAX_VALUE)) - found.cause().atNs();
     if (judgedNs > within.toNanos()) {
-      findings.violation(sentence + "; the promise allows " + DurationText.of(within));
+      findings.violation(recovery + "; the promise allows " + DurationText.of(within));
+      findings.violation("It was " + degraded);
       commonestError(run, found)
           .ifPresent(
               error -> findings.violation("The most frequent error of its calls was: " + error));
-    } else if (Degradation.all(run, share).stream().anyMatch(each -> !each.restored())) {
-      findings.gap("Service was still degraded when the run ended; let the scenario wait longer");
     }
-    return findings.verdict(sentence);
+    return recovery + ". It was " + degraded;
+  }
+
+  /**
+   * A single failure is tolerated, so an outage is certain to show only if it hits two operations.
+   */
+  private void needRate(String subject, List<Degradation.Attempt> attempts, Findings findings) {
+    long intervalNs =
+        (attempts.getLast().scheduledNs() - attempts.getFirst().scheduledNs())
+            / Math.max(1, attempts.size() - 1);
+    if (2 * intervalNs > within.toNanos()) {
+      findings.gap(
+          "Operations of %s were %s apart, so an outage of %s could go unnoticed; raise the rate"
+              .formatted(subject, DurationText.of(intervalNs), DurationText.of(within)));
+    }
+  }
+
+  private void needCause(Degradation found, Findings findings) {
+    found
+        .cause()
+        .alternative()
+        .filter(earlier -> found.toNs() - earlier.startNs() > within.toNanos())
+        .ifPresent(earlier ->
+            findings.gap(
+                "Service was degraded until %s after %s and %s after %s; the evidence does not show which of them was the cause"
+                    .formatted(
+                        DurationText.of(found.toNs() - earlier.startNs()),
+                        earlier.words(),
+                        DurationText.of(found.recoveryNs()),
+                        found.cause().fault().words())));
   }
 
   private static Optional<String> commonestError(Run run, Degradation period) {

@@ -3,6 +3,8 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.EarlyFailure;
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Span;
+import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
@@ -150,13 +152,27 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     if (!outage.ended()) {
       return span + ", when the run ended";
     }
-    Optional<String> before = run.leaders().at(outage.fromNs());
+    Optional<String> before = run.leaders().lastUpTo(outage.fromNs()).map(Span::node);
+    if (before.filter(leader -> committedThroughout(run, leader, outage)).isPresent()) {
+      return span + ", although " + before.get() + " committed direct test writes throughout";
+    }
     if (before.isPresent() && before.equals(outage.backAt())) {
       return span + ", until " + before.get() + " accepted writes again";
     }
     return span
         + outage.backAt().map(n -> ", until " + n + " accepted writes").orElse("")
         + before.map(n -> "; " + n + " was the leader before").orElse("");
+  }
+
+  private static boolean committedThroughout(Run run, String node, Outage outage) {
+    long pauseNs = Math.min(Findings.MAX_SILENCE_NS, outage.lengthNs() / 4);
+    long last = outage.fromNs();
+    for (WriteSpan.Commit commit : run.commits()) {
+      if (commit.node().equals(node) && commit.atNs() - last <= pauseNs) {
+        last = Math.max(last, commit.atNs());
+      }
+    }
+    return outage.toNs() - last <= pauseNs;
   }
 
   /** Returns the longest part of the outage in which writes were tried without a gap. */

@@ -1,5 +1,6 @@
 package dev.ordeal.evidence;
 
+import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Evidence {
   private final RunDescription run;
   private final List<Event> events;
+  private final RunLogs logs;
 
   /**
    * Cached, since checks read one kind after another, and each kind is a small part of all events.
@@ -21,12 +23,23 @@ public final class Evidence {
   private @Nullable Map<Class<?>, List<Event>> byKind;
 
   public Evidence(RunDescription run, List<Event> events) {
+    this(run, events, RunLogs.NONE);
+  }
+
+  Evidence(RunDescription run, List<Event> events, RunLogs logs) {
+    this.logs = logs;
     this.run = run;
     this.events = List.copyOf(events);
   }
 
   public RunDescription run() {
     return run;
+  }
+
+  /** Logs explain verdicts, and never decide them. */
+  @Internal
+  public RunLogs logs() {
+    return logs;
   }
 
   public List<Event> events() {

@@ -54,7 +54,7 @@ public record RunFolder(Path path) {
               Files.exists(events())
                   ? new String(Files.readAllBytes(events()), StandardCharsets.UTF_8)
                   : "";
-          return new Evidence(run, events(text));
+          return new Evidence(run, events(text), RunLogs.in(this, run));
         });
   }
 

@@ -184,4 +184,28 @@ class OutageSettingsTest {
         .contains("Not every phase was observed; these settings apply: HAProxy marks the new")
         .doesNotContain("The routing phase");
   }
+
+  private static EvidenceBuilder sameLeader() {
+    return new EvidenceBuilder()
+        .leader(1, "node1")
+        .fault(10_000, 45_000, 1, "exec", "node1")
+        .appends("node1", 0, 10_000, 50, 1)
+        .failing(10_000, 45_000, 50, ClientOutcome.DEFINITE)
+        .appends("node1", 45_000, 46_000, 50, 1)
+        .ended(46_000);
+  }
+
+  @Test
+  void no_replica_and_no_expiry_is_blamed_if_the_leader_takes_its_key_again() {
+    assertThat(explanation(sameLeader().leader(30_000, "").leader(44_900, "node1")))
+        .contains("The election phase took 14.9 s")
+        .doesNotContain("loop_wait", "`ttl`");
+  }
+
+  @Test
+  void a_server_that_committed_throughout_is_not_said_to_have_refused_writes() {
+    assertThat(explanation(sameLeader().commits("node1", 0, 46_000, CommitResult.COMMITTED, 1)))
+        .contains("although node1 committed direct test writes throughout")
+        .doesNotContain("accepted writes again");
+  }
 }

@@ -3,11 +3,14 @@ package dev.ordeal.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Warnings;
+import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.Reach;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -101,12 +104,13 @@ class ServiceRestoredTest {
   }
 
   @Test
-  void the_failed_operations_are_those_of_the_whole_time() {
+  void healthy_time_before_a_relapse_is_not_called_degraded() {
     Runs.fails(
         FIVE_SECONDS,
         ApplicationRuns.calls(
             Runs.failover(), at -> (at >= 10_000 && at < 11_000) || (at >= 16_000 && at < 16_500)),
-        "150 of 650");
+        "degraded for 1.504 s",
+        "150 of 150");
   }
 
   @Test
@@ -114,5 +118,80 @@ class ServiceRestoredTest {
     var run = ApplicationRuns.calls(Runs.failover(), at -> at >= 10_000 && at < 17_000);
 
     Runs.fails(new ServiceRestored(Duration.ofSeconds(5), 0.95), run, "its calls was: status 503");
+  }
+
+  /** The leader is cut off at 2 s, and calls fail from 12 s to 14 s. */
+  private static EvidenceBuilder lateOutage() {
+    var run =
+        new EvidenceBuilder()
+            .leader(1, "node1")
+            .fault(2_000, 19_000, 1, "cut", "node1")
+            .appends("node1", 0, 20_000, 100, 1)
+            .ended(20_000);
+    return ApplicationRuns.calls(run, at -> at >= 12_000 && at < 14_000);
+  }
+
+  private static EvidenceBuilder withStoreFault(Reach afterwards) {
+    return lateOutage()
+        .fault(10_000, 19_000, 2, "slow", "link etcd1->etcd2:2380")
+        .add(new Event.StoreProbe(11_000_000_000L, 11_000_000_000L, "etcd1", afterwards));
+  }
+
+  @Test
+  void a_late_outage_counts_from_the_fault_but_is_reported_with_its_own_length() {
+    Runs.fails(
+        FIVE_SECONDS, lateOutage(), "restored 12.002 s after cut node1", "degraded for 2.002 s");
+    assertThat(Degradation.beyondOutage(Run.of(lateOutage().build()))).isEmpty();
+  }
+
+  @Test
+  void a_harmless_fault_does_not_restart_the_time() {
+    Runs.fails(FIVE_SECONDS, withStoreFault(Reach.ANSWERED), "12.002 s after cut node1");
+  }
+
+  @Test
+  void it_is_inconclusive_if_the_verdict_depends_on_which_fault_was_the_cause() {
+    Runs.cannotSay(FIVE_SECONDS, withStoreFault(Reach.SILENT), "cut node1", "slow");
+    Runs.passes(new ServiceRestored(Duration.ofSeconds(13), 0.95), withStoreFault(Reach.SILENT));
+  }
+
+  @Test
+  void a_fault_that_failures_follow_at_once_is_their_cause() {
+    Runs.passes(FIVE_SECONDS, lateOutage().fault(11_900, 19_000, 2, "power-off", "node1"));
+  }
+
+  private static EvidenceBuilder oneWritePerSecond(long outageMs) {
+    return new EvidenceBuilder()
+        .fault(60_000, 100_000, 1, "power-off", "node1")
+        .appends("node1", 0, 60_000, 1_000, 1)
+        .failing(60_000, 60_000 + outageMs, 1_000, ClientOutcome.DEFINITE)
+        .appends("node2", 60_000 + outageMs, 120_000, 1_000, 2)
+        .ended(120_000);
+  }
+
+  @Test
+  void a_full_outage_counts_at_a_low_rate() {
+    Runs.fails(new ServiceRestored(Duration.ofSeconds(1), 0.5), oneWritePerSecond(6_000), "6 of 6");
+  }
+
+  @Test
+  void a_rate_that_could_miss_a_violation_is_inconclusive() {
+    Runs.cannotSay(
+        new ServiceRestored(Duration.ofSeconds(1), 0.5),
+        oneWritePerSecond(1_000),
+        "raise the rate");
+    Runs.passes(FIVE_SECONDS, oneWritePerSecond(1_000));
+  }
+
+  @Test
+  void a_run_without_writes_says_that_they_were_not_tested() {
+    var run =
+        new EvidenceBuilder()
+            .fault(1_000, 4_000, 1, "power-off", "node1")
+            .reads("node2", 0, 5_000, 10)
+            .ended(5_000);
+
+    assertThat(FIVE_SECONDS.judge(run.build()).words()).contains("writes were not tested");
+    assertThat(Runs.figure(FIVE_SECONDS, run, "writes tested")).isZero();
   }
 }

@@ -1,12 +1,15 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.checks.Check;
+import dev.ordeal.checks.Diagnosis;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Judge;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,8 +27,22 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
     checks.addAll(scenario.promises());
     var unsimulated = new UnsimulatedPromises(scenario.plan(), evidence);
     return new Judgement(
-        Judge.judge(checks, evidence).stream().map(unsimulated::limit).toList(),
+        Diagnosis.addTo(Judge.judge(checks, evidence), evidence, applicationLog(scenario)).stream()
+            .map(unsimulated::limit)
+            .toList(),
         scenario.expectedOf(evidence.run().agent()));
+  }
+
+  private static String applicationLog(Scenario scenario) {
+    return scenario
+                .workload()
+                .application()
+                .flatMap(WorkloadPlan.ApplicationLoad::http)
+                .map(HttpApplication::container)
+                .orElse(null)
+            instanceof HttpApplication.Service service
+        ? service.name()
+        : "application";
   }
 
   /** The worst of all verdicts. */

@@ -3,6 +3,7 @@ package dev.ordeal.engine;
 import dev.ordeal.environment.running.Probes.Rows;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.names.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,15 @@ final class RowCollector {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
   private RowCollector() {}
+
+  /** A leader in recovery shows only the commits that it has replayed so far. */
+  static boolean isInRecovery(RunContext run, NodeName leader) {
+    return run.environment()
+        .probes()
+        .server(leader, LIMIT)
+        .role()
+        .equals(Optional.of(Role.REPLICA));
+  }
 
   /**
    * Writers whose rows cannot be read are omitted; checks on them are then inconclusive instead of

@@ -292,8 +292,12 @@ final class ScenarioRunner {
       if (abortReason.isEmpty()) {
         environment.inspect(new Inspection.ProxyCounters(), recorder);
         var leader = steps.resolver().awaitLeader();
-        RowCollector.collect(run, leader, workload.writers());
-        application.ifPresent(ApplicationWorkload::readBack);
+        if (!hasSettled && leader.isPresent() && RowCollector.isInRecovery(run, leader.get())) {
+          run.note("could not read the final rows: " + leader.get() + " is still in recovery");
+        } else {
+          RowCollector.collect(run, leader, workload.writers());
+          application.ifPresent(ApplicationWorkload::readBack);
+        }
         if (hasSettled) {
           inspect();
         }

@@ -1,5 +1,7 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.analysis.PriorFailover;
+import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;
@@ -14,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * A part of a scenario that did not happen: a fault that found no target, had no effect or could
- * not be healed, a refused operation, or a skipped step. Later expectations may depend on it.
+ * not be healed, a refused operation, a skipped step, or a failover that had begun before its
+ * fault. Later expectations may depend on it.
  *
  * @param sinceNs from when on the run deviated from its scenario
  * @param atNs when the deviation was detected
@@ -38,13 +41,20 @@ record StepNotDone(
   }
 
   /** All deviations of a run in chronological order. */
-  static List<StepNotDone> in(Evidence evidence) {
+  static List<StepNotDone> in(Run run) {
+    Evidence evidence = run.evidence();
+    Stream<StepNotDone> failover =
+        PriorFailover.of(run).stream()
+            .map(prior ->
+                new StepNotDone(
+                    prior.atNs(), prior.atNs(), false, List.of(prior.node()), prior.words()));
     Stream<StepNotDone> steps =
         evidence
             .of(Event.Note.class)
             .filter(note -> SKIPPED_NOTE.matcher(note.words()).lookingAt())
             .map(note -> new StepNotDone(note.atNs(), note.atNs(), true, List.of(), note.words()));
-    return Stream.concat(faults(evidence).stream().flatMap(Marked::notDone), steps)
+    return Stream.of(faults(evidence).stream().flatMap(Marked::notDone), steps, failover)
+        .flatMap(deviations -> deviations)
         .sorted(Comparator.comparingLong(StepNotDone::atNs))
         .toList();
   }

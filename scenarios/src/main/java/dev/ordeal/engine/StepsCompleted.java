@@ -18,10 +18,11 @@ import java.util.Objects;
  * healing.
  *
  * <p>Inconclusive if a fault could not be applied, had no observed effect or could not be healed,
- * if an operation was refused, or if the run did not complete: the run then differs from the
- * scenario. An expectation missed after such a deviation or after a skipped step is inconclusive
- * too; one missed before it fails, and so does an environment that does not settle with no fault in
- * force. A step whose state could not be observed, for lack of an answer, is inconclusive.
+ * if an operation was refused, if a failover began before the first fault, or if the run did not
+ * complete: the run then differs from the scenario. An expectation missed after such a deviation or
+ * after a skipped step is inconclusive too; one missed before it fails, and so does an environment
+ * that does not settle with no fault in force. A step whose state could not be observed, for lack
+ * of an answer, is inconclusive.
  */
 public record StepsCompleted() implements Check {
   /** The name of this check among the expected outcomes of a scenario. */
@@ -46,7 +47,7 @@ public record StepsCompleted() implements Check {
         evidence
             .of(Event.StepEnded.class)
             .filter(step -> !step.done())
-            .map(step -> missed(evidence, Objects.requireNonNull(begun.get(step.index())), step))
+            .map(step -> missed(run, Objects.requireNonNull(begun.get(step.index())), step))
             .toList();
     if (!missed.isEmpty()) {
       boolean fails =
@@ -57,7 +58,7 @@ public record StepsCompleted() implements Check {
           missed.stream().map(Missed::witness).toList());
     }
     List<StepNotDone> failed =
-        StepNotDone.in(evidence).stream().filter(each -> !each.isSkipped()).toList();
+        StepNotDone.in(run).stream().filter(each -> !each.isSkipped()).toList();
     if (!failed.isEmpty()) {
       return verdict(
           Outcome.INCONCLUSIVE,
@@ -69,7 +70,8 @@ public record StepsCompleted() implements Check {
     return completed(evidence, begun.size());
   }
 
-  private static Missed missed(Evidence evidence, Event.StepStarted begun, Event.StepEnded ended) {
+  private static Missed missed(Run run, Event.StepStarted begun, Event.StepEnded ended) {
+    Evidence evidence = run.evidence();
     boolean settles =
         evidence
             .of(Event.PhaseStarted.class)
@@ -77,9 +79,7 @@ public record StepsCompleted() implements Check {
     List<StepNotDone> deviations =
         settles
             ? StepNotDone.unhealed(evidence, begun.atNs())
-            : StepNotDone.in(evidence).stream()
-                .filter(each -> each.sinceNs() <= ended.atNs())
-                .toList();
+            : StepNotDone.in(run).stream().filter(each -> each.sinceNs() <= ended.atNs()).toList();
     return new Missed(begun, ended, deviations);
   }
 

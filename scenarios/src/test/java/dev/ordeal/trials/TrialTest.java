@@ -2,6 +2,7 @@ package dev.ordeal.trials;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
@@ -49,5 +50,35 @@ class TrialTest {
         .contains(
             "  verdict.json\n", "  events.jsonl\n", "  run.json\n", "  server-crashes.yaml\n");
     assertThat(new RunFolder(run).changesOfAllFiles()).isEmpty();
+  }
+
+  @Test
+  void a_broken_verdict_names_the_failed_part_also_when_it_is_judged_again() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("store.yaml"),
+            """
+            scenario: both nodes lose the store
+            environment: { based-on: three-nodes, nodes: 2, store: { members: 1 } }
+            workload: { writes: 20/s }
+            steps:
+              - cut: { between: node1, and: every-dcs-member, by: refusal }
+              - cut: { between: node2, and: every-dcs-member, by: refusal }
+              - wait: 20s
+            promises: { writes-out: { at-most: 1s } }
+            """);
+    Scenario scenario = ScenarioReader.read(file, new Problems()).orElseThrow();
+    Path run = folder.resolve("run");
+
+    String words =
+        Simulation.run(scenario, file, 1, run, List.of()).judgement().verdicts().getLast().words();
+
+    assertThat(words)
+        .containsPattern(
+            "Failed part: the agent.*under `cut`.* logged .*could not renew the lease");
+    assertThat(Judgement.of(scenario, new RunFolder(run).read()).verdicts().getLast().words())
+        .isEqualTo(words);
+    assertThat(Files.readString(run.resolve("verdict.json"))).contains("Failed part: the agent");
+    assertThat(Files.readString(run.resolve("page.html"))).contains("Failed part: the agent");
   }
 }
