@@ -64,8 +64,7 @@ record AllureSteps(Evidence evidence, List<Verdict> verdicts, Expected expected,
   private StepResult mark(Event.FaultMarked mark) {
     String name =
         "%s %s: %s"
-            .formatted(
-                mark.fault(), TargetText.brief(mark.targets()), FaultMarkText.of(mark.mark()));
+            .formatted(mark.fault(), TargetText.brief(mark.targets()), FaultMarkText.of(mark));
     boolean failed = mark.mark() == FaultMark.FAILED;
     StepResult step =
         new StepResult().setName(name).setStatus(failed ? Status.BROKEN : Status.PASSED);

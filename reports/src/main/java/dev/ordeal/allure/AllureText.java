@@ -1,8 +1,9 @@
 package dev.ordeal.allure;
 
+import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.Warnings;
 import dev.ordeal.analysis.WriteLatency;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Judge;
@@ -62,9 +63,10 @@ final class AllureText {
    * The result first, since reports cut long names: {@code broken as expected (leaders-at-once),
    * writes out 20.37 s: a title}.
    */
-  static String name(Evidence evidence, List<Verdict> verdicts, Expected expected) {
+  static String name(
+      Evidence evidence, List<Verdict> verdicts, Expected expected, List<SafetyFinding> safety) {
     String result = abortReason(evidence).map(_ -> "aborted").orElse(result(verdicts, expected));
-    return result
+    return SafetyFinding.qualified(result, result.equals(Outcome.PASS.text()), safety)
         + writesOut(verdicts).map(figure -> ", writes out " + figure.text()).orElse("")
         + ": "
         + evidence.run().scenario();
@@ -154,8 +156,9 @@ final class AllureText {
       text.append("              ").append(row.words()).append(System.lineSeparator());
     }
     text.append(System.lineSeparator()).append(WriteLatency.of(evidence).summary());
-    Warnings.of(Run.of(evidence))
-        .forEach(warning -> text.append(System.lineSeparator()).append(warning));
+    Degradation.beyondOutage(Run.of(evidence))
+        .map(Degradation::warning)
+        .ifPresent(warning -> text.append(System.lineSeparator()).append(warning));
     return text.append(System.lineSeparator()).toString();
   }
 }

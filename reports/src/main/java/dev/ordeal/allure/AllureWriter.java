@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Writes an Allure result for a finished run, from its folder and its verdicts. */
 public final class AllureWriter {
@@ -40,8 +41,7 @@ public final class AllureWriter {
    *
    * @param promises the checks that gave the verdicts, for the limits that they promise
    * @param repeat the command that repeats the run
-   * @param safety lost writes and split brain of a certification's trial, otherwise empty; they do
-   *     not change the status
+   * @param safety a violation among them makes a result that would pass skipped
    * @throws UncheckedIOException when the folder cannot be read or the results cannot be written
    */
   public static void write(
@@ -65,12 +65,9 @@ public final class AllureWriter {
               verdicts,
               expected,
               Files.isRegularFile(scenario) ? Files.readString(scenario) : "",
-              repeat);
-      TestResult result = result(folder, evidence, verdicts, expected, clock);
-      result.setName(SafetyFinding.qualified(result.getName(), false, safety));
-      for (SafetyFinding finding : safety) {
-        result.getParameters().add(AllureSteps.parameter(finding.name(), finding.text()));
-      }
+              repeat,
+              safety);
+      TestResult result = result(folder, evidence, verdicts, expected, clock, safety);
       result.setDescription(description.text()).setDescriptionHtml(description.html());
       lifecycle.scheduleTestCase(result);
       lifecycle.startTestCase(result.getUuid());
@@ -98,7 +95,8 @@ public final class AllureWriter {
       Evidence evidence,
       List<Verdict> verdicts,
       Expected expected,
-      RunClock clock) {
+      RunClock clock,
+      List<SafetyFinding> safety) {
     RunDescription run = evidence.run();
     String file = String.join("/", run.world(), run.agent(), run.environment(), run.scenarioFile());
     // Without the seed Allure would treat trials of one scenario as retries and hide all but one.
@@ -112,7 +110,7 @@ public final class AllureWriter {
     TestResult result =
         new TestResult()
             .setUuid(id(runName))
-            .setName(Markup.readable(AllureText.name(evidence, verdicts, expected)))
+            .setName(Markup.readable(AllureText.name(evidence, verdicts, expected, safety)))
             .setFullName(test)
             .setTestCaseId(id(test))
             .setHistoryId(id("history of " + test))
@@ -123,10 +121,21 @@ public final class AllureWriter {
         isExpected
             ? AllureText.expectations(verdicts, expected)
             : AllureText.surprises(evidence, verdicts, expected);
+    List<SafetyFinding> violations = SafetyFinding.violations(safety);
+    if (result.getStatus() == Status.PASSED && !violations.isEmpty()) {
+      result.setStatus(Status.SKIPPED);
+      message = violations.stream().map(SafetyFinding::line).collect(Collectors.joining("\n"));
+    }
     if (!message.isEmpty()) {
       result.setStatusDetails(
           new StatusDetails().setMessage(Markup.readable(message)).setKnown(isExpected));
     }
+    safety.forEach(each ->
+        result
+            .getParameters()
+            .add(
+                AllureSteps.parameter(each.name(), Markup.readable(each.text()))
+                    .setExcluded(true)));
     result.getParameters().add(AllureSteps.parameter("seed", Long.toString(run.seed())));
     result.getParameters().addAll(steps.figures());
     result

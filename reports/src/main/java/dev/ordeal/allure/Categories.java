@@ -44,6 +44,7 @@ final class Categories {
             "(unauthorized-clients-refused|traffic-filtered|proxy-isolated): broken"),
         category("false failover", failed, "(false-failovers|leader-changes): broken"),
         category("inconclusive", List.of("broken"), "[a-z-]+: inconclusive, expected"),
+        category("held, but unsafe", skipped, "(lost writes|split brain): "),
         category(AllureText.BROKEN_AS_EXPECTED, skipped, "[a-z-]+: broken"),
         category(AllureText.INCONCLUSIVE_AS_EXPECTED, skipped, "[a-z-]+: inconclusive"));
   }

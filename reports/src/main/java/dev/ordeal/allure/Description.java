@@ -1,5 +1,6 @@
 package dev.ordeal.allure;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -15,13 +16,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The text above the steps of a result: why the run held or did not, what the scenario is about,
- * and how to repeat it.
+ * The text above the steps of a result: the safety facts, why the run held or did not, what the
+ * scenario is about, and how to repeat it.
  *
  * @param scenario the text of the scenario file; empty if the run folder has none
  */
 record Description(
-    Evidence evidence, List<Verdict> verdicts, Expected expected, String scenario, String repeat) {
+    Evidence evidence,
+    List<Verdict> verdicts,
+    Expected expected,
+    String scenario,
+    String repeat,
+    List<SafetyFinding> safety) {
 
   /** As HTML that shows users' text literally; without it Allure would render Markdown. */
   String html() {
@@ -36,6 +42,7 @@ record Description(
 
   private List<String> paragraphs() {
     List<String> all = new ArrayList<>();
+    safety.forEach(finding -> all.add(finding.line()));
     AllureText.abortReason(evidence).ifPresent(all::add);
     List<Verdict> notHeld =
         verdicts.stream()

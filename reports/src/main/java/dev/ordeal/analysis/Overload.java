@@ -47,9 +47,9 @@ public record Overload(long delayNs) {
         .anyMatch(fault -> fault.askedNs() <= sample.atNs() && fault.concerns(sample.node()));
   }
 
-  /** The warning, in one line. */
-  public String warning() {
-    return ("Warning: the machine was overloaded. One in ten of the simplest queries to a server"
+  /** What was seen and what follows from it, in one line. */
+  public String explanation() {
+    return ("One in ten of the simplest queries to a server"
             + " without a fault waited %s or more. Times are longer than with enough CPUs, and"
             + " that alone can break promises. Repeat the run with more CPUs or less other work.")
         .formatted(DurationText.of(Duration.ofMillis(delayNs / 1_000_000)));

@@ -10,9 +10,8 @@ import org.HdrHistogram.Histogram;
 
 /**
  * The latency of writes, from the scheduled instant of each on the open-loop schedule to its
- * acknowledgement, so that a write delayed by a blocked client counts from its schedule. A write
- * that was never acknowledged counts as slower than all others, so that an outage shows in the
- * percentiles even if clients are refused at once.
+ * acknowledgement, so that a write delayed by a blocked client counts from its schedule. Writes
+ * that were never acknowledged have no latency; the summary states their share first.
  *
  * @param nanos the latencies of the writes acknowledged through the proxy's primary port
  * @param unacknowledged the number of other writes scheduled there
@@ -43,29 +42,26 @@ public record WriteLatency(Histogram nanos, long unacknowledged) {
 
   /** A summary in one line; a dash replaces figures if there were no writes. */
   public String summary() {
-    String latency =
-        "Write latency, from scheduled to acknowledged: median %s, p99 %s"
-            .formatted(percentile(50), percentile(99));
-    return unacknowledged == 0
-        ? latency + ", maximum %s; %d writes.".formatted(percentile(100), due())
-        : latency
-            + String.format(
-                Locale.ROOT,
-                "; %d of %d writes (%.2f %%) were never acknowledged and count as infinitely slow.",
-                unacknowledged,
-                due(),
-                100.0 * unacknowledged / due());
+    if (unacknowledged == 0) {
+      return "Write latency, from scheduled to acknowledged: median %s, p99 %s, maximum %s; %d writes."
+          .formatted(percentile(50), percentile(99), percentile(100), due());
+    }
+    String failed =
+        String.format(
+            Locale.ROOT,
+            "%d of %d writes (%.2f %%) were not acknowledged.",
+            unacknowledged,
+            due(),
+            100.0 * unacknowledged / due());
+    return unacknowledged == due()
+        ? failed
+        : failed
+            + " Latency of the others: median %s, p99 %s, maximum %s."
+                .formatted(percentile(50), percentile(99), percentile(100));
   }
 
-  /** The time within which {@code percent} of all scheduled writes were acknowledged. */
+  /** Of the acknowledged writes. */
   private String percentile(double percent) {
-    if (due() == 0) {
-      return "-";
-    }
-    double percentOfAcknowledged = percent * due() / nanos.getTotalCount();
-    // Infinite if none was acknowledged.
-    return percentOfAcknowledged > 100
-        ? "infinite"
-        : DurationText.milliseconds(nanos.getValueAtPercentile(percentOfAcknowledged));
+    return due() == 0 ? "-" : DurationText.milliseconds(nanos.getValueAtPercentile(percent));
   }
 }

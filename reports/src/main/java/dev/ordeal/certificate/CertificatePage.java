@@ -221,7 +221,7 @@ final class CertificatePage {
     page.append(Html.heading("How to verify this page"));
     page.append("<p>Signed with the Ed25519 key whose fingerprint (SHA-256) is<br>");
     page.append(Html.element("code", signer.fingerprint())).append("</p>\n");
-    if (certification.schema() < Certification.SCHEMA) {
+    if (certification.schema() == 1) {
       page.append(
           Html.paragraph(
               "An older release of Ordeal signed the data. This page was generated from it"

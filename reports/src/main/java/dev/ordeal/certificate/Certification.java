@@ -51,7 +51,7 @@ public record Certification(
     List<String> notShown,
     Optional<Plan> plan) {
   /** The version of the records that this Ordeal writes. */
-  public static final int SCHEMA = 2;
+  public static final int SCHEMA = 3;
 
   /** The largest number of trials in one certificate. */
   public static final int MAX_TRIALS = 20_000;
@@ -293,38 +293,56 @@ public record Certification(
   }
 
   /**
-   * What is evaluated in every trial, whatever the objective promises.
+   * What is evaluated in every run, whatever is promised.
    *
    * @param lostWrites the verdict of {@code acknowledged-writes-lost: { exactly: 0 }}
    * @param leaders the verdict of {@code leaders-at-once: { at-most: 1 }}
    * @param degradedSeconds how long service was degraded, if that was much longer than writes were
    *     out
+   * @param details empty without evidence, and in certificates before version 3
    */
   public record Safety(
       Found lostWrites,
       Found leaders,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Double> degradedSeconds) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Double> degradedSeconds,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SafetyDetails> details) {
     public static final String LOST_WRITES = "acknowledged-writes-lost";
     public static final String LEADERS = "leaders-at-once";
 
-    /** For a trial whose service was not degraded much longer than writes were out. */
+    /** For a trial of which nothing else is known. */
     public Safety(Found lostWrites, Found leaders) {
-      this(lostWrites, leaders, Optional.empty());
+      this(lostWrites, leaders, Optional.empty(), Optional.empty());
     }
 
     /** For a trial without readable evidence. */
-    public static final Safety UNKNOWN =
-        new Safety(
-            new Found(Outcome.INCONCLUSIVE, OptionalDouble.empty()),
-            new Found(Outcome.INCONCLUSIVE, OptionalDouble.empty()));
+    public static final Safety UNKNOWN = new Safety(Found.UNKNOWN, Found.UNKNOWN);
 
+    /** The only computation of the safety facts; every output shows its result. */
     public static Safety of(Evidence evidence) {
-      List<Verdict> verdicts =
-          Judge.judge(List.of(new AcknowledgedWritesLost(0, 0), new LeadersAtOnce(1)), evidence);
+      Run run = Run.of(evidence);
+      Verdict lost = Judge.judge(new AcknowledgedWritesLost(0, 0), run);
+      Verdict leaders = Judge.judge(new LeadersAtOnce(1), run);
       return new Safety(
-          Found.of(verdicts.getFirst()),
-          Found.of(verdicts.getLast()),
-          Degradation.beyondOutage(Run.of(evidence)).map(found -> found.lengthNs() / 1e9));
+          Found.of(lost),
+          Found.of(leaders),
+          Degradation.beyondOutage(run).map(found -> found.lengthNs() / 1e9),
+          Optional.of(SafetyDetails.of(run, lost, leaders)));
+    }
+
+    /** The same with the violations of {@code other}, and with its details if there are none. */
+    public Safety withViolationsOf(Safety other) {
+      return new Safety(
+          lostWrites.withViolationOf(other.lostWrites),
+          leaders.withViolationOf(other.leaders),
+          degradedSeconds,
+          details
+              .map(own -> other.details.map(own::withViolationsOf).orElse(own))
+              .or(other::details));
+    }
+
+    /** Unknown if the run had no application. */
+    public Found applicationLoss() {
+      return details.flatMap(SafetyDetails::applicationLoss).orElse(Found.UNKNOWN);
     }
   }
 
@@ -334,8 +352,17 @@ public record Certification(
    * @param value in the unit of the promise; empty if it is unknown
    */
   public record Found(Outcome outcome, OptionalDouble value) {
+
+    static final Found UNKNOWN = new Found(Outcome.INCONCLUSIVE, OptionalDouble.empty());
+
     public Found {
       requireFinite(value.orElse(0));
+    }
+
+    Found withViolationOf(Found other) {
+      return other.outcome == Outcome.FAIL
+          ? new Found(Outcome.FAIL, DoubleStream.concat(value.stream(), other.value.stream()).max())
+          : this;
     }
 
     /** The outcome of {@code verdict}, with the figure that was compared with the bound. */

@@ -73,7 +73,11 @@ final class FirstPage {
   private void besideResult() {
     html.append("<dl class=\"safety\">\n");
     SafetyFinding.of(certification)
-        .forEach(finding -> finding(finding.name(), finding.outcome(), finding.text()));
+        .forEach(finding ->
+            finding(
+                finding.name(),
+                finding.isWarning() ? finding.outcome() : Outcome.PASS,
+                finding.text()));
     CertificateText.gaps(certification)
         .ifPresent(gaps -> finding("missing trials", Outcome.INCONCLUSIVE, gaps));
     html.append(Html.definition("promises replaced by the objective", setup.replacedPromises()));

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TestedFile;
-import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.nio.charset.StandardCharsets;
@@ -55,8 +54,8 @@ record Statement(
    * The predicate.
    *
    * @param result {@code PASSED} only if everything was shown: what was not shown has not passed
-   * @param warnedTests lost writes and split brain, unless every trial shows that there were none;
-   *     absent in certificates of version 1
+   * @param warnedTests violations, safety facts that were not observed, and any overload; absent in
+   *     certificates of version 1
    * @param ordealCertification an extension field, as the specification allows
    */
   record TestResult(
@@ -111,8 +110,8 @@ record Statement(
             passed,
             Optional.of(
                 SafetyFinding.of(certification).stream()
-                    .filter(finding -> finding.outcome() != Outcome.PASS)
-                    .map(finding -> finding.name() + ": " + finding.text())
+                    .filter(SafetyFinding::isWarning)
+                    .map(SafetyFinding::line)
                     .toList()),
             failed,
             new Details(certification, signer.encoded(), page)));

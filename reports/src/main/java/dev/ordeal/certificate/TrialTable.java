@@ -25,16 +25,28 @@ final class TrialTable {
       String unit = promise.unit().equals("1") ? "" : ", " + promise.unit();
       table.append(Html.element("th", promise.name() + unit));
     }
+    boolean hasOutages =
+        promises.stream().noneMatch(promise -> promise.name().equals("writes-out"))
+            && trials.stream()
+                .anyMatch(
+                    trial -> trial.safety().flatMap(Certification.Safety::details).isPresent());
+    if (hasOutages) {
+      table.append(Html.element("th", SafetyFinding.OUTAGE));
+    }
     table.append(Html.element("th", "lost writes")).append(Html.element("th", "split brain"));
     table.append(Html.element("th", "outcome")).append("</tr></thead>\n<tbody>\n");
     for (int i = 0; i < trials.size(); i++) {
-      row(i + 1, promises, trials.get(i), table);
+      row(i + 1, promises, trials.get(i), hasOutages, table);
     }
     return table.append("</tbody></table></div>\n").toString();
   }
 
   private static void row(
-      int number, List<Promise> promises, TrialRecord trial, StringBuilder table) {
+      int number,
+      List<Promise> promises,
+      TrialRecord trial,
+      boolean hasOutages,
+      StringBuilder table) {
     table.append("<tr>").append(Html.element("td", Integer.toString(number)));
     table.append(Html.element("td", Long.toString(trial.seed())));
     table.append(Html.element("td", number(OptionalDouble.of(trial.offsetSeconds()), "s")));
@@ -42,19 +54,28 @@ final class TrialTable {
       Found found = trial.promises().get(promise.name());
       table.append(found == null ? "<td>–</td>" : cell(found, promise.unit()));
     }
-    for (SafetyFinding.Cell cell :
-        List.of(SafetyFinding.lostWritesOf(trial), SafetyFinding.splitBrainOf(trial))) {
-      table.append(marked("td", cell.outcome(), cell.text()));
+    RunSafety safety = RunSafety.ofTrial(trial, List.of());
+    if (hasOutages) {
+      table.append(marked("td", safety.outage().outcome(), SafetyText.length(safety.outage())));
     }
+    ObservedFact lost = safety.lostWrites();
+    table.append(
+        marked("td", lost.outcome(), lost.text(CertificateText.value(lost.value(), "1"), "0")));
+    table.append(marked("td", safety.primaries().outcome(), safety.primaries().text("yes", "no")));
     table.append(marked("td", trial.outcome(), trial.outcome().text()));
     table.append("</tr>\n");
     String note = trial.words();
+    if (safety.overload().isPresent()) {
+      note += (note.isEmpty() ? "" : " ") + "The machine was overloaded.";
+    }
     if (trial.kept().isPresent()) {
       note += (note.isEmpty() ? "" : " ") + "Evidence: " + trial.kept().get().path();
     }
     if (!note.isEmpty()) {
       table
-          .append("<tr class=\"why\"><td colspan=\"%s\">".formatted(promises.size() + 6))
+          .append(
+              "<tr class=\"why\"><td colspan=\"%s\">"
+                  .formatted(promises.size() + (hasOutages ? 7 : 6)))
           .append(Html.text(note))
           .append("</td></tr>\n");
     }

@@ -2,13 +2,13 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.HeldAtTheEnd;
+import dev.ordeal.analysis.LostWrites;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.world.DurationText;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -78,21 +78,13 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
     judgeFailedWrites(appends, held, findings);
     return findings.verdict(
         "%d of %d acknowledged writes are missing on %s"
-            .formatted(lost(acknowledged, held).size(), acknowledged.size(), held.leader()));
-  }
-
-  private static List<Event.ClientOperation> lost(
-      List<Event.ClientOperation> acknowledged, HeldAtTheEnd held) {
-    return acknowledged.stream()
-        .filter(append -> held.knows(append) && !held.has(append))
-        .sorted(Comparator.comparingLong(Event.ClientOperation::atNs))
-        .toList();
+            .formatted(LostWrites.ofClients(run).size(), acknowledged.size(), held.leader()));
   }
 
   private void judgeLost(
       Run run, List<Event.ClientOperation> acknowledged, HeldAtTheEnd held, Findings findings) {
     String leader = held.leader();
-    List<Event.ClientOperation> lost = lost(acknowledged, held);
+    List<Event.ClientOperation> lost = LostWrites.ofClients(run);
     boolean isCounted = !lost.isEmpty() || acknowledged.stream().allMatch(held::knows);
     findings.figure("writes lost", isCounted ? lost.size() : Double.NaN, "1");
     String sentence = "No acknowledged write is missing on " + leader;

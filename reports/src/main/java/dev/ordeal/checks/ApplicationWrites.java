@@ -1,5 +1,6 @@
 package dev.ordeal.checks;
 
+import dev.ordeal.analysis.LostWrites;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import java.util.Comparator;
@@ -75,13 +76,9 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
     }
     Set<Long> twice = new HashSet<>(rows.get().twice());
     List<Event.ApplicationCall> found =
-        calls.stream()
-            .filter(call ->
-                kind == Kind.DUPLICATED
-                    ? twice.contains(call.number())
-                    : call.error().isEmpty()
-                        && rows.get().present().stream()
-                            .noneMatch(range -> range.contains(call.number())))
+        (kind == Kind.DUPLICATED
+                ? calls.stream().filter(call -> twice.contains(call.number()))
+                : LostWrites.ofApplication(run).stream())
             .sorted(Comparator.comparingLong(Event.ApplicationCall::number))
             .toList();
     findings.figure("application writes " + kind.word(), found.size(), "1");

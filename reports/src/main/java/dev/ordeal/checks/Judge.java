@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.names.Internal;
 import java.util.List;
 
 /** Runs checks on evidence. A check that throws is inconclusive. */
@@ -24,7 +25,9 @@ public final class Judge {
     return judge(List.of(check), evidence).getFirst();
   }
 
-  private static Verdict judge(Check check, Run run) {
+  /** The same for a run that is analysed already. */
+  @Internal
+  public static Verdict judge(Check check, Run run) {
     try {
       return check.judge(run);
     } catch (RuntimeException | StackOverflowError error) {

@@ -27,7 +27,15 @@ public record VerdictTable(List<Row> rows, Outcome overall) {
   }
 
   private static String measured(List<Figure> figures) {
-    return figures.stream().map(VerdictTable::text).collect(Collectors.joining(", "));
+    return figures.stream()
+        .filter(VerdictTable::isInformative)
+        .map(VerdictTable::text)
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Writes that were lost at one instant span no time. */
+  private static boolean isInformative(Figure figure) {
+    return !(figure.name().equals("first to last lost write") && figure.value() < 0.0005);
   }
 
   /** {@code writes out 3.402 s}. */

@@ -154,7 +154,7 @@ class AllureWriterTest {
         .contains(
             "overall: held",
             "writes out 3.402 s",
-            "Write latency, from scheduled to acknowledged: median");
+            "were not acknowledged. Latency of the others: median");
     assertThat(attached(result, "logs/node1/agent.log")).isEqualTo("promoted");
     assertThat(attached(result, "repeat")).isEqualTo(REPEAT + "\n");
   }

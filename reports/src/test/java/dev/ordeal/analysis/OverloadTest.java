@@ -68,8 +68,8 @@ public class OverloadTest {
 
   @Test
   void slow_answers_of_a_server_without_a_fault_show_an_overload() {
-    assertThat(of(overloaded()).orElseThrow().warning())
-        .contains("the machine was overloaded", "waited 80 ms or more", "more CPUs");
+    assertThat(of(overloaded()).orElseThrow().explanation())
+        .contains("waited 80 ms or more", "more CPUs");
   }
 
   @Test

@@ -35,19 +35,19 @@ class WriteLatencyTest {
   }
 
   @Test
-  void writes_refused_in_an_outage_count_as_slower_than_all_others() {
+  void writes_refused_in_an_outage_are_stated_before_the_latency() {
     var run =
         new EvidenceBuilder()
             .appends("node1", 0, 39_000, 100, 1)
             .failing(39_000, 60_000, 100, ClientOutcome.DEFINITE);
     assertThat(words(run))
-        .endsWith(
-            "median 2.0 ms, p99 infinite; 210 of 600 writes (35.00 %) were never acknowledged and"
-                + " count as infinitely slow.");
+        .isEqualTo(
+            "210 of 600 writes (35.00 %) were not acknowledged. Latency of the others: median 2.0"
+                + " ms, p99 2.0 ms, maximum 2.0 ms.");
   }
 
   @Test
-  void a_few_unacknowledged_writes_raise_the_percentiles() {
+  void a_few_slow_writes_raise_the_percentiles() {
     var run =
         new EvidenceBuilder()
             .appends("node1", 0, 9_800, 10, 1)
@@ -55,19 +55,14 @@ class WriteLatencyTest {
     for (int i = 0; i < 15; i++) {
       run.add(late(9_850 + i, 9_850 + i, 10_850 + i));
     }
-    assertThat(words(run)).contains("p99 1000.", "; 5 of 1000 writes (0.50 %)");
+    assertThat(words(run)).contains("p99 1000.", "5 of 1000 writes (0.50 %)");
     assertThat(WriteLatency.of(run.build()).due()).isEqualTo(1000);
   }
 
   @Test
-  void with_most_writes_unacknowledged_there_is_no_median() {
-    var run =
-        new EvidenceBuilder()
-            .appends("node1", 0, 100, 10, 1)
-            .failing(100, 300, 10, ClientOutcome.DEFINITE);
-    assertThat(words(run)).contains("median infinite, p99 infinite; 20 of 30");
+  void without_an_acknowledged_write_there_is_no_latency() {
     assertThat(words(new EvidenceBuilder().failing(0, 10, 10, ClientOutcome.DEFINITE)))
-        .contains("median infinite", "1 of 1 writes (100.00 %)");
+        .isEqualTo("1 of 1 writes (100.00 %) were not acknowledged.");
   }
 
   @Test

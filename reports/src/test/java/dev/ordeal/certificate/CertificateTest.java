@@ -347,10 +347,10 @@ class CertificateTest {
 
   @Test
   void a_newer_certificate_is_refused() throws Exception {
-    Envelope good = Envelope.read(SignedCertificate.of(Certifications.of(2), key).data(), "data");
-    String newer = new String(good.payloadBytes(), UTF_8).replace("{\"schema\":2", "{\"schema\":3");
+    Envelope good = Envelope.read(SignedCertificate.of(Certifications.of(3), key).data(), "data");
+    String newer = new String(good.payloadBytes(), UTF_8).replace("{\"schema\":3", "{\"schema\":4");
     assertThat(changes(Envelope.signed(newer.getBytes(UTF_8), key).json()).getFirst())
-        .contains("has format version 3, but this release reads only up to 2");
+        .contains("has format version 4, but this release reads only up to 3");
   }
 
   @Test

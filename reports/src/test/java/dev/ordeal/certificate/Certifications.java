@@ -200,4 +200,23 @@ final class Certifications {
         OptionalDouble.of(sorted[(int) (low * sorted.length)]),
         OptionalDouble.of(sorted[(int) (high * sorted.length)]));
   }
+
+  /** A certification of three trials, each of which had {@code safety}. */
+  static Certification with(Safety safety) {
+    Certification base = of(3);
+    return new Certification(
+        base.schema(),
+        base.name(),
+        base.started(),
+        base.ended(),
+        base.validUntil(),
+        base.objectives(),
+        base.inEveryTrial(),
+        base.trials().stream().map(trial -> trial.with(safety)).toList(),
+        base.tested(),
+        base.machine(),
+        base.instrument(),
+        base.notShown(),
+        base.plan());
+  }
 }

@@ -44,7 +44,8 @@ class SafetyFindingTest {
   @Test
   void a_headline_names_what_happened_in_a_trial_and_nothing_that_is_unknown() {
     var both = new Safety(found(Outcome.FAIL, 1), found(Outcome.FAIL, 2));
-    List<SafetyFinding> happened = SafetyFinding.ofTrial(both, true, List.of(Safety.LEADERS));
+    List<SafetyFinding> happened =
+        RunSafety.ofTrial(both, true, List.of(Safety.LEADERS)).findings();
     assertThat(happened)
         .extracting(SafetyFinding::text)
         .containsExactly(
@@ -55,7 +56,7 @@ class SafetyFindingTest {
     assertThat(SafetyFinding.colour(Outcome.PASS, happened)).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(SafetyFinding.colour(Outcome.FAIL, happened)).isEqualTo(Outcome.FAIL);
 
-    List<SafetyFinding> unknown = SafetyFinding.ofTrial(Safety.UNKNOWN, true, List.of());
+    List<SafetyFinding> unknown = RunSafety.ofTrial(Safety.UNKNOWN, true, List.of()).findings();
     assertThat(unknown).extracting(SafetyFinding::text).containsExactly("unknown", "unknown");
     assertThat(SafetyFinding.qualified("Held", true, unknown)).isEqualTo("Held");
   }

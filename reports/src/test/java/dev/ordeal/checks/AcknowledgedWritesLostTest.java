@@ -135,4 +135,15 @@ class AcknowledgedWritesLostTest {
     assertThat(new AcknowledgedWritesLost(0, 0).judge(run.build()).words())
         .contains("the first during exec node1");
   }
+
+  @Test
+  void a_single_lost_write_is_shown_without_a_period() {
+    var run =
+        Runs.withoutRows()
+            .rows(19_990, "node2", "w1", new Range(0, 9_980), new Range(13_400, 19_990));
+    Verdict verdict = new AcknowledgedWritesLost(0, 0).judge(run.build());
+    assertThat(VerdictTable.of(List.of(verdict)).rows().getFirst().measured())
+        .contains("writes lost 1,")
+        .doesNotContain("first to last");
+  }
 }

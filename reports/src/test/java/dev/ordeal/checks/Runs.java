@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs to which tests add what a check should find. */
-final class Runs {
+public final class Runs {
   private Runs() {}
 
   /**
@@ -23,7 +23,7 @@ final class Runs {
    * 12.5 s and commits from 13 s on; node1 is healed at 15 s and streams from 16 s on. Appends 10
    * to 9,990 and 13,400 to 19,990 are acknowledged, those between have an indefinite outcome.
    */
-  static EvidenceBuilder failover() {
+  public static EvidenceBuilder failover() {
     return withoutRows()
         .routed("node2", 0, 13_200, false)
         .routed("node2", 13_200, 20_000, true)
@@ -38,7 +38,7 @@ final class Runs {
         .mark(atMs, 2, "kill", FaultMark.FAILED, "node3");
   }
 
-  static EvidenceBuilder withoutRows() {
+  public static EvidenceBuilder withoutRows() {
     return withoutWatch().sensor(0, Sensor.LEADER_KEY, "store", 0);
   }
 
@@ -47,7 +47,7 @@ final class Runs {
   }
 
   /** The failover without commit samples of {@code node}, which must be node3. */
-  static EvidenceBuilder withoutProbesOf(String node) {
+  public static EvidenceBuilder withoutProbesOf(String node) {
     assertThat(node).isEqualTo("node3");
     return new EvidenceBuilder()
         .phase(0, Phase.WARM_UP)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.Warnings;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
@@ -31,7 +30,9 @@ class ServiceRestoredTest {
   void an_application_that_recovers_later_than_the_database_breaks_it() {
     EvidenceBuilder run = ApplicationRuns.calls(Runs.failover(), at -> at >= 10_000 && at < 17_500);
     Runs.fails(FIVE_SECONDS, run, "7.5", "the application");
-    assertThat(Warnings.of(Run.of(run.build())))
+    assertThat(
+            Degradation.beyondOutage(Run.of(run.build())).map(Degradation::warning).stream()
+                .toList())
         .singleElement()
         .asString()
         .contains("much longer than writes were out");

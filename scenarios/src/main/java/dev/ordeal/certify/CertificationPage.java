@@ -154,20 +154,6 @@ public final class CertificationPage {
                     each.trialsPlayed(),
                     each.broken(),
                     each.inconclusive())));
-    if (!certification.trials().isEmpty()) {
-      SafetyFinding.of(certification)
-          .forEach(safety ->
-              findings.add(
-                  new Finding(
-                      safety.outcome(),
-                      switch (safety.outcome()) {
-                        case PASS -> "none";
-                        case INCONCLUSIVE -> "unknown";
-                        case FAIL -> "found";
-                      },
-                      safety.name(),
-                      safety.text())));
-    }
     return new TrialsResult(
         hasEnded
             ? SafetyFinding.colour(outcome(result), SafetyFinding.of(certification))
@@ -176,7 +162,8 @@ public final class CertificationPage {
             ? CertificateText.headline(certification)
             : CertificateText.headlineWithoutResult(certification),
         findings,
-        CertificateText.title(certification));
+        CertificateText.title(certification),
+        certification.trials().isEmpty() ? List.of() : SafetyFinding.of(certification));
   }
 
   /** Shown counts as held, and refuted as broken. */
@@ -229,7 +216,8 @@ public final class CertificationPage {
         spread(distribution, promise.unit()),
         trials.stream().map(trial -> shown(trial, promise)).toList(),
         0,
-        repeat(trials));
+        repeat(trials),
+        List.of());
   }
 
   private static String spread(Distribution distribution, String unit) {
@@ -252,7 +240,7 @@ public final class CertificationPage {
             .map(run -> PageFrame.link(slashes(folder.relativize(page(run))))),
         trial.outcome(),
         measured(stored, promise),
-        SafetyFinding.suffix(safety(trial)));
+        safety(trial));
   }
 
   private static String slashes(Path path) {

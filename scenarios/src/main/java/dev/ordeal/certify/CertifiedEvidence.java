@@ -2,6 +2,7 @@ package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.Found;
+import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -66,7 +67,8 @@ public record CertifiedEvidence(
           contradictions.addAll(contradictions(trial, scenario, run));
         }
         trials.set(i, KeptRuns.completed(trial, run.path()));
-        if (trial.safety().isPresent() && !trial.equals(trials.get(i))) {
+        Safety shown = trials.get(i).safety().orElseThrow();
+        if (trial.safety().filter(stated -> understates(stated, shown)).isPresent()) {
           contradictions.add(
               run.path()
                   + ": the evidence shows more lost writes or split brain than the certificate"
@@ -85,6 +87,14 @@ public record CertifiedEvidence(
    */
   public List<Path> deleted() {
     return isExpectedHere ? missing : List.of();
+  }
+
+  /** Certificates before version 3 state nothing about the application. */
+  private static boolean understates(Safety stated, Safety shown) {
+    return !stated.lostWrites().equals(shown.lostWrites())
+        || !stated.leaders().equals(shown.leaders())
+        || (stated.details().isPresent()
+            && !stated.applicationLoss().equals(shown.applicationLoss()));
   }
 
   private static List<String> contradictions(TrialRecord trial, Scenario scenario, RunFolder run) {

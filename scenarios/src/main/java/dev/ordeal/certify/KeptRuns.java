@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The run folders that a certification has kept, as a source for its certificate. */
@@ -40,21 +39,7 @@ public final class KeptRuns {
   public static Safety safety(Path run) {
     Safety last = safetyOfAttempt(run);
     Safety first = safetyOfAttempt(run.resolveSibling(run.getFileName() + UnrecordedTrial.ASIDE));
-    return withViolations(last, first);
-  }
-
-  private static Safety withViolations(Safety safety, Safety other) {
-    return new Safety(
-        withViolation(safety.lostWrites(), other.lostWrites()),
-        withViolation(safety.leaders(), other.leaders()),
-        safety.degradedSeconds());
-  }
-
-  private static Found withViolation(Found found, Found other) {
-    return other.outcome() == Outcome.FAIL
-        ? new Found(
-            Outcome.FAIL, DoubleStream.concat(found.value().stream(), other.value().stream()).max())
-        : found;
+    return last.withViolationsOf(first);
   }
 
   private static Safety safetyOfAttempt(Path run) {
@@ -137,16 +122,29 @@ public final class KeptRuns {
     Safety evaluated = safety(run.path());
     Safety recorded = trial.safety().orElse(evaluated);
     // The attempt that was cut off may have been removed since, with the violations that it showed.
-    Safety shown = stored.cutOff() ? withViolations(evaluated, recorded) : evaluated;
+    Safety shown = stored.cutOff() ? evaluated.withViolationsOf(recorded) : evaluated;
     requireSame("lost writes", recorded.lostWrites(), shown.lostWrites(), run, place);
     requireSame("primaries at once", recorded.leaders(), shown.leaders(), run, place);
+    if (recorded.details().isPresent()) {
+      requireSame(
+          "lost writes of the application",
+          recorded.applicationLoss(),
+          shown.applicationLoss(),
+          run,
+          place);
+    }
     // Records of earlier releases have no such figure.
     if (recorded.degradedSeconds().isPresent()
         && !recorded.degradedSeconds().equals(evaluated.degradedSeconds())) {
       throw Derivation.contradiction(
           place, "the time of degraded service differs from that in " + run.path());
     }
-    return trial.with(recorded);
+    return trial.with(
+        new Safety(
+            recorded.lostWrites(),
+            recorded.leaders(),
+            recorded.degradedSeconds(),
+            shown.details()));
   }
 
   /** Releases differ in the figure of an inconclusive verdict. */
@@ -171,7 +169,7 @@ public final class KeptRuns {
   public static TrialRecord completed(TrialRecord trial, Path run) {
     Safety evaluated = safety(run);
     return trial.with(
-        trial.safety().map(recorded -> withViolations(recorded, evaluated)).orElse(evaluated));
+        trial.safety().map(recorded -> recorded.withViolationsOf(evaluated)).orElse(evaluated));
   }
 
   /** The verdicts that a run got at its end; none if it has no {@code verdict.json}. */

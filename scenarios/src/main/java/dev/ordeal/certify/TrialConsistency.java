@@ -3,6 +3,7 @@ package dev.ordeal.certify;
 import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import java.util.HashSet;
@@ -127,7 +128,12 @@ final class TrialConsistency {
   }
 
   private static Optional<String> ofSafety(TrialRecord trial, Safety safety) {
-    if (understates(safety.lostWrites(), 0, trial.promises().get(Safety.LOST_WRITES))) {
+    if (understates(safety.lostWrites(), 0, trial.promises().get(Safety.LOST_WRITES))
+        || (safety.details().isPresent()
+            && understates(
+                safety.applicationLoss(),
+                0,
+                trial.promises().get(ApplicationWrites.Kind.LOST.promise())))) {
       return Optional.of("has conflicting records of lost writes");
     }
     return understates(safety.leaders(), 1, trial.promises().get(Safety.LEADERS))

@@ -76,6 +76,7 @@ record TrialRecorder(CertificationPlan plan, Path folder) {
         outcome != Outcome.PASS
             || plan.isSampled(finished.seed())
             || isEarlyFailure(Safety::lostWrites, safety, before)
+            || isEarlyFailure(Safety::applicationLoss, safety, before)
             || isEarlyFailure(Safety::leaders, safety, before)
             || (safety.degradedSeconds().isPresent()
                 && before.stream().filter(each -> each.degradedSeconds().isPresent()).count()

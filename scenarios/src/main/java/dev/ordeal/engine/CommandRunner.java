@@ -1,5 +1,6 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.analysis.FaultMarkText;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.EnvironmentFailed;
@@ -134,15 +135,27 @@ final class CommandRunner {
     }
 
     StepResult begin(boolean inBackground) {
-      Moment deadline = run.world().monotonic().plus(action.within());
+      Moment start = run.world().monotonic();
+      Moment deadline = start.plus(action.within());
+      int attempts = 1;
       try (var _ =
           Waiting.begin(run.world(), "`%s` on %s".formatted(action.type().yamlName(), member))) {
         StepResult result = once(inBackground);
         while (!result.isMet() && run.world().monotonic().isBefore(deadline)) {
           run.interruption().pause(RETRY_INTERVAL);
           result = once(inBackground);
+          attempts++;
         }
-        return result;
+        String retries =
+            attempts == 1
+                ? ""
+                : "%d attempts in %s failed; the last: "
+                    .formatted(attempts, DurationText.of(run.world().monotonic().since(start)));
+        return switch (result) {
+          case StepResult.Met met -> met;
+          case StepResult.Missed(String detail) -> new StepResult.Missed(retries + detail);
+          case StepResult.Unknown(String detail) -> new StepResult.Unknown(retries + detail);
+        };
       }
     }
 
@@ -182,8 +195,11 @@ final class CommandRunner {
       }
       if (result.status().get() != action.status()) {
         return new StepResult.Missed(
-            "on %s, it ended with status %d: %s"
-                .formatted(member, result.status().get(), quoted(result)));
+            "on %s, it ended with status %d%s"
+                .formatted(
+                    member,
+                    result.status().get(),
+                    result.output().isBlank() ? " and no output" : ": " + quoted(result)));
       }
       return action
           .result()
@@ -238,7 +254,7 @@ final class CommandRunner {
         throw new EnvironmentFailed("on " + member + ", " + quoted(stopped));
       }
       action.undo().ifPresent(this::undo);
-      return action.undo().isPresent() ? "undone" : "stopped";
+      return action.undo().isPresent() ? FaultMarkText.UNDONE : "stopped";
     }
 
     /** Its member may be starting just now. */
@@ -250,7 +266,10 @@ final class CommandRunner {
         result = attempt(undo);
       }
       if (!result.status().equals(Optional.of(0))) {
-        throw new EnvironmentFailed("`undo` failed on " + member + ": " + quoted(result));
+        throw new EnvironmentFailed(
+            "`undo` failed on "
+                + member
+                + (result.output().isBlank() ? " without output" : ": " + quoted(result)));
       }
     }
 

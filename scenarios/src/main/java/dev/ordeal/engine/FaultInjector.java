@@ -4,6 +4,7 @@ import dev.ordeal.engine.FaultMaker.Planned;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.fault.SlowDisk;
+import dev.ordeal.environment.fault.UserFault;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.Faults;
@@ -138,7 +139,11 @@ final class FaultInjector {
       world.sleep(POLL_INTERVAL);
     }
     if (fault.claim()) {
-      end(fault, "no longer in force");
+      end(
+          fault,
+          fault.applied().fault() instanceof UserFault
+              ? "its effects may remain"
+              : "no longer in force");
     }
   }
 

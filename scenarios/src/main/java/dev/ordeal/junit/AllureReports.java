@@ -4,7 +4,6 @@ import dev.ordeal.allure.AllureWriter;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.Trial;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** Allure results from the run folder, after the run. */
@@ -23,6 +22,6 @@ public final class AllureReports {
             RepeatCommand.ofRun(
                 result.evidence().run(), Path.of(result.evidence().run().scenarioFile())),
             results,
-            List.of());
+            result.safety().findings());
   }
 }

@@ -59,7 +59,7 @@ public final class EventText {
     if (!fault.targets().isEmpty()) {
       line.append(" of ").append(targets(fault.targets()));
     }
-    line.append(' ').append(FaultMarkText.of(fault.mark()));
+    line.append(' ').append(FaultMarkText.of(fault));
     if (fault.mark() == FaultMark.APPLIED && !fault.means().isEmpty()) {
       line.append(" (").append(fault.means()).append(')');
     }

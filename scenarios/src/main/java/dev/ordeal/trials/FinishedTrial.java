@@ -1,8 +1,11 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.RunSafety;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.Judgement;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,7 +16,24 @@ import java.util.Optional;
  * @param failure why it could not run; empty if it ran
  */
 public record FinishedTrial(
-    TrialSet set, long seed, Path folder, Optional<Judgement> judgement, String failure) {
+    TrialSet set,
+    long seed,
+    Path folder,
+    Optional<Judgement> judgement,
+    String failure,
+    RunSafety safety) {
+
+  /** A trial whose safety facts are not known. */
+  public FinishedTrial(
+      TrialSet set, long seed, Path folder, Optional<Judgement> judgement, String failure) {
+    this(set, seed, folder, judgement, failure, RunSafety.UNKNOWN);
+  }
+
+  /** The safety facts of {@code trials} together. */
+  public static List<SafetyFinding> safetyOf(List<FinishedTrial> trials) {
+    return SafetyFinding.ofRuns(trials.stream().map(FinishedTrial::safety).toList());
+  }
+
   /** Whether it ran and every promise held. */
   public boolean held() {
     return judgement.filter(each -> each.outcome() == Outcome.PASS).isPresent();

@@ -3,7 +3,6 @@ package dev.ordeal.trials;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.containers.Environments;
-import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.world.Moment;
@@ -99,14 +98,15 @@ public final class Soak implements AutoCloseable {
             List.of(notes));
     currentTrial.started(trial);
     try {
-      Judgement judgement =
-          trial.run(isFirst ? Environment::start : _ -> current.prepareNextTrial()).judgement();
+      Trial.Result result =
+          trial.run(isFirst ? Environment::start : _ -> current.prepareNextTrial());
       return new SoakRound(
           number,
           file,
           run,
           seed,
-          judgement,
+          result.judgement(),
+          result.safety(),
           world.monotonic().since(begin),
           current instanceof ContainerEnvironment own ? own.agentUses() : List.of());
     } finally {

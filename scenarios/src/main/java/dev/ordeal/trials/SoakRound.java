@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.containers.engine.AgentUse;
 import dev.ordeal.engine.Judgement;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ public record SoakRound(
     Path run,
     long seed,
     Judgement judgement,
+    RunSafety safety,
     Duration lasted,
     List<AgentUse> agents) {
   public SoakRound {

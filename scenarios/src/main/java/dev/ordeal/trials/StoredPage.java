@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.plan.Replication;
@@ -32,7 +33,12 @@ public final class StoredPage {
    */
   public static Path write(
       RunFolder folder, Scenario scenario, Evidence evidence, Judgement judgement) {
-    return write(folder, scenario, evidence, judgement, details(scenario, List.of()));
+    return write(
+        folder,
+        scenario,
+        evidence,
+        judgement,
+        details(scenario, RunSafety.of(evidence, judgement.verdicts()).findings()));
   }
 
   /** The details of a run of {@code scenario}, in its environment. */

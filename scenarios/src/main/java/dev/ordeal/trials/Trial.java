@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Check;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.ScenarioEngine;
@@ -14,6 +15,7 @@ import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.RunWriter;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
+import dev.ordeal.names.Internal;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -164,6 +166,12 @@ public final class Trial {
     /** A result whose checks are not known. */
     public Result(Path folder, Evidence evidence, Judgement judgement) {
       this(folder, evidence, judgement, List.of());
+    }
+
+    /** Computes the safety facts. */
+    @Internal
+    public RunSafety safety() {
+      return RunSafety.of(evidence, judgement.verdicts());
     }
   }
 }

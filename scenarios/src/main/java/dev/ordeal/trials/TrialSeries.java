@@ -79,7 +79,8 @@ public final class TrialSeries implements AutoCloseable {
                       listeners,
                       set.delays().get().delays()))
               : runInContainers(set, seed, folder, listeners);
-      return new FinishedTrial(set, seed, folder, Optional.of(result.judgement()), "");
+      return new FinishedTrial(
+          set, seed, folder, Optional.of(result.judgement()), "", result.safety());
     } catch (UnsupportedProject refusal) {
       // No other trial of the project could run either.
       throw refusal;

@@ -3,6 +3,7 @@ package dev.ordeal.trials;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
@@ -27,14 +28,15 @@ public record TrialSetSummary(
     Map<Outcome, Integer> outcomes,
     int notRun,
     int asExpected,
-    List<FigureSummary> figures) {
+    List<FigureSummary> figures,
+    List<SafetyFinding> safety) {
 
   /** A summary for each set, in the order of their first trials. */
   public static List<TrialSetSummary> each(List<FinishedTrial> all) {
     return bySet(all).map(TrialSetSummary::of).toList();
   }
 
-  static Stream<List<FinishedTrial>> bySet(List<FinishedTrial> all) {
+  public static Stream<List<FinishedTrial>> bySet(List<FinishedTrial> all) {
     return all.stream()
         .collect(groupingBy(FinishedTrial::set, LinkedHashMap::new, toList()))
         .values()
@@ -54,7 +56,8 @@ public record TrialSetSummary(
         outcomes,
         finished.size() - judgements.size(),
         (int) judgements.stream().filter(TrialSetSummary::failsAsExpected).count(),
-        FigureSummary.of(judgements.stream().map(TrialSetSummary::conclusive).toList()));
+        FigureSummary.of(judgements.stream().map(TrialSetSummary::conclusive).toList()),
+        FinishedTrial.safetyOf(finished));
   }
 
   private static boolean failsAsExpected(Judgement judgement) {

@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.engine.Judgement;
@@ -32,14 +33,17 @@ public final class TrialsOverview {
     try {
       Files.createDirectories(folder);
       Files.writeString(
-          page, TrialsPage.of(TrialSetSummary.bySet(all).map(TrialsOverview::group).toList()));
+          page,
+          TrialsPage.of(
+              TrialSetSummary.bySet(all).map(set -> group(set, set.size() < all.size())).toList(),
+              FinishedTrial.safetyOf(all)));
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + page, error);
     }
     return page;
   }
 
-  private static TrialGroup group(List<FinishedTrial> finished) {
+  private static TrialGroup group(List<FinishedTrial> finished, boolean hasOthers) {
     TrialSetSummary summary = TrialSetSummary.of(finished);
     return new TrialGroup(
         summary.set().name(),
@@ -54,7 +58,10 @@ public final class TrialsOverview {
             .orElse(""),
         finished.stream().flatMap(TrialsOverview::shown).toList(),
         summary.notRun(),
-        Optional.empty());
+        Optional.empty(),
+        FinishedTrial.safetyOf(finished).stream()
+            .filter(each -> hasOthers && SafetyFinding.FACTS.contains(each.name()))
+            .toList());
   }
 
   private static String spread(FigureSummary figure) {
@@ -76,6 +83,7 @@ public final class TrialsOverview {
         finished.seed(),
         Optional.of(PageFrame.link(finished.folder().getFileName() + "/" + RunFolder.PAGE)),
         judgement.outcome(),
-        ShownTrial.outage(judgement.verdicts()));
+        ShownTrial.outage(judgement.verdicts()),
+        finished.safety().findings());
   }
 }

@@ -69,7 +69,7 @@ class BesideEngineIT {
 
     int code = start(output, "run", "our own.yaml", "--runs", "evidence").waitFor();
 
-    assertThat(output).content().contains("Every promise held.");
+    assertThat(output).content().contains("Every promise held");
     assertThat(code).isZero();
     try (Stream<Path> runs = Files.list(folder.resolve("evidence"))) {
       assertThat(runs)

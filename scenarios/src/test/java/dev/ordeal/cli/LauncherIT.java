@@ -48,7 +48,7 @@ class LauncherIT {
   @ValueSource(strings = {"list", "validate " + SCENARIO, "run " + SCENARIO + " --world simulated"})
   void a_small_machine_runs_everything_that_needs_no_engine(String arguments) throws Exception {
     assertThat(runInContainer((CHECKOUT + "/ordeal " + arguments).split(" ")))
-        .containsAnyOf("server-crashes.yaml", "Every promise held.");
+        .containsAnyOf("server-crashes.yaml", "Every promise held");
   }
 
   private static String runInContainer(String... words) throws Exception {

@@ -121,7 +121,7 @@ class UpFaultDownIT {
         """);
     try (var run = CommandLineProcess.start(folder, "run", "kept.yaml", "--keep")) {
       run.awaitPrinted("End:", START);
-      assertThat(run.printed()).contains("Every promise held.").contains("small stays up");
+      assertThat(run.printed()).contains("Every promise held").contains("small stays up");
       String label = label(run.printed());
       var fault = Called.with("fault", "pause: any-replica");
       assertThat(fault.exitCode()).as(fault.output() + fault.error()).isZero();

@@ -126,4 +126,38 @@ class CommandsIT {
         .contains(FaultMark.HEALED)
         .doesNotContain(FaultMark.FAILED);
   }
+
+  @Test
+  void retries_a_missing_undo_and_an_application_that_stores_nothing_are_reported()
+      throws IOException {
+    Trial.Result result =
+        run(
+            """
+            workload:
+              writes: 50/s
+              application:
+                rate: 30/s
+                image: ordeal/postgres:local
+                command: [python3, -m, http.server, "8080", -d, /mnt]
+                port: 8080
+                request: { method: GET, path: "/?${NUMBER}" }
+                read-back: select 1 where false
+            steps:
+              - exec: { on: leader, run: "true", fault: on }
+              - exec: { on: leader, run: "false" }
+                within: 3s
+            promises:
+              leader-changes: { exactly: 0 }
+            expected: { any: { breaks: story, because: The last command always fails. } }
+            """,
+            tests -> tests);
+    assertThat(result.judgement().verdicts().getFirst().words())
+        .containsPattern("\\d+ attempts in .* failed; the last: .*status 1 and no output");
+    assertThat(result.folder().resolve("page.html"))
+        .content()
+        .contains("ended without undo", "writes of the application were lost");
+    assertThat(result.folder().resolve("logs").toFile().list())
+        .filteredOn(name -> name.contains("application"))
+        .containsExactly("application.log");
+  }
 }

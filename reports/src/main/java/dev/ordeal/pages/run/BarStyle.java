@@ -11,6 +11,7 @@ record BarStyle(String legend, Color colour, Color textColour) {
   static BarStyle of(Stretch.Kind kind) {
     return switch (kind) {
       case SUCCEEDED -> onDark("writes acknowledged", 0x2F6DB5);
+      case LOST -> onDark("writes acknowledged, then lost", 0xC2188F);
       case FAILED -> onLight("writes failed", 0xF0A830);
       case OUT -> onDark("longest write outage", 0xD9534F);
       case PHASE -> onLight("outage phases", 0xF3D1CF);

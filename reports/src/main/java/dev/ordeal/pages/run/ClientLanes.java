@@ -1,6 +1,7 @@
 package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.pages.run.Stretch.Kind;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
@@ -19,20 +20,26 @@ final class ClientLanes {
    * @param limit the longest promised outage; empty if none was promised
    */
   static List<Lane> of(Run run, Optional<Timeline.OutageTimes> outage, Optional<Duration> limit) {
-    List<Lane> lanes = new ArrayList<>(List.of(writes(run)));
+    double end = Math.max(1e-3, Stretch.seconds(run.endNs()));
+    double[] edges = Intervals.edges(end, 0, 0, Timeline.writesPerSecond(run));
+    List<Lane> lanes = new ArrayList<>();
+    lanes.add(lane("writes", ClientRates.of(run, Run::isPrimaryWrite, edges)));
     outage.ifPresent(times -> lanes.add(outage(times, limit)));
+    if (run.evidence().of(Event.ApplicationCall.class).findAny().isPresent()) {
+      lanes.add(lane("application", ClientRates.ofApplication(run, edges)));
+    }
     return lanes;
   }
 
-  private static Lane writes(Run run) {
-    double end = Math.max(1e-3, Stretch.seconds(run.endNs()));
-    double[] edges = Intervals.edges(end, 0, 0, Timeline.writesPerSecond(run));
-    ClientRates writes = ClientRates.of(run.operations(), Run::isPrimaryWrite, edges);
-    return new Lane(
-        "writes",
-        List.of(
-            answered(writes.edges(), writes.succeeded(), Kind.SUCCEEDED),
-            answered(writes.edges(), writes.failed(), Kind.FAILED)));
+  private static Lane lane(String name, ClientRates rates) {
+    List<List<Stretch>> rows = new ArrayList<>();
+    rows.add(answered(rates.edges(), rates.succeeded(), Kind.SUCCEEDED));
+    rows.add(answered(rates.edges(), rates.failed(), Kind.FAILED));
+    List<Stretch> lost = answered(rates.edges(), rates.lost(), Kind.LOST);
+    if (!lost.isEmpty()) {
+      rows.add(lost);
+    }
+    return new Lane(name, rows);
   }
 
   private static Lane outage(Timeline.OutageTimes outage, Optional<Duration> limit) {

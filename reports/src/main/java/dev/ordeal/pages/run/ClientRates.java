@@ -1,10 +1,13 @@
 package dev.ordeal.pages.run;
 
+import dev.ordeal.analysis.LostWrites;
+import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
-import dev.ordeal.evidence.Evidence;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -12,45 +15,48 @@ import java.util.stream.Stream;
  * How many operations of clients were answered over time, counted in intervals.
  *
  * @param edges the ends of the intervals in seconds, one more than there are counts
- * @param succeeded the successful operations of each interval
+ * @param succeeded the successful operations of each interval, without the lost ones
+ * @param lost the acknowledged writes that were missing at the end
  * @param failed all others
  */
-record ClientRates(List<Double> edges, List<Integer> succeeded, List<Integer> failed) {
-  ClientRates {
-    edges = List.copyOf(edges);
-    succeeded = List.copyOf(succeeded);
-    failed = List.copyOf(failed);
-  }
+record ClientRates(
+    List<Double> edges, List<Integer> succeeded, List<Integer> lost, List<Integer> failed) {
 
   /**
    * Counts operations.
    *
    * @param edges the ends of the intervals, as from {@link Intervals}
    */
-  static ClientRates of(
-      List<Event.ClientOperation> operations,
-      Predicate<Event.ClientOperation> counted,
-      double[] edges) {
+  static ClientRates of(Run run, Predicate<Event.ClientOperation> counted, double[] edges) {
     return of(
-        operations.stream().filter(counted),
+        run.operations().stream().filter(counted),
         operation -> operation.outcome() == ClientOutcome.OK,
+        new HashSet<>(LostWrites.ofClients(run)),
         edges);
   }
 
   /** Counts the calls of the user's application. */
-  static ClientRates ofApplication(Evidence evidence, double[] edges) {
-    return of(evidence.of(Event.ApplicationCall.class), call -> call.error().isEmpty(), edges);
+  static ClientRates ofApplication(Run run, double[] edges) {
+    return of(
+        run.evidence().of(Event.ApplicationCall.class),
+        call -> call.error().isEmpty(),
+        new HashSet<>(LostWrites.ofApplication(run)),
+        edges);
   }
 
   private static <T extends Event> ClientRates of(
-      Stream<T> events, Predicate<T> isSuccess, double[] edges) {
+      Stream<T> events, Predicate<T> isSuccess, Set<T> missing, double[] edges) {
     int[] succeeded = new int[edges.length - 1];
+    int[] lost = new int[edges.length - 1];
     int[] failed = new int[edges.length - 1];
-    events.forEach(
-        each -> (isSuccess.test(each) ? succeeded : failed)[interval(edges, each.atNs() / 1e9)]++);
+    events.forEach(each -> {
+      int[] counts = missing.contains(each) ? lost : isSuccess.test(each) ? succeeded : failed;
+      counts[interval(edges, each.atNs() / 1e9)]++;
+    });
     return new ClientRates(
         Arrays.stream(edges).boxed().toList(),
         Arrays.stream(succeeded).boxed().toList(),
+        Arrays.stream(lost).boxed().toList(),
         Arrays.stream(failed).boxed().toList());
   }
 

@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
  * @param cause the verdict that {@code why} is about; empty if every promise held
  */
 record Explanation(Outcome outcome, String headline, String why, Optional<Verdict> cause) {
+  static final String SERVICE = "service-restored";
+
   /** Shorter ones also occur without a fault. */
   private static final long LEAST_OUTAGE_NS = 100_000_000;
 
@@ -32,7 +34,11 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
 
   static Explanation of(
       List<Verdict> verdicts, Expected expected, Optional<Outage> outage, PhaseText phases) {
-    Optional<String> writes = outage.map(found -> ofOutage(found, phases));
+    Optional<String> writes =
+        service(verdicts)
+            .filter(_ -> verdicts.stream().noneMatch(each -> each.promise().equals("writes-out")))
+            .map(service -> " " + firstSentence(service.words()))
+            .or(() -> outage.map(found -> ofOutage(found, phases)));
     Outcome outcome = Judge.overall(verdicts);
     List<Verdict> causes =
         verdicts.stream()
@@ -46,6 +52,13 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
         headline(outcome, verdicts, expected),
         why(outcome, causes, verdicts.size(), writes),
         causes.stream().findFirst());
+  }
+
+  /** The verdict on the recovery of service, if it was promised and is conclusive. */
+  static Optional<Verdict> service(List<Verdict> verdicts) {
+    return verdicts.stream()
+        .filter(each -> each.promise().equals(SERVICE) && each.outcome() != Outcome.INCONCLUSIVE)
+        .findFirst();
   }
 
   private static String headline(Outcome outcome, List<Verdict> verdicts, Expected expected) {

@@ -110,7 +110,7 @@ final class Moments {
   private static String describe(Event.FaultMarked fault) {
     String targets = fault.targets().isEmpty() ? "" : " of " + TargetText.brief(fault.targets());
     String details = fault.words().isEmpty() ? "" : ": " + fault.words().strip();
-    return fault.fault() + targets + " " + FaultMarkText.of(fault.mark()) + details;
+    return fault.fault() + targets + " " + FaultMarkText.of(fault) + details;
   }
 
   private static List<Moment> failures(Run run) {

@@ -1,8 +1,8 @@
 package dev.ordeal.pages.run;
 
+import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.Warnings;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
@@ -41,7 +41,6 @@ public final class RunPage {
    * What the page states beyond the run's description and verdicts.
    *
    * @param quorum whether synchronous replication was quorum-based
-   * @param safety lost writes and split brain; empty unless the run is a trial of a certification
    */
   public record Details(boolean quorum, List<SafetyFinding> safety) {}
 
@@ -84,10 +83,14 @@ public final class RunPage {
     boolean explainsService =
         why.cause()
             .filter(cause ->
-                cause.promise().equals("service-restored") && cause.outcome() == Outcome.FAIL)
+                cause.promise().equals(Explanation.SERVICE) && cause.outcome() == Outcome.FAIL)
             .isPresent();
-    header(why, explainsService ? Warnings.apartFromService(run) : Warnings.of(run));
-    html.append(BrokenFigure.html(why, run));
+    header(
+        why, Degradation.beyondOutage(run).filter(_ -> !explainsService).map(Degradation::warning));
+    html.append(JudgedFigure.html(why, run));
+    Explanation.service(verdicts)
+        .filter(_ -> !explainsService)
+        .ifPresent(service -> html.append(JudgedFigure.html(service)));
     html.append(OutageBlock.html(outage, limit, phases));
     html.append(PageFrame.resource(RunPage.class, "timeline.html"));
     promises();
@@ -106,7 +109,7 @@ public final class RunPage {
     return SafetyFinding.qualified(why.headline(), why.outcome() == Outcome.PASS, details.safety());
   }
 
-  private void header(Explanation why, List<String> warnings) {
+  private void header(Explanation why, Optional<String> degraded) {
     RunDescription run = evidence.run();
     html.append(
         "<header class=\"%s\">\n"
@@ -114,12 +117,8 @@ public final class RunPage {
     html.append(Html.element("p", "title", run.scenario()));
     html.append("\n<h1>").append(Html.text(headline(why))).append("</h1>\n");
     html.append(Html.element("p", "why", why.why())).append('\n');
-    for (SafetyFinding finding : details.safety()) {
-      html.append("<p>").append(Html.text(finding.name())).append(": ");
-      html.append(Html.element("strong", finding.outcome().text(), finding.text()));
-      html.append("</p>\n");
-    }
-    warnings.forEach(
+    html.append(SafetyFinding.html(details.safety()));
+    degraded.ifPresent(
         warning -> html.append("<p>" + Html.element("strong", "inconclusive", warning) + "</p>\n"));
     html.append(Html.element("p", "setting", setting(run))).append('\n');
     if (!expected.because().isBlank()) {

@@ -16,6 +16,7 @@ record Stretch(double from, double to, Kind kind, String text) {
   /** The states, with a style each. */
   enum Kind {
     SUCCEEDED,
+    LOST,
     FAILED,
     OUT,
     PHASE,

@@ -1,9 +1,15 @@
 package dev.ordeal.pages.run;
 
+import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.LostWrites;
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WriteSpan;
+import dev.ordeal.analysis.WritersAtOnce;
+import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.checks.Judge;
+import dev.ordeal.checks.LeadersAtOnce;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.Witness;
@@ -45,6 +51,10 @@ record Timeline(
 
   /** A part of the run. */
   record View(double from, double to) {
+    static View of(long fromNs, long toNs) {
+      return new View(Stretch.seconds(fromNs), Stretch.seconds(toNs));
+    }
+
     double length() {
       return to - from;
     }
@@ -98,8 +108,12 @@ record Timeline(
       Optional<Duration> limit) {
     Optional<OutageTimes> outage =
         longest.filter(found -> found.lengthNs() > 0).map(found -> OutageTimes.of(found, limit));
-    List<Violation> violations = witnesses(verdicts, Outcome.FAIL);
-    List<View> causes = cause(run, outage, violations, why);
+    List<Violation> violations = violations(run, verdicts);
+    List<View> causes = new ArrayList<>(cause(run, outage, violations, why));
+    if (why.outcome() != Outcome.FAIL) {
+      causes.addAll(unsafe(run));
+    }
+    causes.addAll(recovery(run, verdicts));
     View view = view(run, causes);
     double end = Math.max(Stretch.seconds(run.endNs()), view.to());
     List<Lane> lanes = Lanes.of(run);
@@ -114,9 +128,9 @@ record Timeline(
             .findFirst()
             .orElseGet(() -> run.firstFaultNs().map(Stretch::seconds).orElse(0.0)),
         outage,
-        ClientRates.of(run.operations(), Run::isPrimaryWrite, edges),
-        ClientRates.of(run.operations(), operation -> !WriteSpan.isWrite(operation.kind()), edges),
-        ClientRates.ofApplication(run.evidence(), edges),
+        ClientRates.of(run, Run::isPrimaryWrite, edges),
+        ClientRates.of(run, operation -> !WriteSpan.isWrite(operation.kind()), edges),
+        ClientRates.ofApplication(run, edges),
         violations,
         witnesses(verdicts, Outcome.INCONCLUSIVE),
         lanes,
@@ -145,6 +159,44 @@ record Timeline(
                 .filter(each -> outcome == Outcome.FAIL || verdict.words().contains(each.words()))
                 .map(witness -> violation(verdict.promise(), witness)))
         .limit(MOST_VIOLATIONS)
+        .toList();
+  }
+
+  /** Split brain is drawn even if no promise forbids it. */
+  private static List<Violation> violations(Run run, List<Verdict> verdicts) {
+    List<Violation> all = new ArrayList<>(witnesses(verdicts, Outcome.FAIL));
+    var oneLeader = new LeadersAtOnce(1);
+    if (all.stream().noneMatch(each -> each.promise().equals(oneLeader.promise()))) {
+      for (Violation each : witnesses(List.of(Judge.judge(oneLeader, run)), Outcome.FAIL)) {
+        all.add(
+            new Violation(
+                SafetyFinding.SPLIT_BRAIN, each.from(), each.to(), each.nodes(), each.text()));
+      }
+    }
+    return all;
+  }
+
+  /** The times of lost writes and of split brain. */
+  private static List<View> unsafe(Run run) {
+    return Stream.concat(
+            Stream.<Event>concat(
+                    LostWrites.ofClients(run).stream(), LostWrites.ofApplication(run).stream())
+                .map(write -> View.of(write.atNs(), write.atNs())),
+            WritersAtOnce.of(run).stream().map(span -> View.of(span.fromNs(), span.toNs())))
+        .toList();
+  }
+
+  /** The time until service was back, if that was judged or the run has an application. */
+  private static List<View> recovery(Run run, List<Verdict> verdicts) {
+    return Explanation.service(verdicts)
+        .map(service ->
+            service.witnesses().stream().map(each -> View.of(each.fromNs(), each.toNs())))
+        .orElseGet(() ->
+            run.evidence()
+                .of(Event.ApplicationCall.class)
+                .limit(1)
+                .flatMap(_ -> Degradation.all(run, Degradation.USUAL_SHARE).stream())
+                .map(found -> View.of(found.fromNs(), found.toNs())))
         .toList();
   }
 

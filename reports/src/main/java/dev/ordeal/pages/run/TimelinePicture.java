@@ -2,6 +2,7 @@ package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
+import dev.ordeal.analysis.WritersAtOnce;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.evidence.Evidence;

@@ -1,5 +1,6 @@
 package dev.ordeal.pages.trials;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -12,17 +13,20 @@ import java.util.Optional;
  * @param page where its own page is, relative to this one; empty if its run folder was not kept
  * @param measured the figure that is drawn, followed by its parts if there are any, such as the
  *     phases of an outage; empty if nothing was measured
- * @param remark follows its outcome and figures; may be empty
  */
 public record ShownTrial(
-    long seed, Optional<String> page, Outcome outcome, List<Figure> measured, String remark) {
+    long seed,
+    Optional<String> page,
+    Outcome outcome,
+    List<Figure> measured,
+    List<SafetyFinding> safety) {
   public ShownTrial {
     measured = List.copyOf(measured);
   }
 
-  /** A trial without a remark. */
+  /** A trial without safety facts. */
   public ShownTrial(long seed, Optional<String> page, Outcome outcome, List<Figure> measured) {
-    this(seed, page, outcome, measured, "");
+    this(seed, page, outcome, measured, List.of());
   }
 
   /** How long writes were out, followed by the phases of that time; empty if not measured. */

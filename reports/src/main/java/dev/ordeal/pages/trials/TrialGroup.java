@@ -1,5 +1,6 @@
 package dev.ordeal.pages.trials;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param spread a summary of the measured values; empty if there are none
  * @param notRun how many trials could not be run
  * @param repeat the command that repeats one of the trials; empty if the page of each has its own
+ * @param safety of its trials; empty if the top of the page says it all
  */
 public record TrialGroup(
     String section,
@@ -22,7 +24,8 @@ public record TrialGroup(
     String spread,
     List<ShownTrial> trials,
     int notRun,
-    Optional<String> repeat) {
+    Optional<String> repeat,
+    List<SafetyFinding> safety) {
   /**
    * A promised bound.
    *

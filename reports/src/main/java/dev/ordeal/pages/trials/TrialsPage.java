@@ -1,5 +1,6 @@
 package dev.ordeal.pages.trials;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
@@ -30,11 +31,16 @@ public final class TrialsPage {
   }
 
   /** The page as text, with the groups in their order; each trial is in one of them. */
-  public static String of(List<TrialGroup> groups) {
+  public static String of(List<TrialGroup> groups, List<SafetyFinding> safety) {
     var page = new TrialsPage(groups);
     String title = "%d trials: %s".formatted(page.count(), counts(groups));
     return page.write(
-        new TrialsResult(page.worst(), title, List.of(), ""),
+        new TrialsResult(
+            SafetyFinding.colour(page.worst(), safety),
+            SafetyFinding.qualified(title, page.worst() == Outcome.PASS, safety),
+            List.of(),
+            "",
+            safety),
         "Each column is one trial: how long clients could not write, divided into phases."
             + " The shortest come first. Click a column to open the page of its trial.");
   }
@@ -63,7 +69,7 @@ public final class TrialsPage {
     if (!result.note().isEmpty()) {
       html.append(Html.element("p", "title", result.note()));
     }
-    html.append("\n</header>\n");
+    html.append(SafetyFinding.html(result.safety())).append("</header>\n");
     findings(result.findings());
     html.append(Html.element("p", "explanation", explanation));
     html.append("\n<ul class=\"phases\">");
@@ -136,10 +142,13 @@ public final class TrialsPage {
   private void group(TrialGroup group, double top) {
     html.append("<div>\n").append(Html.element("h3", group.name()));
     html.append(Html.element("p", counts(List.of(group))));
+    html.append(SafetyFinding.html(group.safety()));
     String limit = group.limit().map(each -> "; " + each.text() + " promised").orElse("");
     html.append(
         Html.element(
-            "p", "spread", group.spread().isEmpty() ? "nothing measured" : group.spread() + limit));
+            "p",
+            "spread",
+            group.spread().isEmpty() ? "no time was judged" : group.spread() + limit));
     if (top > 0) {
       columns(group, top);
     }
@@ -198,7 +207,7 @@ public final class TrialsPage {
         "<%s class=\"%s\"%s title=\"%s\" style=\"height:%s\">"
             .formatted(
                 element,
-                trial.outcome().text(),
+                SafetyFinding.colour(trial.outcome(), trial.safety()).text(),
                 link,
                 Html.text(describe(trial)),
                 percent(value / top)));
@@ -246,6 +255,6 @@ public final class TrialsPage {
             trial.measured().stream()
                 .map(figure -> ", " + figure.label() + " " + figure.text())
                 .collect(Collectors.joining()),
-            trial.remark());
+            SafetyFinding.suffix(trial.safety()));
   }
 }

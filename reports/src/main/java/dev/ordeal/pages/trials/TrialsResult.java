@@ -1,5 +1,6 @@
 package dev.ordeal.pages.trials;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import java.util.List;
 
@@ -10,8 +11,14 @@ import java.util.List;
  * @param title one sentence
  * @param findings one for each promise; empty if the title is enough
  * @param note a line below the title; may be empty
+ * @param safety of all trials together
  */
-public record TrialsResult(Outcome outcome, String title, List<Finding> findings, String note) {
+public record TrialsResult(
+    Outcome outcome,
+    String title,
+    List<Finding> findings,
+    String note,
+    List<SafetyFinding> safety) {
   /**
    * What the trials show of one promise.
    *

@@ -10,6 +10,9 @@
   const DARK = new Set(["fault", "leader", "commits", "broken", "undecided", "detection", "election"]);
   const pen = document.createElement("canvas").getContext("2d");
   const seconds = d3.format(".3f");
+  const otherClients = [["reads", 26], ["application", 48]].filter(([caption]) =>
+    ["succeeded", "lost", "failed"].some((kind) => data[caption][kind].some(Boolean)),
+  );
 
   const svg = d3.select(chart).append("svg");
   const clip = svg.append("clipPath").attr("id", "plot").append("rect");
@@ -103,12 +106,15 @@
     });
   }
 
-  /** How many operations succeeded and failed per second, one above the other. */
+  /** How many operations succeeded, were lost and failed per second, one above the other. */
   function rates(found, y, h) {
     const rate = (count, i) => count / (found.edges[i + 1] - found.edges[i]);
     const intervals = d3.range(found.succeeded.length);
+    const succeeded = (i) => found.succeeded[i];
+    const acknowledged = (i) => succeeded(i) + found.lost[i];
+    const all = (i) => acknowledged(i) + found.failed[i];
     // A burst, as after an outage, must not flatten the rest.
-    const usual = d3.quantile(intervals, 0.9, (i) => rate(found.succeeded[i] + found.failed[i], i)) || 1;
+    const usual = d3.quantile(intervals, 0.9, (i) => rate(all(i), i)) || 1;
     const up = d3.scaleLinear([0, 1.4 * usual], [y + h, y]).clamp(true);
     const steps = intervals
       .filter((i) => shown(found.edges[i + 1]) >= left && shown(found.edges[i]) <= left + width)
@@ -119,10 +125,14 @@
         .x((step) => shown(step[0]))
         .y0((step) => up(rate(bottom(step[1]), step[1])))
         .y1((step) => up(rate(top(step[1]), step[1])));
-    const succeeded = (i) => found.succeeded[i];
-    const all = (i) => found.succeeded[i] + found.failed[i];
     plot.append("path").attr("class", "area succeeded").attr("d", area(() => 0, succeeded)(steps));
-    plot.append("path").attr("class", "area failed").attr("d", area(succeeded, all)(steps));
+    plot.append("path").attr("class", "area failed").attr("d", area(acknowledged, all)(steps));
+    plot.append("path").attr("class", "area lost").attr("d", area(succeeded, acknowledged)(steps));
+    // A mark at the top keeps a single lost write visible at any scale.
+    intervals.filter((i) => found.lost[i]).forEach((i) => {
+      const from = shown(found.edges[i]);
+      box(from, y, Math.max(4, shown(found.edges[i + 1]) - from + 1), 5, "lost");
+    });
   }
 
   /**
@@ -233,12 +243,10 @@
     }
     limit(top, y);
     y += GAP;
-    for (const [caption, height] of [["reads", 26], ["application", 48]]) {
-      if (data[caption].succeeded.some(Boolean) || data[caption].failed.some(Boolean)) {
-        lane(caption, height);
-        rates(data[caption], y, height);
-        y += height + GAP;
-      }
+    for (const [caption, height] of otherClients) {
+      lane(caption, height);
+      rates(data[caption], y, height);
+      y += height + GAP;
     }
     const promises = (observations, style) =>
       d3.group(observations.filter((each) => each.promise !== "writes-out"), (each) => each.promise).forEach(
@@ -284,7 +292,7 @@
   /** Frames nodes that broke a promise together, such as two that accepted writes at once. */
   function conflicts(places) {
     data.violations
-      .filter((each) => each.promise === "leaders-at-once" && each.nodes.length > 1)
+      .filter((each) => ["leaders-at-once", "split brain"].includes(each.promise) && each.nodes.length > 1)
       .forEach((each) => {
         const rows = each.nodes.map((node) => places.get(node)).filter(Boolean);
         if (rows.length > 1) {
@@ -385,7 +393,7 @@
   function resize() {
     const view = width ? shown.domain() : [data.view.from, data.view.to];
     const room = chart.clientWidth;
-    const widest = d3.max(["writes", "outage", ...data.lanes.map((lane) => lane.name), ...[...data.violations, ...data.gaps].map((each) => each.promise)], (caption) => textWidth(caption, true));
+    const widest = d3.max(["writes", "outage", ...otherClients.map(([caption]) => caption), ...data.lanes.map((lane) => lane.name), ...[...data.violations, ...data.gaps].map((each) => each.promise)], (caption) => textWidth(caption, true));
     left = Math.ceil(Math.min(widest + 10, room * 0.24));
     width = Math.max(50, room - left - RIGHT);
     svg.attr("width", room);

@@ -1,5 +1,6 @@
 package dev.ordeal.pages.run;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Judge;
@@ -50,15 +51,20 @@ final class PagesOfRuns {
   }
 
   static String page(EvidenceBuilder run, Path folder, Expected expected) {
+    return page(run, folder, expected, PROMISES);
+  }
+
+  static String page(EvidenceBuilder run, Path folder, Expected expected, List<Check> promises) {
     Evidence evidence = run.build();
     return RunPage.of(
         new RunFolder(folder),
         evidence,
-        PROMISES,
-        Judge.judge(PROMISES, evidence),
+        promises,
+        Judge.judge(promises, evidence),
         expected,
         "./ordeal run made-by-hand.yaml --seed 7",
-        new RunPage.Details(false, List.of()));
+        new RunPage.Details(
+            false, RunSafety.of(evidence, Judge.judge(promises, evidence)).findings()));
   }
 
   /** The run with another title, and with other names of its nodes. */

@@ -3,11 +3,15 @@ package dev.ordeal.pages.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.checks.ApplicationRuns;
+import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.pages.PowerLoss;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -165,5 +169,37 @@ class RunPageInBrowserTest {
         """);
     assertThat(browser.evaluate(lines).asString()).isEqualTo("10.100node2FATAL: no primary");
     assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void the_page_of_an_application_shows_its_judged_recovery_and_its_loss() throws Exception {
+    String page =
+        PagesOfRuns.page(
+            ApplicationRuns.losing(),
+            folder,
+            Expected.HOLDS,
+            List.of(new ServiceRestored(Duration.ofSeconds(30), 0.95)));
+    browser.open(Files.writeString(folder.resolve("application.html"), page), 1280, 800, false);
+    browser.screenshot(SCREENSHOTS.resolve("application.png"), true);
+    assertThat(browser.errors()).isEmpty();
+    assertThat(page).contains("<h1>Held, but acknowledged writes were lost</h1>");
+    for (String first : List.of(".why", ".figure")) {
+      assertThat(browser.evaluate("document.querySelector('" + first + "').textContent").asString())
+          .containsIgnoringCase("service");
+    }
+    assertThat(
+            browser
+                .evaluate("JSON.parse(document.getElementById('data').textContent).view.to")
+                .asDouble())
+        .isGreaterThan(18);
+    assertThat(
+            browser
+                .evaluate(
+                    "[...document.querySelectorAll('#chart .name')].map(each =>"
+                        + " each.firstChild.data)")
+                .toString())
+        .contains("\"application\"");
+    assertThat(browser.evaluate("document.querySelectorAll('#chart rect.lost').length").asInt())
+        .isPositive();
   }
 }

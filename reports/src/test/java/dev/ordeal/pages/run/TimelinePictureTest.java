@@ -3,7 +3,9 @@ package dev.ordeal.pages.run;
 import static dev.ordeal.pages.run.PagesOfRuns.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checks.ApplicationRuns;
 import dev.ordeal.checks.Check;
+import dev.ordeal.checks.Runs;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.EvidenceBuilder;
@@ -66,5 +68,12 @@ class TimelinePictureTest {
     assertThat(svg(PowerLoss.run())).contains(">promised outage limit<");
     assertThat(TimelinePicture.svg(PowerLoss.run().build(), List.of()))
         .doesNotContain("promised outage limit");
+  }
+
+  @Test
+  void lost_writes_have_their_own_style() {
+    assertThat(TimelinePicture.svg(ApplicationRuns.losing().build(), List.of()))
+        .contains("then lost");
+    assertThat(TimelinePicture.svg(Runs.failover().build(), List.of())).doesNotContain("then lost");
   }
 }

@@ -33,7 +33,8 @@ class TrialsPageTest {
         "median 3 s",
         trials,
         1,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   @Test
@@ -47,7 +48,8 @@ class TrialsPageTest {
                     List.of(
                         trial(1, Outcome.FAIL, 5, 4, 1),
                         trial(2, Outcome.PASS, 2, 1, 0.5, 0.25),
-                        trial(3, Outcome.INCONCLUSIVE)))));
+                        trial(3, Outcome.INCONCLUSIVE)))),
+            List.of());
     assertThat(page)
         .contains("<h1>4 trials: 1 held, 1 inconclusive, 1 broken, 1 could not be run</h1>")
         .contains("median 3 s; at most 4 s promised")
@@ -69,12 +71,20 @@ class TrialsPageTest {
     var limit = new TrialGroup.Limit(0.9, "at least 0.9 %");
     var group =
         new TrialGroup(
-            "availability", "one", Optional.of(limit), "", trials, 0, Optional.of("again <7>"));
+            "availability",
+            "one",
+            Optional.of(limit),
+            "",
+            trials,
+            0,
+            Optional.of("again <7>"),
+            List.of());
     var finding =
         new TrialsResult.Finding(Outcome.PASS, "shown", "a <promise>", "0 of 1 missed it");
     String page =
         TrialsPage.of(
-            new TrialsResult(Outcome.PASS, "Shown: <it>", List.of(finding), ""), List.of(group));
+            new TrialsResult(Outcome.PASS, "Shown: <it>", List.of(finding), "", List.of()),
+            List.of(group));
     assertThat(page)
         .contains("<header class=\"held\">", "<h1>Shown: &lt;it&gt;</h1>")
         .contains("<strong class=\"held\">shown</strong> a &lt;promise&gt;<small>0 of 1 missed it")
@@ -86,7 +96,7 @@ class TrialsPageTest {
 
   @Test
   void text_of_users_stays_text() {
-    assertThat(TrialsPage.of(List.of(group("<b>x", "\"<i>y", List.of()))))
+    assertThat(TrialsPage.of(List.of(group("<b>x", "\"<i>y", List.of())), List.of()))
         .contains("<h2>&lt;b&gt;x</h2>", "<h3>&quot;&lt;i&gt;y</h3>");
   }
 
@@ -106,7 +116,8 @@ class TrialsPageTest {
                     trial.measured()))
             .toList(),
         0,
-        Optional.of("./ordeal trials " + "a-long-path/".repeat(20) + "it.yaml --count 1 --seed 0"));
+        Optional.of("./ordeal trials " + "a-long-path/".repeat(20) + "it.yaml --count 1 --seed 0"),
+        List.of());
   }
 
   @Test
@@ -128,11 +139,16 @@ class TrialsPageTest {
         Map.of(
             "trials",
             TrialsPage.of(
-                List.of(group("one", "reference", trials), group("one", "patroni", trials))),
+                List.of(group("one", "reference", trials), group("one", "patroni", trials)),
+                List.of()),
             "certification",
             TrialsPage.of(
                 new TrialsResult(
-                    Outcome.PASS, "Shown: orders are taken again within 5 s", List.of(finding), ""),
+                    Outcome.PASS,
+                    "Shown: orders are taken again within 5 s",
+                    List.of(finding),
+                    "",
+                    List.of()),
                 List.of(certified("power-loss", trials), certified("crash", trials))));
     try (var browser = new Browser()) {
       for (var each : pages.entrySet()) {

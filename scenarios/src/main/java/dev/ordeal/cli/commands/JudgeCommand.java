@@ -88,13 +88,13 @@ public final class JudgeCommand extends Subcommand {
 
   private void print(Path folder, JudgedRun run) {
     PrintWriter out = out();
-    var result = RunResult.of(folder, run.evidence(), run.judgement());
+    var result = RunResult.of(folder, run.evidence(), run.judgement(), run.safety());
     if (files.isJson()) {
       out.println(
-          VerdictJson.of(
-              result, run.judgement(), run.evidence().run(), run.judgedByOther(), run.safety()));
+          VerdictJson.of(result, run.judgement(), run.evidence().run(), run.judgedByOther()));
     } else {
-      new VerdictPrinter(out, Terminal.ansi()).print(run.judgement(), run.evidence(), run.safety());
+      new VerdictPrinter(out, Terminal.ansi())
+          .print(run.judgement(), run.evidence(), run.safety().findings());
       run.judgedByOther().ifPresent(scenario -> out.println(scenario.note()));
       run.note().ifPresent(out::println);
     }

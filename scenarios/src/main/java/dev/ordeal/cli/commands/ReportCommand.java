@@ -127,7 +127,7 @@ public final class ReportCommand extends Subcommand {
           judged.get().judgement().expected(),
           RepeatCommand.of(description, run),
           results,
-          judged.get().safety());
+          judged.get().safety().findings());
     }
   }
 

@@ -162,7 +162,8 @@ public final class RunCommand extends Subcommand {
           .println(
               VerdictJson.of(RunResult.of(result), result.judgement(), result.evidence().run()));
     } else {
-      new VerdictPrinter(textOut, Terminal.ansi()).print(result.judgement(), result.evidence());
+      new VerdictPrinter(textOut, Terminal.ansi())
+          .print(result.judgement(), result.evidence(), result.safety().findings());
     }
     String repeatCommand =
         ShellCommand.ofRun(

@@ -106,7 +106,7 @@ public final class CertificationPrinter {
     return new Figure("", share * 100, "%").text();
   }
 
-  /** Prints lost writes and split brain in trials that have no result yet, as in a shard. */
+  /** Prints the safety facts of trials that have no result yet, as in a shard. */
   public void printSafety(List<StoredTrial> trials) {
     if (!trials.isEmpty()) {
       new ResultLines(out)

@@ -43,6 +43,7 @@ public final class ComparisonPrinter {
     List<String> agents =
         summaries.stream().map(summary -> summary.set().labelWithoutStore()).distinct().toList();
     List<Row> rows = rows(summaries, agents);
+    SafetyPrinter.print(out, all);
     out.println();
     if (!rows.isEmpty()) {
       out.println("minimum / median / maximum (trials)");

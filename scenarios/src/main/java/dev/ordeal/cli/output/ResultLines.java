@@ -22,7 +22,7 @@ public final class ResultLines {
   }
 
   /**
-   * Prints the result of each promise, then the caveats.
+   * Prints the safety facts, the result of each promise, then the caveats.
    *
    * @param objectives those of {@code certification}, as they follow from its trials
    * @param trials those of {@code certification}, with what their kept runs add
@@ -31,6 +31,7 @@ public final class ResultLines {
       Certification certification,
       List<Certification.Objective> objectives,
       List<TrialRecord> trials) {
+    print(SafetyFinding.of(certification, trials));
     String world = certification.tested().isSimulated() ? " (in simulation)" : "";
     for (Certification.Objective objective : objectives) {
       line(
@@ -43,7 +44,6 @@ public final class ResultLines {
             line(
                 CertificateText.result(promise.result()),
                 CertificateText.inEveryTrial(promise) + world));
-    print(SafetyFinding.of(certification, trials));
     CertificateText.gaps(certification).ifPresent(gaps -> line("omitted", gaps));
     line("replaced", new TestedSetup(certification).replacedPromises());
     objectives.stream()
@@ -53,9 +53,16 @@ public final class ResultLines {
   }
 
   void print(List<SafetyFinding> safety) {
-    // The full name of that finding is wider than the column.
-    safety.forEach(
-        finding -> line(finding.name().replace("degraded service", "degraded"), finding.text()));
+    safety.forEach(finding -> line(label(finding), finding.text()));
+  }
+
+  /** Two names are wider than the column. */
+  private static String label(SafetyFinding finding) {
+    return switch (finding.name()) {
+      case SafetyFinding.OUTAGE -> "writes out";
+      case SafetyFinding.DEGRADED -> "degraded";
+      default -> finding.name();
+    };
   }
 
   public void line(String label, String text) {

@@ -2,6 +2,7 @@ package dev.ordeal.cli.output;
 
 import static dev.ordeal.terminal.TextTable.text;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.VerdictTable;
 import dev.ordeal.evidence.RunFolder;
@@ -37,6 +38,7 @@ public final class RunsPrinter {
    */
   public void print(List<FinishedTrial> all, int skipped, Path folder) {
     List<Row> rows = all.stream().flatMap(trial -> rows(trial).stream()).toList();
+    SafetyPrinter.print(out, all);
     out.println();
     if (!rows.isEmpty()) {
       out.println(
@@ -59,7 +61,12 @@ public final class RunsPrinter {
     TrialText.count(counts, skipped, "skipped (see the notes above)");
     out.println(
         "%s. All verdicts: %s"
-            .formatted(String.join(", ", counts), folder.resolve(RunFolder.PAGE)));
+            .formatted(
+                SafetyFinding.qualified(
+                    String.join(", ", counts),
+                    all.stream().allMatch(FinishedTrial::held),
+                    FinishedTrial.safetyOf(all)),
+                folder.resolve(RunFolder.PAGE)));
     out.flush();
   }
 

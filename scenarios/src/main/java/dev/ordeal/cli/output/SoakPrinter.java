@@ -1,5 +1,6 @@
 package dev.ordeal.cli.output;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.terminal.ExitCode;
@@ -31,7 +32,7 @@ public final class SoakPrinter {
         round.number(),
         round.seed(),
         round.lasted().toMillis() / 1e3,
-        outcome(round),
+        outcome(round) + TerminalText.line(SafetyFinding.suffix(round.safety().findings())),
         memory);
     out.flush();
   }
@@ -51,12 +52,15 @@ public final class SoakPrinter {
     List<SoakRound> broken =
         rounds.stream().filter(round -> round.judgement().outcome() == Outcome.FAIL).toList();
     out.println();
+    List<SafetyFinding> safety =
+        SafetyFinding.ofRuns(rounds.stream().map(SoakRound::safety).toList());
+    new ResultLines(out).print(safety);
     out.printf(
         Locale.ROOT,
-        "%s in %.0f min, %d broken.%n",
+        "%s in %.0f min, %s.%n",
         TerminalText.count(rounds.size(), "round"),
         rounds.stream().mapToLong(round -> round.lasted().toMillis()).sum() / 60e3,
-        broken.size());
+        SafetyFinding.qualified(broken.size() + " broken", broken.isEmpty(), safety));
     for (SoakRound round : broken) {
       round.judgement().verdicts().stream()
           .filter(verdict -> verdict.outcome() == Outcome.FAIL)

@@ -8,6 +8,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.Terminal;
+import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.StartNotes;
 import dev.ordeal.trials.TrialSet;
@@ -85,10 +86,10 @@ public final class TrialLines {
   }
 
   public void printEnd(FinishedTrial trial) {
-    printEnd(trial, List.of());
+    printEnd(trial, trial.safety().findings());
   }
 
-  /** The same for a trial of a certification, with any lost writes and split brain. */
+  /** The same for a trial of a certification, with the facts of its record. */
   public void printEnd(FinishedTrial trial, List<SafetyFinding> safety) {
     if (isLive(trial.set())) {
       clearLine();
@@ -96,7 +97,7 @@ public final class TrialLines {
     }
     out.println(
         trial.judgement().map(TrialLines::describe).orElse("failed to run: " + trial.failure())
-            + SafetyFinding.suffix(safety));
+            + TerminalText.line(SafetyFinding.suffix(safety)));
     newNotes.forEach(out::println);
     newNotes.clear();
     out.flush();

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.output;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
@@ -24,7 +25,10 @@ final class TrialText {
         .formatted(
             summary.set().name(),
             summary.set().label(),
-            String.join(", ", counts),
+            SafetyFinding.qualified(
+                String.join(", ", counts),
+                counts.size() == 1 && summary.count(Outcome.PASS) > 0,
+                summary.safety()),
             summary.asExpected() > 0
                 ? "; " + summary.asExpected() + " broken or inconclusive as expected"
                 : "");

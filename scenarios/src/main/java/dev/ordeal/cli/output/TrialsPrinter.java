@@ -26,6 +26,7 @@ public final class TrialsPrinter {
   public void print(List<FinishedTrial> all) {
     List<TrialSetSummary> summaries = TrialSetSummary.each(all);
     List<Row> rows = rows(summaries);
+    SafetyPrinter.print(out, all);
     out.println();
     if (!rows.isEmpty()) {
       out.println(table(rows));

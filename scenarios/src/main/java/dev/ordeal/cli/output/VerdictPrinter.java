@@ -2,8 +2,8 @@ package dev.ordeal.cli.output;
 
 import static dev.ordeal.terminal.TextTable.text;
 
+import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.Warnings;
 import dev.ordeal.analysis.WriteLatency;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
@@ -29,15 +29,12 @@ public final class VerdictPrinter {
   }
 
   /**
-   * Prints the table of verdicts, the write latency, and explanations of the promises that did not
-   * hold.
+   * Prints the safety facts, the table of verdicts, the write latency, and explanations of the
+   * promises that did not hold.
    */
-  public void print(Judgement judgement, Evidence evidence) {
-    print(judgement, evidence, List.of());
-  }
-
-  /** The same for a trial of a certification, with its lost writes and split brain. */
   public void print(Judgement judgement, Evidence evidence, List<SafetyFinding> safety) {
+    out.println();
+    new ResultLines(out).print(safety);
     out.println();
     out.println(
         TextTable.bordered(
@@ -61,8 +58,7 @@ public final class VerdictPrinter {
       out.println(
           "Why this is expected: " + TerminalText.lines(judgement.expected().because().strip()));
     }
-    Warnings.of(Run.of(evidence)).forEach(out::println);
-    new ResultLines(out).print(safety);
+    Degradation.beyondOutage(Run.of(evidence)).map(Degradation::warning).ifPresent(out::println);
     out.println(summary(judgement, safety));
   }
 

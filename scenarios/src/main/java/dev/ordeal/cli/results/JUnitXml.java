@@ -1,5 +1,6 @@
 package dev.ordeal.cli.results;
 
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
@@ -90,6 +91,14 @@ final class JUnitXml {
         Element test = testCase(suite, className, verdict.promise() + suffix, time);
         verdict(test, verdict, judgement.expected(), result);
         time = 0;
+      }
+      if (judgement.outcome() == Outcome.PASS) {
+        for (SafetyFinding found : SafetyFinding.violations(result.safety().findings())) {
+          set(
+              child(testCase(suite, className, found.name() + suffix, 0), "skipped"),
+              "message",
+              found.text());
+        }
       }
     }
     count(suite);

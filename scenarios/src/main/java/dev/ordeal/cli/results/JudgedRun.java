@@ -1,6 +1,6 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
@@ -27,7 +27,6 @@ import java.util.Optional;
  * @param file the scenario file with the promises
  * @param judgedByOther the scenario with the promises, if it is not the one that was run
  * @param note on the promises, if the run is a trial of a certification
- * @param safety lost writes and split brain, if it is one
  */
 public record JudgedRun(
     Path folder,
@@ -37,7 +36,7 @@ public record JudgedRun(
     Judgement judgement,
     Optional<ReplacementScenario> judgedByOther,
     Optional<String> note,
-    List<SafetyFinding> safety) {
+    RunSafety safety) {
 
   /**
    * Empty if the run cannot be judged.
@@ -82,16 +81,20 @@ public record JudgedRun(
     Scenario read = onStoreOf(evidence.run(), scenario.get());
     Optional<ObjectiveOfRun> objective =
         replacement.isEmpty() ? ObjectiveOfRun.of(folder, read, evidence) : Optional.empty();
+    Judgement judgement =
+        objective.map(ObjectiveOfRun::judgement).orElseGet(() -> Judgement.of(read, evidence));
     return Optional.of(
         new JudgedRun(
             folder,
             file,
             objective.map(ObjectiveOfRun::scenario).orElse(read),
             evidence,
-            objective.map(ObjectiveOfRun::judgement).orElseGet(() -> Judgement.of(read, evidence)),
+            judgement,
             judgedByOther,
             objective.map(ObjectiveOfRun::note),
-            objective.map(each -> each.safety(folder)).orElse(List.of())));
+            objective
+                .map(each -> each.safety(folder))
+                .orElseGet(() -> RunSafety.of(evidence, judgement.verdicts()))));
   }
 
   /** What a scenario expects may depend on the store. */
@@ -122,6 +125,10 @@ public record JudgedRun(
   /** Rewrites the page of the run and returns its path. */
   public Path writePage() {
     return StoredPage.write(
-        new RunFolder(folder), scenario, evidence, judgement, StoredPage.details(scenario, safety));
+        new RunFolder(folder),
+        scenario,
+        evidence,
+        judgement,
+        StoredPage.details(scenario, safety.findings()));
   }
 }

@@ -135,7 +135,7 @@ public record JudgedTrials(int planned, int failed, List<FinishedTrial> all) {
           TrialSet set =
               sets.computeIfAbsent(SetKey.of(trial, judged.get()), _ -> set(judged.get()));
           Optional<Judgement> judgement = Optional.of(judged.get().judgement());
-          all.add(new FinishedTrial(set, trial.seed(), run, judgement, ""));
+          all.add(new FinishedTrial(set, trial.seed(), run, judgement, "", judged.get().safety()));
         }
       }
     }

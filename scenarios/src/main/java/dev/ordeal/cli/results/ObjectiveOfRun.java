@@ -1,6 +1,6 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
@@ -73,12 +73,12 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
                 + " recorded verdicts are shown."));
   }
 
-  /** Lost writes and split brain in the run, whatever the objective promises. */
-  List<SafetyFinding> safety(Path run) {
+  /** The safety facts of the run, whatever the objective promises. */
+  RunSafety safety(Path run) {
     boolean storyHeld =
         judgement.verdicts().stream()
             .anyMatch(each -> each.promise().equals("story") && each.outcome() == Outcome.PASS);
-    return SafetyFinding.ofTrial(
+    return RunSafety.ofTrial(
         KeptRuns.safety(run),
         storyHeld,
         judgement.verdicts().stream().map(Verdict::promise).toList());

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.results;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Event;
@@ -41,15 +42,17 @@ public record RunResult(
     Duration duration,
     Optional<Judgement> judgement,
     String failure,
-    String repeat) {
+    String repeat,
+    RunSafety safety) {
 
   /** The result of {@code run}. */
   public static RunResult of(Trial.Result result) {
-    return of(result.folder(), result.evidence(), result.judgement());
+    return of(result.folder(), result.evidence(), result.judgement(), result.safety());
   }
 
   /** The result of a run that was judged, at its end or again. */
-  public static RunResult of(Path folder, Evidence evidence, Judgement judgement) {
+  public static RunResult of(
+      Path folder, Evidence evidence, Judgement judgement, RunSafety safety) {
     RunDescription run = evidence.run();
     return new RunResult(
         withoutExtension(run.scenarioFile()),
@@ -63,7 +66,8 @@ public record RunResult(
         Duration.ofNanos(evidence.events().stream().mapToLong(Event::atNs).max().orElse(0)),
         Optional.of(judgement),
         "",
-        RepeatCommand.of(run, folder));
+        RepeatCommand.of(run, folder),
+        safety);
   }
 
   /** The result of one of several trials. */
@@ -81,7 +85,8 @@ public record RunResult(
         LastEvent.time(new RunFolder(trial.folder()).events()),
         trial.judgement(),
         trial.failure(),
-        trial.set().again(1, trial.seed()));
+        trial.set().again(1, trial.seed()),
+        trial.safety());
   }
 
   /**

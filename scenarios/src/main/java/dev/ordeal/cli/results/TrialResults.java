@@ -63,6 +63,9 @@ public final class TrialResults {
       Optional<String> verdict,
       Optional<Boolean> asExpected,
       Optional<String> failure,
+      List<SafetyJson> safety,
+      List<String> notTested,
+      boolean overloaded,
       List<PromiseResult> promises) {
     static Row of(RunResult result, String folder) {
       Optional<Outcome> outcome = result.judgement().map(judgement -> judgement.outcome());
@@ -81,6 +84,9 @@ public final class TrialResults {
           outcome.map(Outcome::text),
           result.judgement().map(judgement -> judgement.surprises().isEmpty()),
           Optional.of(result.failure()).filter(failure -> !failure.isEmpty()),
+          SafetyJson.of(result.safety()),
+          result.safety().notTested(),
+          result.safety().overload().isPresent(),
           result.judgement().stream()
               .flatMap(judgement -> judgement.verdicts().stream())
               .map(PromiseResult::of)

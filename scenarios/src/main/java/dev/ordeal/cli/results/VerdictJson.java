@@ -1,6 +1,5 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
@@ -25,19 +24,17 @@ public final class VerdictJson {
   private VerdictJson() {}
 
   public static String of(RunResult result, Judgement judgement, RunDescription run) {
-    return of(result, judgement, run, Optional.empty(), List.of());
+    return of(result, judgement, run, Optional.empty());
   }
 
   /**
    * @param judgedBy the scenario with the promises, if it is not the one that the run was run with
-   * @param safety lost writes and split brain, if the run is a trial of a certification
    */
   public static String of(
       RunResult result,
       Judgement judgement,
       RunDescription run,
-      Optional<ReplacementScenario> judgedBy,
-      List<SafetyFinding> safety) {
+      Optional<ReplacementScenario> judgedBy) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put(StoredJson.VERSION, SCHEMA);
     all.put("ordeal", OrdealVersion.text());
@@ -56,21 +53,14 @@ public final class VerdictJson {
     all.put("duration_seconds", result.duration().toNanos() / 1e9);
     all.put("folder", result.folder().toString());
     all.put("repeat", result.repeat());
+    all.put("safety", SafetyJson.of(result.safety()));
+    all.put("not_tested", result.safety().notTested());
+    all.put("overloaded", result.safety().overload().isPresent());
     all.put(
         "verdicts",
         judgement.verdicts().stream().map(verdict -> json(verdict, judgement)).toList());
     judgedBy.ifPresent(scenario -> all.put("judged_by_other_scenario", json(scenario)));
-    if (!safety.isEmpty()) {
-      all.put("safety", safety.stream().map(VerdictJson::json).toList());
-    }
     return JSON.writeValueAsString(all);
-  }
-
-  private static ObjectNode json(SafetyFinding finding) {
-    return JSON.createObjectNode()
-        .put("name", finding.name())
-        .put("outcome", finding.outcome().name())
-        .put("words", finding.text());
   }
 
   private static ObjectNode json(Verdict verdict, Judgement judgement) {

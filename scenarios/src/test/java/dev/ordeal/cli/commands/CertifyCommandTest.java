@@ -160,7 +160,8 @@ class CertifyCommandTest {
     Certification certification = certificate(state);
     assertThat(certification.result()).isEqualTo(Result.NOT_SHOWN);
     assertThat(certification.trials()).hasSizeLessThan(TRIALS);
-    assertThat(called.output()).containsPattern("split brain  unknown in (\\d) of \\1 trials\n");
+    assertThat(called.output())
+        .containsPattern("split brain  not observed in (\\d) of \\1 trials \\(");
     assertThat(certification.notShown())
         .anyMatch(words -> words.startsWith("leaders-at-once") && words.contains("inconclusive; "));
   }

@@ -143,7 +143,8 @@ class RunCommandTest {
         .containsPattern("\\| quiet +\\| \\S+ +\\| .*\\| held ")
         .containsPattern("\\| writers +\\| leaders-at-once +\\| at most 1 +\\| broken ")
         .containsPattern(
-            "1 held, 1 broken, 1 skipped \\(see the notes above\\). All verdicts: .*page");
+            "1 held, 1 broken, 1 skipped \\(see the notes above\\); there was split brain. All"
+                + " verdicts: .*page");
   }
 
   @Test

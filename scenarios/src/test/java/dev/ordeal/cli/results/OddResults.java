@@ -1,5 +1,6 @@
 package dev.ordeal.cli.results;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
@@ -63,7 +64,8 @@ final class OddResults {
         Duration.ofMillis(61_500),
         Optional.of(new Judgement(List.of(verdicts), expected)),
         "",
-        "./ordeal run " + text);
+        "./ordeal run " + text,
+        RunSafety.UNKNOWN);
   }
 
   static RunResult notRun(String failure) {
@@ -79,6 +81,7 @@ final class OddResults {
         Duration.ZERO,
         Optional.empty(),
         failure,
-        "./ordeal trials it");
+        "./ordeal trials it",
+        RunSafety.UNKNOWN);
   }
 }

@@ -78,6 +78,9 @@ public final class ContainerEnvironment
   /** The number of the application's address, below those of the members. */
   private static final int APPLICATION_HOST = 5;
 
+  /** Its log is saved by its caller, as {@code application.log}. */
+  private static final NodeName APPLICATION = new NodeName("ordeal-application");
+
   private static final Duration START_LIMIT = Duration.ofMinutes(3);
   private static final String STORE_NOT_WRITABLE =
       "timed out waiting for the store to accept writes; see the logs of its members";
@@ -344,7 +347,7 @@ public final class ContainerEnvironment
     }
     ContainerEngine engine = ContainerEngine.connect();
     String address = containers().addresses().subnet().container(APPLICATION_HOST);
-    var name = new NodeName("ordeal-application");
+    NodeName name = APPLICATION;
     var declared =
         MemberContainerPlan.bare(name, image.name(), address, Map.of())
             .withCommand(image.command())
@@ -414,7 +417,7 @@ public final class ContainerEnvironment
   protected void writeLogs(Path folder, Instant since) {
     ContainerEngine engine = ContainerEngine.connect();
     Parallel.forEach(
-        created(),
+        created().stream().filter(container -> !container.name().equals(APPLICATION)).toList(),
         container -> engine.log(container.id(), since, folder.resolve(container.name() + ".log")));
   }
 

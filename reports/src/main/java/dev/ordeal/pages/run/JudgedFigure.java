@@ -1,15 +1,16 @@
 package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.WritersAtOnce;
 import dev.ordeal.certificate.ComparedFigure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.pages.Html;
 import dev.ordeal.world.DurationText;
 
-/** By how much the worst broken promise was missed. */
-final class BrokenFigure {
-  private BrokenFigure() {}
+/** A judged figure beside its bound, above all that of the worst broken promise. */
+final class JudgedFigure {
+  private JudgedFigure() {}
 
   /** Blank if no promise was broken, or none but that on the outage, which has its own figure. */
   static String html(Explanation why, Run run) {
@@ -19,6 +20,11 @@ final class BrokenFigure {
         .filter(text -> !text.isEmpty())
         .map("<p class=\"figure\">%s</p>\n"::formatted)
         .orElse("");
+  }
+
+  /** The figure of any verdict beside its bound. */
+  static String html(Verdict verdict) {
+    return "<p class=\"figure\">%s</p>\n".formatted(figure(verdict));
   }
 
   /** Blank if the promise was broken in another way, such as by two nodes on one timeline. */
@@ -33,10 +39,11 @@ final class BrokenFigure {
   private static String figure(Verdict cause) {
     return ComparedFigure.of(cause)
         .map(figure ->
-            "%s: %s, %s promised"
+            "%s: %s, %s%s promised"
                 .formatted(
                     Html.text(figure.label()),
                     Html.element("b", figure.text()),
+                    cause.promise().equals(Explanation.SERVICE) ? "recovery " : "",
                     Html.text(cause.bound())))
         .orElse("");
   }

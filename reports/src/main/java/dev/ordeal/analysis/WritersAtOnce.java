@@ -1,18 +1,15 @@
-package dev.ordeal.pages.run;
+package dev.ordeal.analysis;
 
-import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.Span;
-import dev.ordeal.analysis.WriteSpan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /** The times in which two nodes certainly accepted writes at once. */
-final class WritersAtOnce {
+public final class WritersAtOnce {
   private WritersAtOnce() {}
 
   /** One for each pair of nodes, in order of time. */
-  static List<Span> of(Run run) {
+  public static List<Span> of(Run run) {
     List<WriteSpan> spans = run.writeSpans();
     List<Span> found = new ArrayList<>();
     for (int i = 0; i < spans.size(); i++) {
@@ -27,7 +24,7 @@ final class WritersAtOnce {
   }
 
   /** How long that was altogether. */
-  static long lengthNs(Run run) {
+  public static long lengthNs(Run run) {
     long length = 0;
     long end = 0;
     for (Span span : of(run)) {

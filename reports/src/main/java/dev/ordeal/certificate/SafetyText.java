@@ -1,0 +1,269 @@
+package dev.ordeal.certificate;
+
+import dev.ordeal.analysis.Overload;
+import dev.ordeal.certificate.ObservedFact.State;
+import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Puts safety facts into words. The texts of {@link #ofRuns} are part of signed pages, so those for
+ * released data cannot change.
+ */
+final class SafetyText {
+
+  private static final String LOSS = "acknowledged writes were lost";
+  private static final String DAMAGE = "duplicate rows, rows out of order or rows of failed writes";
+  private static final String BRIEF_DAMAGE = "the data was inconsistent";
+  private static final String SPLIT = "more than one node acted as the primary";
+  private static final String BRIEF_SPLIT = "there was split brain";
+
+  private SafetyText() {}
+
+  static List<SafetyFinding> ofRun(RunSafety run) {
+    List<RunSafety> runs = List.of(run);
+    List<SafetyFinding> all = new ArrayList<>();
+    ObservedFact outage = run.outage();
+    if (outage.state() != State.NOT_RECORDED) {
+      all.add(
+          new SafetyFinding(
+              SafetyFinding.OUTAGE,
+              outage.outcome(),
+              length(outage) + outage.gap().map(gap -> ": " + gap).orElse(""),
+              ""));
+    }
+    String permission = permission(runs, RunSafety::isLossForbidden);
+    all.add(
+        run.hasDamagedRows()
+            ? new SafetyFinding(
+                SafetyFinding.LOST_WRITES,
+                Outcome.FAIL,
+                "there were " + DAMAGE + permission,
+                BRIEF_DAMAGE)
+            : single(SafetyFinding.LOST_WRITES, run.lostWrites(), loss(runs) + permission, LOSS));
+    all.add(
+        single(
+            SafetyFinding.SPLIT_BRAIN,
+            run.primaries(),
+            split(run) + permission(runs, RunSafety::isSplitForbidden),
+            BRIEF_SPLIT));
+    notTested(runs).ifPresent(all::add);
+    run.overload().ifPresent(found -> all.add(overload(found, "")));
+    return all;
+  }
+
+  static List<SafetyFinding> ofRuns(List<RunSafety> runs) {
+    List<SafetyFinding> all = new ArrayList<>();
+    if (runs.stream().anyMatch(run -> run.outage().state() != State.NOT_RECORDED)) {
+      all.add(outages(runs.stream().map(RunSafety::outage).toList()));
+    }
+    all.add(lostWrites(runs));
+    double split = runs.stream().mapToDouble(RunSafety::splitSeconds).max().orElse(0);
+    all.add(
+        several(
+            SafetyFinding.SPLIT_BRAIN,
+            runs.stream().map(RunSafety::primaries).toList(),
+            SPLIT,
+            (split > 0 ? ", for up to " + time(split) : "")
+                + permission(runs, RunSafety::isSplitForbidden),
+            BRIEF_SPLIT));
+    degradedService(runs).ifPresent(all::add);
+    notTested(runs).ifPresent(all::add);
+    List<Overload> overloads = runs.stream().flatMap(run -> run.overload().stream()).toList();
+    overloads.stream()
+        .min(Comparator.comparingLong(Overload::delayNs))
+        .ifPresent(least -> all.add(overload(least, share(overloads.size(), runs.size()))));
+    return all;
+  }
+
+  private static SafetyFinding single(String name, ObservedFact fact, String what, String brief) {
+    String separator = fact.state() == State.VIOLATED ? "; not fully observed: " : ": ";
+    return new SafetyFinding(
+        name,
+        fact.outcome(),
+        fact.text(what, "none") + fact.gap().map(gap -> separator + gap).orElse(""),
+        brief);
+  }
+
+  private static SafetyFinding several(
+      String name, List<ObservedFact> facts, String what, String detail, String brief) {
+    long violated = count(facts, State.VIOLATED);
+    long clear = count(facts, State.CLEAR);
+    if (count(facts, State.NOT_RECORDED) == facts.size()) {
+      return new SafetyFinding(name, Outcome.INCONCLUSIVE, "not recorded", brief);
+    }
+    List<String> parts = new ArrayList<>();
+    if (violated > 0) {
+      parts.add(what + share(violated, facts.size()) + detail);
+    }
+    parts.addAll(gaps(facts));
+    if (violated == 0 && clear > 0) {
+      parts.add(
+          (clear == facts.size() ? "none in %s trials" : "none in the other %s").formatted(clear));
+    }
+    return new SafetyFinding(name, worst(facts), String.join("; ", parts), brief);
+  }
+
+  /** How many observations are incomplete, each kind with the reason of its first trial. */
+  private static List<String> gaps(List<ObservedFact> facts) {
+    Map<String, List<ObservedFact>> kinds = new LinkedHashMap<>();
+    facts.stream()
+        .filter(fact -> fact.outcome() == Outcome.INCONCLUSIVE || fact.gap().isPresent())
+        .sorted(Comparator.comparing(ObservedFact::state))
+        .forEach(fact ->
+            kinds
+                .computeIfAbsent(
+                    fact.value().isPresent() ? "not fully observed" : fact.text("", ""),
+                    _ -> new ArrayList<>())
+                .add(fact));
+    List<String> parts = new ArrayList<>();
+    kinds.forEach((kind, found) -> {
+      List<String> reasons =
+          found.stream().flatMap(fact -> fact.gap().stream()).distinct().toList();
+      parts.add(
+          kind
+              + share(found.size(), facts.size())
+              + (reasons.isEmpty()
+                  ? ""
+                  : (reasons.size() == 1 ? " (" : " (in the first, ") + reasons.getFirst() + ")"));
+    });
+    return parts;
+  }
+
+  private static SafetyFinding outages(List<ObservedFact> facts) {
+    List<ObservedFact> measured =
+        facts.stream()
+            .filter(fact -> fact.value().isPresent())
+            .sorted(Comparator.comparingDouble(fact -> fact.value().orElseThrow()))
+            .toList();
+    List<String> parts = new ArrayList<>();
+    if (!measured.isEmpty()) {
+      parts.add(
+          Stream.of(measured.getFirst(), measured.getLast())
+              .map(SafetyText::length)
+              .distinct()
+              .collect(Collectors.joining(" to ")));
+    }
+    parts.addAll(gaps(facts));
+    return new SafetyFinding(SafetyFinding.OUTAGE, worst(facts), String.join("; ", parts), "");
+  }
+
+  /** The time without writes of one run. */
+  static String length(ObservedFact outage) {
+    return outage.value().isEmpty()
+        ? outage.text("", "")
+        : (outage.state() == State.CLEAR ? "" : "at least ") + time(outage.value().getAsDouble());
+  }
+
+  private static SafetyFinding lostWrites(List<RunSafety> runs) {
+    List<ObservedFact> facts = runs.stream().map(RunSafety::lostWrites).toList();
+    long most = facts.stream().mapToLong(ObservedFact::count).max().orElse(0);
+    SafetyFinding finding =
+        several(
+            SafetyFinding.LOST_WRITES,
+            facts,
+            loss(runs),
+            ", up to %s in one".formatted(most) + permission(runs, RunSafety::isLossForbidden),
+            LOSS);
+    long damaged = runs.stream().filter(RunSafety::hasDamagedRows).count();
+    return damaged == 0
+        ? finding
+        : new SafetyFinding(
+            finding.name(),
+            Outcome.FAIL,
+            "%s; %s had %s".formatted(finding.text(), damaged, DAMAGE),
+            most > 0 ? LOSS : BRIEF_DAMAGE);
+  }
+
+  private static String loss(List<RunSafety> runs) {
+    long lost = runs.stream().mapToLong(run -> run.lostWrites().count()).sum();
+    long application = runs.stream().mapToLong(RunSafety::lostByApplication).sum();
+    String whose =
+        application == 0
+            ? ""
+            : application == lost
+                ? " of the application"
+                : ", %s of them the application's,".formatted(application);
+    return (lost == 1 ? "%s acknowledged write%s was lost" : "%s acknowledged writes%s were lost")
+        .formatted(lost, whose);
+  }
+
+  private static String split(RunSafety run) {
+    if (run.splitSeconds() > 0) {
+      return "%s primaries accepted writes at once for %s"
+          .formatted(run.primaries().count() > 2 ? "several" : "two", time(run.splitSeconds()));
+    }
+    return run.primaries().count() > 1
+        ? SPLIT
+        : "a node took the leader key or the timeline of another; no concurrent writes were seen";
+  }
+
+  /** Empty unless it happened. */
+  private static Optional<SafetyFinding> degradedService(List<RunSafety> trials) {
+    DoubleSummaryStatistics seconds =
+        trials.stream()
+            .flatMap(trial -> trial.measured().degradedSeconds().stream())
+            .mapToDouble(each -> each)
+            .summaryStatistics();
+    String brief = "service was degraded much longer than writes were out";
+    return seconds.getCount() == 0
+        ? Optional.empty()
+        : Optional.of(
+            new SafetyFinding(
+                SafetyFinding.DEGRADED,
+                Outcome.FAIL,
+                "%s in %s of %s trials, for up to %s"
+                    .formatted(brief, seconds.getCount(), trials.size(), time(seconds.getMax())),
+                brief));
+  }
+
+  private static Optional<SafetyFinding> notTested(List<RunSafety> runs) {
+    return runs.stream()
+        .flatMap(run -> run.notTested().stream())
+        .distinct()
+        .reduce((all, next) -> all + "; " + next)
+        .map(text -> new SafetyFinding(SafetyFinding.NOT_TESTED, Outcome.INCONCLUSIVE, text, ""));
+  }
+
+  private static SafetyFinding overload(Overload overload, String share) {
+    return new SafetyFinding(
+        SafetyFinding.OVERLOAD,
+        Outcome.INCONCLUSIVE,
+        "the machine was overloaded" + share + ". " + overload.explanation(),
+        "");
+  }
+
+  private static String permission(List<RunSafety> runs, Predicate<RunSafety> isForbidden) {
+    if (runs.stream().anyMatch(isForbidden)) {
+      return "";
+    }
+    return runs.stream().anyMatch(RunSafety::hasObjective)
+        ? " (the objective does not forbid it)"
+        : " (no promise forbids it)";
+  }
+
+  private static long count(List<ObservedFact> facts, State state) {
+    return facts.stream().filter(fact -> fact.state() == state).count();
+  }
+
+  private static Outcome worst(List<ObservedFact> facts) {
+    return facts.stream().map(ObservedFact::outcome).reduce(Outcome.PASS, Outcome::worse);
+  }
+
+  private static String share(long some, int all) {
+    return " in %s of %s trials".formatted(some, all);
+  }
+
+  private static String time(double seconds) {
+    return new Figure("", seconds, "s").text();
+  }
+}

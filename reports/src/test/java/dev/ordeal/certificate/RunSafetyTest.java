@@ -1,0 +1,137 @@
+package dev.ordeal.certificate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.analysis.OverloadTest;
+import dev.ordeal.analysis.SafetyFact;
+import dev.ordeal.certificate.Certification.Safety;
+import dev.ordeal.checks.ApplicationRuns;
+import dev.ordeal.checks.Runs;
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.Sensor;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunSafetyTest {
+
+  @TempDir Path folder;
+
+  private static List<String> lines(EvidenceBuilder run) {
+    return RunSafety.of(run.build(), List.of()).findings().stream()
+        .map(SafetyFinding::line)
+        .toList();
+  }
+
+  private static Event obstacle(SafetyFact fact) {
+    return new Event.Note(0, CoverageNotes.notObservable(fact, "of a setting"));
+  }
+
+  /** The page of a certificate, after it was read back and verified. */
+  private String certificate(EvidenceBuilder run) throws Exception {
+    SigningKey key = Certifications.key(folder);
+    Certification certification = Certifications.with(Safety.of(run.build()));
+    Path page = SignedCertificate.of(certification, key).write(folder, "certificate");
+    assertThat(StoredCertificate.read(page).changes(key.publicKey())).isEmpty();
+    assertThat(StoredCertificate.read(page).certification()).isEqualTo(certification);
+    return Files.readString(page);
+  }
+
+  @Test
+  void a_run_without_promises_has_its_facts() {
+    assertThat(lines(Runs.failover().add(new Event.Note(0, CoverageNotes.notTested("a pooler")))))
+        .containsExactly(
+            "time without writes: 3.402 s",
+            "lost writes: none",
+            "split brain: none",
+            "not tested: a pooler; real servers, disks and networks");
+  }
+
+  @Test
+  void what_was_not_seen_is_never_none() {
+    assertThat(lines(Runs.withoutRows()).get(1))
+        .startsWith("lost writes: not observed: the rows of writer w1");
+    assertThat(lines(Runs.withoutProbesOf("node3").sensor(0, Sensor.LEADER_KEY, "store", 0)).get(2))
+        .startsWith("split brain: not observed: no test write on node3");
+    assertThat(lines(new EvidenceBuilder().ended(1)).subList(0, 3))
+        .allMatch(line -> line.contains(": not observed: "));
+    assertThat(lines(ApplicationRuns.calls(Runs.failover(), _ -> false)))
+        .contains("lost writes: not observed: the application's writes were not read back");
+  }
+
+  @Test
+  void a_recorded_obstacle_affects_only_its_fact() {
+    for (SafetyFact fact : SafetyFact.values()) {
+      assertThat(lines(Runs.failover().add(obstacle(fact))))
+          .filteredOn(line -> line.contains("not observed"))
+          .containsExactly(
+              switch (fact) {
+                    case TIME_WITHOUT_WRITES -> "time without writes";
+                    case LOST_WRITES -> "lost writes";
+                    case TWO_PRIMARIES -> "split brain";
+                  }
+                  + ": not observed: of a setting");
+    }
+  }
+
+  @Test
+  void an_obstacle_does_not_hide_a_loss() {
+    assertThat(lines(ApplicationRuns.losing().add(obstacle(SafetyFact.LOST_WRITES))).get(1))
+        .contains("81 acknowledged writes", "not fully observed: of a setting");
+  }
+
+  @Test
+  void an_outage_without_a_fault_or_an_end_has_a_lower_limit() {
+    var run =
+        new EvidenceBuilder()
+            .phase(5_000, Phase.FAULTS)
+            .appends("node1", 0, 6_000, 10, 1)
+            .failing(6_000, 9_000, 10, ClientOutcome.DEFINITE)
+            .ended(12_000);
+    assertThat(lines(run).getFirst()).startsWith("time without writes: at least 2.99");
+  }
+
+  @Test
+  void a_certificate_states_the_loss_of_the_application() throws Exception {
+    assertThat(certificate(ApplicationRuns.losing()))
+        .contains(
+            "but acknowledged writes were lost",
+            "badge qualified",
+            "243 acknowledged writes of the application were lost in 3 of 3 trials, up to 81 in"
+                + " one");
+    assertThat(
+            RunSafety.ofTrial(
+                    Safety.of(ApplicationRuns.losing().build()), true, List.of(Safety.LOST_WRITES))
+                .findings()
+                .get(1)
+                .text())
+        .endsWith("(the objective does not forbid it)");
+  }
+
+  @Test
+  void a_certificate_states_overload_and_what_was_not_observed_or_tested() throws Exception {
+    assertThat(
+            certificate(
+                OverloadTest.overloaded()
+                    .add(obstacle(SafetyFact.LOST_WRITES))
+                    .add(new Event.Note(0, CoverageNotes.notTested("a <pooler>")))))
+        .contains(
+            "the machine was overloaded in 3 of 3 trials",
+            "not observed in 3 of 3 trials (of a setting)",
+            "a &lt;pooler&gt;; real disks");
+  }
+
+  @Test
+  void a_repeated_trial_keeps_the_loss_of_its_first_attempt() {
+    Safety both =
+        Safety.of(Runs.failover().build())
+            .withViolationsOf(Safety.of(ApplicationRuns.losing().build()));
+    assertThat(RunSafety.ofTrial(both, true, List.of()).lostWrites().value()).hasValue(81);
+  }
+}

@@ -1,0 +1,34 @@
+package dev.ordeal.cli.results;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordeal.certificate.RunSafety;
+import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.checks.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/**
+ * A safety fact in the JSON results.
+ *
+ * @param value absent if it was not observed
+ */
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
+record SafetyJson(String name, Outcome outcome, String words, OptionalDouble value) {
+
+  /** The positions of the first two are released. */
+  static List<SafetyJson> of(RunSafety run) {
+    return Stream.of(
+            Map.entry(SafetyFinding.LOST_WRITES, run.lostWrites()),
+            Map.entry(SafetyFinding.SPLIT_BRAIN, run.primaries()),
+            Map.entry(SafetyFinding.OUTAGE, run.outage()))
+        .flatMap(fact ->
+            run.findings().stream()
+                .filter(each -> each.name().equals(fact.getKey()))
+                .map(each ->
+                    new SafetyJson(
+                        each.name(), each.outcome(), each.text(), fact.getValue().value())))
+        .toList();
+  }
+}

@@ -1,0 +1,99 @@
+package dev.ordeal.cli.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.cli.Called;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A loss that no promise forbids changes no exit code, and no output hides it. */
+class UnpromisedLossTest {
+
+  private static final String SCENARIO = "library/primary-isolated-with-its-clients.yaml";
+  private static final String LOSS =
+      "\\d+ acknowledged writes were lost \\(no promise forbids it\\)";
+  private static final String BUT = "held, but acknowledged writes were lost";
+
+  @TempDir Path folder;
+
+  private String call(String... arguments) {
+    Called called =
+        Called.with(
+            Stream.concat(
+                    Stream.of(arguments),
+                    Stream.of(
+                        "--world",
+                        "simulated",
+                        "--seed",
+                        "1",
+                        "--runs",
+                        folder.resolve("runs").toString()))
+                .toArray(String[]::new));
+    assertThat(called.exitCode()).as(called.error()).isZero();
+    return called.output();
+  }
+
+  private Path first(String parent, String ending) throws IOException {
+    try (var files = Files.list(folder.resolve(parent))) {
+      return files.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
+    }
+  }
+
+  @Test
+  void one_run() throws IOException {
+    Path xml = folder.resolve("junit.xml");
+    String output = call("run", SCENARIO, "--junit-xml", xml.toString());
+    Path run = first("runs", "");
+    for (String text : List.of(output, Called.with("judge", run.toString()).output())) {
+      assertThat(text)
+          .containsPattern(LOSS)
+          .containsSubsequence(
+              "writes out   ",
+              "lost writes  ",
+              "split brain  none",
+              "not tested   real servers",
+              "| promise",
+              "Every promise " + BUT);
+    }
+    assertThat(run.resolve("page.html"))
+        .content()
+        .containsPattern(LOSS)
+        .contains("<header class=\"inconclusive\">");
+    assertThat(xml).content().containsPattern("<skipped message=\"" + LOSS);
+    assertThat(Called.with("judge", run.toString(), "--json").output())
+        .containsPattern(LOSS + "\",\"value\":[1-9]");
+    ReportCommand.write(run, folder.resolve("allure"), new ArrayList<>());
+    JsonNode result = JsonMapper.shared().readTree(first("allure", "-result.json"));
+    assertThat(result.path("status").asString()).isEqualTo("skipped");
+    assertThat(result.path("name").asString()).startsWith(BUT);
+    assertThat(result.path("description").asString())
+        .startsWith("time without writes: ")
+        .containsPattern(LOSS);
+  }
+
+  @Test
+  void several_scenarios() throws IOException {
+    assertThat(call("run", SCENARIO, "library/switchover-under-load.yaml"))
+        .containsPattern(LOSS)
+        .containsSubsequence("| lost writes", "not tested", "| promise", "2 " + BUT);
+    Path trials = first("runs", "");
+    assertThat(trials.resolve("page.html"))
+        .content()
+        .contains(
+            "<header class=\"inconclusive\">",
+            BUT,
+            "<a class=\"inconclusive\"",
+            "<a class=\"held\"");
+    assertThat(trials.resolve("results.json")).content().containsPattern(LOSS);
+    assertThat(Called.with("judge", trials.toString()).output())
+        .contains("| lost writes", "1 " + BUT);
+  }
+}
