@@ -22,7 +22,9 @@ public final class ProjectSurvey implements AutoCloseable {
   private final Path file;
   private final ComposeProject project;
   private final Optional<LocatedNode> written;
-  private final Survey survey;
+  private final SurveyCopy copy;
+  private final ComposePlan.Logins logins;
+  private final World world;
 
   /**
    * @param file the place of the draft
@@ -34,11 +36,9 @@ public final class ProjectSurvey implements AutoCloseable {
     this.file = file;
     project = compose.project();
     written = LocatedYaml.read(file.toString(), text, new Problems());
-    survey =
-        new Survey(
-            new SurveyCopy(project, compose.logins(), draft.diskMegabytes()),
-            compose.logins(),
-            world);
+    logins = compose.logins();
+    copy = new SurveyCopy(project, logins, draft.diskMegabytes());
+    this.world = world;
   }
 
   /**
@@ -47,12 +47,13 @@ public final class ProjectSurvey implements AutoCloseable {
    * @throws dev.ordeal.environment.UnsupportedProject when the project cannot be judged
    */
   public Adoption observe() {
+    var survey = new Survey(copy.start(Survey.LIMIT), logins, world);
     return ObservedEnvironment.of(
         survey.observe(), project, file.toAbsolutePath().resolveSibling(""), written);
   }
 
   @Override
   public void close() {
-    survey.close();
+    copy.close();
   }
 }

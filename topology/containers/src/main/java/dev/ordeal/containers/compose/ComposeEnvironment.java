@@ -6,17 +6,20 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.faults.NetworkPlug;
-import dev.ordeal.containers.inspection.Inspector;
 import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Access;
 import dev.ordeal.live.Logins;
+import dev.ordeal.live.discovery.DeclaredCluster;
+import dev.ordeal.live.discovery.DiscoveredCopy;
+import dev.ordeal.live.discovery.Survey;
 import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.live.network.HttpService;
 import dev.ordeal.live.probes.AgentNames;
@@ -25,7 +28,6 @@ import dev.ordeal.live.probes.ProxyProbe;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.live.sessions.SingleStatement;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -35,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,12 +56,12 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
   /** Users' agents often have long timeouts, and their images may initialize databases. */
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
-  private static final Duration INSPECTION_LIMIT = Duration.ofMinutes(1);
-  private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(2);
-
   private final ComposePlan compose;
 
-  private @Nullable Inspector inspector;
+  private @Nullable Discovery discovery;
+  private volatile List<String> surveyNotes = List.of();
+
+  private record Discovery(RunningCopy copy, Survey survey, DeclaredCluster cluster) {}
 
   /** Set by the first start of the members. */
   private volatile @Nullable DiscoveredCopy discovered;
@@ -85,30 +88,35 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
     return new CopyContainers(engine, plan, ContainerNames.unique(name), this::checkAbandoned);
   }
 
-  /** Then checks that the environment file names every node. */
+  /** Then looks again, since a node that the environment file omits may have joined late. */
   @Override
   public void start() {
     super.start();
-    new CopyDiscovery(plan, world, containers(), inspector())
-        .checkNodes(
-            new Wait(world, world.monotonic().plus(INSPECTION_LIMIT), this::checkAbandoned));
+    confirm(within(START_LIMIT));
+  }
+
+  /** Patroni starts its server, but another agent may start long after it. */
+  @Override
+  public void prepareNextTrial() {
+    super.prepareNextTrial();
+    if (plan.agent().kind() == AgentPlan.Kind.OTHER) {
+      confirm(within(START_LIMIT));
+    }
+  }
+
+  private void confirm(Wait wait) {
+    Discovery known = Objects.requireNonNull(discovery);
+    surveyNotes = known.survey().confirm(known.cluster(), wait);
     // The helpers' processes would be in the services during the run.
-    inspector().removeIdleHelpers();
+    known.copy().inspector.removeIdleHelpers();
   }
 
   @Override
   public List<String> notes() {
     return Stream.concat(
-            super.notes().stream(), containers().untested().stream().map(CoverageNotes::notTested))
+            Stream.concat(super.notes().stream(), surveyNotes.stream()),
+            containers().untested().stream().map(CoverageNotes::notTested))
         .toList();
-  }
-
-  private synchronized Inspector inspector() {
-    if (inspector == null) {
-      inspector =
-          new Inspector(ContainerEngine.connect(), containers().id(), plan.images().toxiproxy());
-    }
-    return inspector;
   }
 
   @Override
@@ -125,48 +133,23 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
   @Override
   protected void startMembers(Wait wait, boolean recycled) {
     containers().startMembers(wait.deadline().since(world.monotonic()));
-    if (!recycled) {
-      discovered = discover(wait);
+    if (recycled) {
+      confirm(wait);
+      return;
     }
-  }
-
-  private DiscoveredCopy discover(Wait wait) {
-    var discovery = new CopyDiscovery(plan, world, containers(), inspector());
-    discovery.awaitServer(wait);
-    // A route may open only when the replicas are there.
-    TaskGroup tasks = world.group("discovery");
-    try {
-      discovery.logins().superuser().ifPresent(login -> requestCheckpoints(tasks, login));
-      return discovery.awaitRoute(wait);
-    } finally {
-      tasks.kill();
-    }
+    CopyAddresses addresses = containers().addresses();
+    var copy = new RunningCopy(plan, containers());
+    var survey = new Survey(copy, compose.logins(), world);
+    discovery = new Discovery(copy, survey, new DeclaredCluster(plan, compose, addresses));
+    discovered = survey.discover(discovery.cluster(), wait);
+    discovered()
+        .restTls()
+        .forEach((node, tls) -> addresses.requireTls(node, ServicePorts.REST, tls.context()));
   }
 
   @Override
   protected void clearMembers() {
     containers().removeMembers();
-  }
-
-  @Override
-  protected void assistStart(TaskGroup tasks) {
-    discovered().logins().superuser().ifPresent(login -> requestCheckpoints(tasks, login));
-  }
-
-  /** A base backup waits minutes for a spread checkpoint, unless a fast one is requested. */
-  private void requestCheckpoints(TaskGroup tasks, Login superuser) {
-    tasks.spawn(
-        "checkpoint",
-        () -> {
-          while (true) {
-            for (NodeName node : plan.nodes()) {
-              tryQuery(node, superuser, "select pg_is_in_recovery()")
-                  .filter("f"::equals)
-                  .ifPresent(_ -> tryQuery(node, superuser, "checkpoint"));
-            }
-            world.sleep(CHECKPOINT_INTERVAL);
-          }
-        });
   }
 
   /**

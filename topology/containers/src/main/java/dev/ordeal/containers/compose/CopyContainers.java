@@ -125,6 +125,11 @@ final class CopyContainers implements ContainerSet {
     return mask;
   }
 
+  /** The user's project in Compose's normalized form. */
+  JsonNode original() {
+    return services.original;
+  }
+
   /** What the allow-list leaves of the project, without the services that it cannot have. */
   JsonNode model() {
     return services.model();

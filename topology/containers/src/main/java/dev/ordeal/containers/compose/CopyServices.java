@@ -31,6 +31,7 @@ final class CopyServices {
   private static final Logger LOG = Logger.getLogger(CopyServices.class.getName());
   private static final Duration BUILD_LIMIT = Duration.ofMinutes(30);
 
+  final JsonNode original;
   private final AllowedProject allowed;
   private final ComposePlaces places;
   private final Set<String> needed;
@@ -49,7 +50,8 @@ final class CopyServices {
     // Repeats the check: tests and scenarios without --environment have not run it.
     var problems = new Problems();
     try {
-      allowed = CopyRequirements.check(engine, compose, compose.project().read().root(), problems);
+      original = compose.project().read().root();
+      allowed = CopyRequirements.check(engine, compose, original, problems);
     } catch (ComposeFailed e) {
       throw new UnsupportedProject(places.of(e), String.valueOf(e.getMessage()), "");
     }

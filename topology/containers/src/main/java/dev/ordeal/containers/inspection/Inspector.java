@@ -107,11 +107,6 @@ public final class Inspector implements AutoCloseable {
     }
   }
 
-  /** The names of the services that run, without looking into them. */
-  public List<String> running() {
-    return containers().stream().map(Inspector::service).toList();
-  }
-
   private List<Container> containers() {
     return engine
         .client()

@@ -36,7 +36,6 @@ import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.probes.ProxyProbe;
 import dev.ordeal.live.probes.StoreProbes;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,9 +106,6 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   /** Stops the nodes and discards their data. */
   protected abstract void clearMembers();
 
-  /** Spawns tasks that run from the start of the members until they are steady. */
-  protected void assistStart(TaskGroup tasks) {}
-
   /** How long the health checks of the proxies take to follow a change. */
   protected Duration routeCheckTime() {
     return ObservedStart.routeCheckTime(plan);
@@ -176,7 +172,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     Wait wait = within(startLimit);
     Waiting.during("the members to start", () -> startMembers(wait, false));
     clients = EnvironmentClients.of(this);
-    awaitStart(wait);
+    awaitSteady(wait);
   }
 
   private void startLinks() {
@@ -211,7 +207,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
       toxiproxyLinks().reset();
       explaining(() -> {
         startMembers(wait, true);
-        awaitStart(wait);
+        awaitSteady(wait);
       });
     } finally {
       creating.unlock();
@@ -231,16 +227,6 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     preparedAt = world.wallClock();
     clients().faults().healAll();
     clients().probes().endWatches();
-  }
-
-  private void awaitStart(Wait wait) {
-    TaskGroup tasks = world.group("start");
-    try {
-      assistStart(tasks);
-      awaitSteady(wait);
-    } finally {
-      tasks.kill();
-    }
   }
 
   /**
@@ -269,7 +255,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
         .toList();
   }
 
-  private Wait within(Duration limit) {
+  protected final Wait within(Duration limit) {
     return new Wait(
         world,
         world.monotonic().plus(limit),

@@ -73,6 +73,11 @@ final class CopyObserver {
         .look(state, service, look);
   }
 
+  /** Empty if {@code service} did not run in the last look, or could not be inspected. */
+  Optional<RunningService> running(String service) {
+    return Optional.ofNullable(running.get(service));
+  }
+
   /** The services that listen in the network namespace of {@code owner}. */
   private Stream<RunningService> within(String owner) {
     return running.values().stream().filter(each -> book.owner(each.name()).equals(owner));

@@ -47,7 +47,8 @@ final class ServerObserver {
       return new SeenServer(Optional.empty(), systemIdentifier, Optional.empty(), Optional.empty());
     }
     Optional<Integer> port = endpoint.map(Endpoint::port);
-    if (login.isEmpty()) {
+    // A checkpoint needs a superuser, which may have been found since.
+    if (login.filter(known -> known.superuser() || !awaited).isEmpty()) {
       Outcome outcome =
           copy.fromAdmittedAddress(
               server.service().name(),

@@ -3,10 +3,10 @@ package dev.ordeal.live.discovery;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.live.discovery.SeenService.Connection;
 import dev.ordeal.live.discovery.SeenService.Port;
-import dev.ordeal.live.inspection.LoginWait;
 import dev.ordeal.live.inspection.RunningProcess;
 import dev.ordeal.live.inspection.RunningService;
 import dev.ordeal.live.inspection.RunningService.Listener;
+import dev.ordeal.live.inspection.SetupScripts;
 import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.live.network.Endpoint;
 import java.util.HashMap;
@@ -108,7 +108,7 @@ final class ServiceObserver {
         store,
         proxies.forwards(),
         service.addresses().stream().filter(look.book()::isVirtual).toList(),
-        LoginWait.mayInitialize(service));
+        SetupScripts.mayInitialize(service));
   }
 
   /**

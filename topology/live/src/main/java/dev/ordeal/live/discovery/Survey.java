@@ -2,27 +2,33 @@ package dev.ordeal.live.discovery;
 
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.observed.ObservedProject;
 import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.live.Logins;
 import dev.ordeal.live.discovery.Assessment.Complete;
 import dev.ordeal.live.discovery.Assessment.Pending;
 import dev.ordeal.live.discovery.Assessment.Refused;
+import dev.ordeal.live.inspection.LoginSearch;
+import dev.ordeal.live.inspection.RunningService;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Starts an isolated copy of a Compose project, waits until its cluster is healthy, and observes
- * it. Closing removes the copy; a signal handler may do that while {@link #observe} runs.
+ * Discovers a cluster in running services. It looks at them until no {@link Obstacle} is left: to
+ * describe an unknown cluster, or to prepare a run on one that an environment file declares.
  */
-public final class Survey implements AutoCloseable {
+public final class Survey {
   /** As for the start of a copy in a run. */
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  public static final Duration LIMIT = Duration.ofMinutes(5);
 
   /** A look takes CPU time from the starting services. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -38,71 +44,139 @@ public final class Survey implements AutoCloseable {
   private final CopyObserver observer;
   private final RouteSampler sampler;
   private final Assessment assessment = new Assessment();
+  private final Patience patience = new Patience();
+  private List<String> notes = List.of();
   private int failedLooks;
 
   /**
-   * Starts nothing yet.
-   *
    * @param given the user's logins; they are tried before any that are found
    */
   public Survey(SurveyedServices copy, ComposePlan.Logins given, World world) {
     this.world = world;
     this.copy = copy;
-    logins = new SurveyLogins(given, copy::hide);
+    logins =
+        new SurveyLogins(
+            given, copy::hide, (at, users, databases) -> LoginSearch.at(at).find(users, databases));
     observer = new CopyObserver(copy, logins);
     sampler = new RouteSampler(observer, logins);
   }
 
   /**
+   * Waits until the cluster is healthy, and describes it.
+   *
    * @throws UnsupportedProject when the project cannot be judged
    * @throws EnvironmentFailed when Ordeal itself could not run
    */
   public ObservedProject observe() {
-    copy.start(LIMIT);
     Moment start = world.monotonic();
-    try (var waiting = Waiting.begin("the cluster of the copy")) {
-      while (true) {
-        switch (assess(start)) {
-          case Complete complete -> {
-            return complete.project(world.monotonic().since(start));
-          }
-          case Refused(Obstacle obstacle) ->
-              throw refusal(obstacle.reason(), obstacle.service(), obstacle.advice());
-          case Pending(List<Obstacle> obstacles) -> {
-            String missing =
-                obstacles.stream()
-                    .map(Obstacle::reason)
-                    .distinct()
-                    .collect(Collectors.joining("; "));
-            waiting.detail(copy.masked(missing));
-            if (!obstacles.isEmpty() && world.monotonic().isAfter(start.plus(LIMIT))) {
-              throw refusal(
-                  "the cluster is not healthy after %s: %s"
-                      .formatted(DurationText.of(LIMIT), missing),
-                  obstacles.stream().flatMap(each -> each.service().stream()).findFirst(),
-                  Startup.CHECK_PROJECT);
+    List<ObservedProject> result = new ArrayList<>();
+    // The refusal below comes first, with a line of a log.
+    await(
+        new Wait(world, start.plus(LIMIT.multipliedBy(2))),
+        (services, allStarted) -> {
+          Duration now = world.monotonic().since(start);
+          return switch (assessment.assess(services, allStarted, now, sampler::sample)) {
+            case Complete complete -> {
+              result.add(complete.project(world.monotonic().since(start)));
+              yield List.of();
             }
+            case Refused(Obstacle obstacle) ->
+                throw refusal(obstacle.reason(), obstacle.service(), obstacle.advice());
+            case Pending(List<Obstacle> open) when open.isEmpty() ->
+                List.of(Obstacle.step("the services are starting"));
+            case Pending(List<Obstacle> open) when now.compareTo(LIMIT) < 0 -> open;
+            case Pending(List<Obstacle> open) ->
+                throw refusal(
+                    "the cluster is not healthy after %s: %s"
+                        .formatted(DurationText.of(LIMIT), String.join("; ", reasons(open))),
+                    open.stream().flatMap(each -> each.service().stream()).findFirst(),
+                    Startup.CHECK_PROJECT);
+          };
+        });
+    return result.getFirst();
+  }
+
+  /** As {@link #confirm}, and reads what the environment file leaves open. */
+  public DiscoveredCopy discover(DeclaredCluster cluster, Wait wait) {
+    List<DiscoveredCopy> result = new ArrayList<>();
+    Function<NodeName, Optional<RunningService>> services =
+        member -> observer.running(cluster.member(member).service());
+    confirm(
+        cluster,
+        wait,
+        found -> result.add(DiscoveredCopy.of(world, cluster, copy, services, found)));
+    return result.getFirst();
+  }
+
+  /**
+   * Waits until the servers, agents and proxies of {@code cluster} run and accept logins.
+   *
+   * @return the notes for the run
+   * @throws UnsupportedProject when the environment file does not fit, or a login is refused
+   */
+  public List<String> confirm(DeclaredCluster cluster, Wait wait) {
+    confirm(cluster, wait, _ -> {});
+    return notes;
+  }
+
+  private void confirm(DeclaredCluster cluster, Wait wait, Consumer<Logins> whenReady) {
+    var found = new RunLogins(cluster, copy, logins);
+    await(
+        wait,
+        (services, _) -> {
+          // Logs are masked with these, even if the file gives every login.
+          logins.found();
+          var fit = new CopyFit(cluster, services);
+          List<Obstacle> obstacles = new ArrayList<>(fit.obstacles());
+          obstacles.addAll(found.trySuperuser());
+          // Pgpool may detach a node for good if a client arrives while the node is starting.
+          if (obstacles.stream().noneMatch(Obstacle::fatal)) {
+            obstacles.addAll(found.tryClients(fit.mayPool()));
           }
-        }
-        world.sleep(assessment.isHealthy() ? PAUSE_WHEN_HEALTHY : PAUSE);
+          var outcome = patience.judge(obstacles, Duration.ofNanos(world.monotonic().nanos()));
+          notes = outcome.notes();
+          if (outcome.isClear()) {
+            whenReady.accept(found.logins());
+          } else if (!outcome.refusals().isEmpty()) {
+            Obstacle first = outcome.refusals().getFirst();
+            throw new UnsupportedProject(first.reason() + "; " + first.advice());
+          }
+          return outcome.open();
+        });
+  }
+
+  private interface Goal {
+    List<Obstacle> obstacles(List<SeenService> services, boolean allStarted);
+  }
+
+  private void await(Wait wait, Goal goal) {
+    wait.until(
+        "the cluster of the copy",
+        () -> {
+          List<Obstacle> open = look(goal);
+          if (!open.isEmpty()) {
+            world.sleep(assessment.isHealthy() ? PAUSE_WHEN_HEALTHY : PAUSE);
+          }
+          return reasons(open);
+        });
+  }
+
+  private List<Obstacle> look(Goal goal) {
+    boolean allStarted = copy.hasStarted();
+    try {
+      List<Obstacle> open = goal.obstacles(observer.look(assessment.isHealthy()), allStarted);
+      failedLooks = 0;
+      return open;
+    } catch (EnvironmentFailed e) {
+      if (e instanceof UnsupportedProject || ++failedLooks > MOST_FAILED_LOOKS) {
+        throw e;
       }
+      return List.of(Obstacle.step("a service could not be inspected"));
     }
   }
 
-  private Assessment.Outcome assess(Moment start) {
-    boolean allStarted = copy.hasStarted();
-    Duration now = world.monotonic().since(start);
-    try {
-      List<SeenService> services = observer.look(assessment.isHealthy());
-      Assessment.Outcome outcome = assessment.assess(services, allStarted, now, sampler::sample);
-      failedLooks = 0;
-      return outcome;
-    } catch (EnvironmentFailed e) {
-      if (++failedLooks > MOST_FAILED_LOOKS || world.monotonic().isAfter(start.plus(LIMIT))) {
-        throw e;
-      }
-      return new Pending(List.of(Obstacle.step("a container could not be inspected")));
-    }
+  private List<String> reasons(List<Obstacle> obstacles) {
+    return obstacles.stream().map(Obstacle::reason).distinct().map(copy::masked).toList();
   }
 
   private UnsupportedProject refusal(String reason, Optional<String> service, String hint) {
@@ -128,10 +202,5 @@ public final class Survey implements AutoCloseable {
       }
     }
     return false;
-  }
-
-  @Override
-  public void close() {
-    copy.close();
   }
 }

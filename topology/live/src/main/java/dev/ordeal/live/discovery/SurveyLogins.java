@@ -1,6 +1,7 @@
 package dev.ordeal.live.discovery;
 
 import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.environment.plan.ComposePlan.DatabaseLogin;
 import dev.ordeal.live.inspection.FoundLogins;
 import dev.ordeal.live.inspection.LoginSearch;
 import dev.ordeal.live.inspection.LoginSearch.Accepted;
@@ -9,13 +10,13 @@ import dev.ordeal.live.inspection.LoginSearch.Refused;
 import dev.ordeal.live.inspection.LoginSearch.Unavailable;
 import dev.ordeal.live.inspection.RunningPostgres;
 import dev.ordeal.live.inspection.RunningService;
+import dev.ordeal.live.inspection.SetupScripts;
 import dev.ordeal.live.network.Credentials;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -27,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  * worked elsewhere, because reading the others from the services takes many calls to the engine.
  */
 final class SurveyLogins {
+  /** See {@link LoginSearch#find(List, List)}. */
+  interface Attempt {
+    Outcome at(Endpoint endpoint, List<Credentials> candidates, List<String> databases);
+  }
+
+  private final Attempt attempt;
   private final CopyOnWriteArrayList<Credentials> known = new CopyOnWriteArrayList<>();
   private final CopyOnWriteArrayList<String> databases = new CopyOnWriteArrayList<>();
   private final Consumer<FoundLogins> masking;
@@ -36,7 +43,8 @@ final class SurveyLogins {
   /**
    * @param masking is told every password that was read
    */
-  SurveyLogins(ComposePlan.Logins given, Consumer<FoundLogins> masking) {
+  SurveyLogins(ComposePlan.Logins given, Consumer<FoundLogins> masking, Attempt attempt) {
+    this.attempt = attempt;
     this.masking = masking;
     Stream.concat(given.workload().stream(), given.superuser().stream())
         .forEach(login -> remember(login.user(), login.password(), login.database()));
@@ -48,7 +56,8 @@ final class SurveyLogins {
   }
 
   /**
-   * Starts a new look. The services are read again only if a program has opened or closed a port.
+   * Starts a new look. The services are read again only if a program has opened or closed a port,
+   * or Patroni has started.
    */
   synchronized void lookAt(Collection<RunningService> running) {
     List<?> before = listeners();
@@ -61,8 +70,10 @@ final class SurveyLogins {
     }
   }
 
-  private List<Map.Entry<String, List<RunningService.Listener>>> listeners() {
-    return services.stream().map(each -> Map.entry(each.name(), each.listeners())).toList();
+  private List<?> listeners() {
+    return services.stream()
+        .map(each -> List.of(each.name(), each.listeners(), each.process("patroni")))
+        .toList();
   }
 
   synchronized FoundLogins found() {
@@ -77,24 +88,47 @@ final class SurveyLogins {
    * @param database the only one to try; empty for any
    */
   Outcome at(Endpoint endpoint, Optional<String> database) {
-    var search = LoginSearch.at(endpoint);
     if (!known.isEmpty()) {
-      Outcome outcome = search.find(known, database.map(List::of).orElse(databases));
+      Outcome outcome = attempt.at(endpoint, known, database.map(List::of).orElse(databases));
       if (!(outcome instanceof Refused refused)
           || (database.isPresent() && refused.cause() == LoginSearch.Cause.DATABASE)) {
         return outcome;
       }
     }
+    return bestAt(endpoint, database);
+  }
+
+  /** Tries all logins, and so finds a superuser even if another login is known to work. */
+  Outcome bestAt(Endpoint endpoint, Optional<String> database) {
     FoundLogins all = found();
     Outcome outcome =
-        search.find(
+        attempt.at(
+            endpoint,
             Stream.concat(known.stream(), all.candidates().stream()).distinct().toList(),
-            database.map(List::of).orElse(all.databases()));
+            database
+                .map(List::of)
+                .orElse(
+                    Stream.concat(all.databases().stream(), databases.stream())
+                        .distinct()
+                        .toList()));
     if (outcome instanceof Accepted accepted) {
       Login login = accepted.login();
       remember(login.user(), login.password(), accepted.database());
     }
     return outcome;
+  }
+
+  /** Tries nothing but {@code login}. */
+  Outcome verify(Endpoint endpoint, DatabaseLogin login, String database) {
+    return attempt.at(
+        endpoint, List.of(new Credentials(login.user(), login.password())), List.of(database));
+  }
+
+  /** A refusal is not final while a script may still create roles, passwords and databases. */
+  synchronized Obstacle refusal(String reason, String hint) {
+    return services.stream().anyMatch(SetupScripts::runsScriptOfPatroni)
+        ? Obstacle.step(reason + " (a script of Patroni is still running)")
+        : Obstacle.refusal(reason, SetupScripts.timeNeeded(services), hint);
   }
 
   /** Why {@code outcome} is no login; empty if it is one. */

@@ -5,22 +5,18 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.live.inspection.FoundLogins;
 import dev.ordeal.live.inspection.LoginSearch;
 import dev.ordeal.live.inspection.RunningService;
-import java.time.Duration;
+import dev.ordeal.live.probes.HaproxyProbe;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The services that a {@link Survey} looks at. */
-public interface SurveyedServices extends AutoCloseable {
-  /**
-   * Creates the containers, and returns while the services start in the order of their
-   * dependencies.
-   *
-   * @throws UnsupportedProject when the project cannot be copied
-   */
-  void start(Duration limit);
+/**
+ * The services that a {@link Survey} looks at. Each kind of environment that runs a user's own
+ * servers implements this.
+ */
+public interface SurveyedServices {
 
   /**
    * Whether every service was started or given up.
@@ -58,6 +54,6 @@ public interface SurveyedServices extends AutoCloseable {
   /** A refusal of the project, at the place of {@code service} in its files. */
   UnsupportedProject refusal(Optional<String> service, String reason, String hint);
 
-  @Override
-  void close();
+  /** Gives access to the local sockets of {@code service}. */
+  HaproxyProbe.Relay relayIn(RunningService service);
 }

@@ -6,7 +6,6 @@ import dev.ordeal.live.inspection.LoginSearch.Outcome;
 import dev.ordeal.live.inspection.LoginSearch.Refused;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.live.machine.Machine;
-import dev.ordeal.live.machine.Parallel;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -21,16 +20,12 @@ import java.util.regex.Pattern;
  * server's network namespace presents Ordeal's connections as coming from one of them. The user's
  * rules stay as they are, and no connection between the services changes.
  *
- * @param servers all of a cluster, since they share their rules
+ * @param owner the machine that owns the server's network namespace
  * @param own further addresses from which Ordeal connects
  * @param candidates the addresses of the services, the most promising first
  */
 public record AdmittedAddress(
-    List<Server> servers, Collection<String> own, List<String> candidates) {
-  /**
-   * @param owner the machine that owns the server's network namespace
-   */
-  public record Server(Machine owner, int port) {}
+    Machine owner, int port, Collection<String> own, List<String> candidates) {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Pattern ADDRESS = Pattern.compile("\\b\\d{1,3}(\\.\\d{1,3}){3}\\b");
@@ -52,43 +47,35 @@ public record AdmittedAddress(
       }
       """;
 
-  /** Whether the server's rules have refused the address from which a search came. */
-  public static boolean isNeeded(Outcome outcome) {
-    return refusedAddress(outcome).isPresent();
-  }
-
   /**
-   * Repeats a search from the addresses of the services, and keeps the first that gets further.
-   *
-   * @param first the outcome from this machine's own address
+   * Runs a search. If the server's rules refuse its address, repeats it from the addresses of the
+   * services, and keeps the first that gets further.
    */
-  public Outcome search(Outcome first, Supplier<Outcome> search) {
+  public Outcome search(Supplier<Outcome> search) {
+    Outcome first = search.get();
     if (refusedAddress(first).filter(address -> !candidates.contains(address)).isEmpty()) {
       return first;
     }
     var sources = new TreeSet<>(own);
     sources.add(refusedAddress(first).orElseThrow());
     for (String candidate : candidates) {
-      String from = String.join(", ", sources);
-      Parallel.forEach(
-          servers,
-          each -> load(each.owner(), REMOVE + TRANSLATE.formatted(from, each.port(), candidate)));
+      load(REMOVE + TRANSLATE.formatted(String.join(", ", sources), port, candidate));
       Outcome outcome = search.get();
       if (refusedAddress(outcome).isEmpty()) {
         return outcome;
       }
     }
-    Parallel.forEach(servers, each -> load(each.owner(), REMOVE));
+    load(REMOVE);
     return first;
   }
 
-  private static Optional<String> refusedAddress(Outcome outcome) {
+  static Optional<String> refusedAddress(Outcome outcome) {
     return outcome instanceof Refused refused && refused.cause() == Cause.RULES
         ? ADDRESS.matcher(refused.message()).results().map(MatchResult::group).findFirst()
         : Optional.empty();
   }
 
-  private static void load(Machine owner, String rules) {
+  private void load(String rules) {
     ExecAnswer answer = owner.exec("root", LIMIT, "nft", rules);
     if (!answer.ok()) {
       throw new EnvironmentFailed(

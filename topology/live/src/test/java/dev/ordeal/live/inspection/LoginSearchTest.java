@@ -63,7 +63,7 @@ class LoginSearchTest {
         });
 
     assertThat(((Refused) outcome).cause()).isEqualTo(Cause.RULES);
-    assertThat(AdmittedAddress.isNeeded(outcome)).isTrue();
+    assertThat(AdmittedAddress.refusedAddress(outcome)).isPresent();
   }
 
   @ParameterizedTest

@@ -1,6 +1,5 @@
-package dev.ordeal.containers.compose;
+package dev.ordeal.live.discovery;
 
-import dev.ordeal.containers.inspection.Inspector;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
@@ -10,6 +9,8 @@ import dev.ordeal.evidence.ProxyChecks;
 import dev.ordeal.live.Logins;
 import dev.ordeal.live.inspection.RunningHaproxy;
 import dev.ordeal.live.inspection.RunningPatroni;
+import dev.ordeal.live.inspection.RunningService;
+import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.ClientTls;
 import dev.ordeal.live.probes.HaproxyProbe;
 import dev.ordeal.live.probes.ProxyProbe;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -27,42 +29,35 @@ import java.util.stream.Stream;
  * services do.
  *
  * @param runsPatroni whether the agents are Patroni itself
+ * @param restTls for the REST APIs that use TLS
  * @param proxies the probes of those proxies whose statistics can be read
  * @param checks of the HAProxy that picks the node for writes
  * @param checkTime the time in which the checks of all proxies follow a change; empty unless all of
  *     them are HAProxy
  */
-record DiscoveredCopy(
+public record DiscoveredCopy(
     Logins logins,
     Optional<String> keyPrefix,
     boolean runsPatroni,
+    Map<NodeName, ClientTls> restTls,
     Map<NodeName, ProxyProbe> proxies,
     Optional<ProxyChecks> checks,
     Optional<Duration> checkTime) {
 
-  /** Also tells {@code addresses} which REST APIs use TLS. */
+  /**
+   * @param services the running service of a member
+   */
   static DiscoveredCopy of(
       World world,
-      InspectedCopy services,
-      CopyAddresses addresses,
-      Inspector inspector,
-      CopyLogins found) {
-    EnvironmentPlan plan = services.plan();
-    ComposePlan compose = plan.compose().orElseThrow();
-    Map<NodeName, RunningPatroni> agents = new LinkedHashMap<>();
-    for (NodeName node : plan.nodes()) {
-      services.of(node).flatMap(RunningPatroni::in).ifPresent(agent -> agents.put(node, agent));
-    }
+      DeclaredCluster cluster,
+      SurveyedServices copy,
+      Function<NodeName, Optional<RunningService>> services,
+      Logins database) {
+    EnvironmentPlan plan = cluster.plan();
+    ComposePlan compose = cluster.file();
+    Map<NodeName, RunningPatroni> agents =
+        each(plan.nodes(), node -> services.apply(node).flatMap(RunningPatroni::in));
     Optional<RunningPatroni> any = agents.values().stream().findFirst();
-    for (NodeName node : plan.nodes()) {
-      // An agent that has not started yet is expected to be like the others.
-      Optional.ofNullable(agents.get(node))
-          .or(() -> any)
-          .flatMap(RunningPatroni::restTls)
-          .map(ClientTls::context)
-          .ifPresent(tls -> addresses.requireTls(node, ServicePorts.REST, tls));
-    }
-    Logins database = found.logins();
     Optional<ApiLogin> restApi =
         compose
             .logins()
@@ -79,38 +74,47 @@ record DiscoveredCopy(
             any.flatMap(RunningPatroni::store)),
         compose.keyPrefix().or(() -> any.flatMap(RunningPatroni::keyPrefix)),
         any.isPresent(),
-        proxies(world, services, addresses, inspector),
-        checks(services, addresses),
-        checkTime(services));
+        // An agent that could not be inspected is expected to be like the others.
+        each(
+            plan.nodes(),
+            node ->
+                Optional.ofNullable(agents.get(node))
+                    .or(() -> any)
+                    .flatMap(RunningPatroni::restTls)),
+        each(
+            plan.proxyNames(),
+            proxy ->
+                services
+                    .apply(proxy)
+                    .flatMap(service ->
+                        HaproxyProbe.discover(
+                            world,
+                            plan,
+                            cluster.addresses(),
+                            proxy,
+                            service,
+                            copy.relayIn(service)))),
+        checks(plan, cluster.addresses(), services),
+        checkTime(plan, services));
   }
 
-  private static Map<NodeName, ProxyProbe> proxies(
-      World world, InspectedCopy services, CopyAddresses addresses, Inspector inspector) {
-    Map<NodeName, ProxyProbe> probes = new LinkedHashMap<>();
-    for (NodeName proxy : services.plan().proxyNames()) {
-      services
-          .of(proxy)
-          .flatMap(service ->
-              HaproxyProbe.discover(
-                  world,
-                  services.plan(),
-                  addresses,
-                  proxy,
-                  service,
-                  (port, target) -> inspector.relay(service.name(), port, target)))
-          .ifPresent(probe -> probes.put(proxy, probe));
-    }
-    return probes;
+  private static <T> Map<NodeName, T> each(
+      List<NodeName> members, Function<NodeName, Optional<T>> find) {
+    Map<NodeName, T> found = new LinkedHashMap<>();
+    members.forEach(member -> find.apply(member).ifPresent(value -> found.put(member, value)));
+    return found;
   }
 
-  private static Optional<ProxyChecks> checks(InspectedCopy services, CopyAddresses addresses) {
-    EnvironmentPlan plan = services.plan();
+  private static Optional<ProxyChecks> checks(
+      EnvironmentPlan plan,
+      Addresses addresses,
+      Function<NodeName, Optional<RunningService>> services) {
     List<ProxyChecks> all =
         Stream.concat(plan.proxyNames().stream(), plan.nodes().stream())
             .filter(member -> PortPurposes.isServed(plan, member, ServicePorts.PROXY_PRIMARY))
             .flatMap(member ->
                 services
-                    .of(member)
+                    .apply(member)
                     .flatMap(RunningHaproxy::in)
                     .flatMap(haproxy ->
                         haproxy.checksAt(addresses.of(member, ServicePorts.PROXY_PRIMARY).port()))
@@ -122,14 +126,18 @@ record DiscoveredCopy(
   }
 
   /** PgBouncer checks nothing. The times of a chain add up. */
-  private static Optional<Duration> checkTime(InspectedCopy services) {
+  private static Optional<Duration> checkTime(
+      EnvironmentPlan plan, Function<NodeName, Optional<RunningService>> services) {
     Duration sum = Duration.ZERO;
-    for (NodeName proxy : services.plan().proxyNames()) {
+    for (NodeName proxy : plan.proxyNames()) {
       Optional<RunningHaproxy> haproxy =
-          services.of(proxy).flatMap(RunningHaproxy::in).filter(each -> !each.sections().isEmpty());
+          services
+              .apply(proxy)
+              .flatMap(RunningHaproxy::in)
+              .filter(each -> !each.sections().isEmpty());
       if (haproxy.isPresent()) {
         sum = sum.plus(haproxy.get().checkTime());
-      } else if (services.of(proxy).flatMap(each -> each.process("pgbouncer")).isEmpty()) {
+      } else if (services.apply(proxy).flatMap(each -> each.process("pgbouncer")).isEmpty()) {
         return Optional.empty();
       }
     }
