@@ -1,8 +1,11 @@
 package dev.ordeal.allure;
 
+import dev.ordeal.promises.PromiseType.Topic;
+import dev.ordeal.promises.Promises;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /**
  * The categories that group runs by the cause of their result. A run gets the first that matches.
@@ -18,35 +21,25 @@ final class Categories {
     return List.of(
         category("harness", List.of("broken"), "harness: |[a-z-]+: [^\\n]*The check itself failed"),
         category("held unexpectedly", failed, "[a-z-]+: held, expected"),
-        category("split-brain", failed, "leaders-at-once: broken"),
-        category(
-            "lost write",
-            failed,
-            "(acknowledged-writes-lost|timelines-lost|application-writes-(lost|duplicated)):"
-                + " broken"),
-        category(
-            "misrouted",
-            failed,
-            "(writes-misrouted|writes-refused|reads-misrouted|reads-balanced|reads-distributed):"
-                + " broken"),
-        category(
-            "inconsistent read",
-            failed,
-            "(registers-linearizable|replica-reads-never-go-back|reads-stale): broken"),
-        category(
-            "late",
-            failed,
-            "(writes-out|service-restored|every-node-streams-again|old-sessions-closed|clients-served-again|availability|story):"
-                + " broken"),
-        category(
-            "unprotected",
-            failed,
-            "(unauthorized-clients-refused|traffic-filtered|proxy-isolated): broken"),
-        category("false failover", failed, "(false-failovers|leader-changes): broken"),
+        broken("split-brain", Topic.SPLIT_BRAIN),
+        broken("lost write", Topic.LOST_WRITE),
+        broken("misrouted", Topic.MISROUTED),
+        broken("inconsistent read", Topic.INCONSISTENT_READ),
+        broken("late", Topic.LATE),
+        broken("unprotected", Topic.UNPROTECTED),
+        broken("false failover", Topic.FALSE_FAILOVER),
         category("inconclusive", List.of("broken"), "[a-z-]+: inconclusive, expected"),
         category("held, but unsafe", skipped, "(lost writes|split brain): "),
         category(AllureText.BROKEN_AS_EXPECTED, skipped, "[a-z-]+: broken"),
         category(AllureText.INCONCLUSIVE_AS_EXPECTED, skipped, "[a-z-]+: inconclusive"));
+  }
+
+  private static Map<String, Object> broken(String name, Topic topic) {
+    var promises = new StringJoiner("|", topic == Topic.LATE ? "(story|" : "(", "): broken");
+    Promises.ALL.stream()
+        .filter(type -> type.breach().topic() == topic)
+        .forEach(type -> promises.add(type.name()));
+    return category(name, List.of("failed"), promises.toString());
   }
 
   private static Map<String, Object> category(String name, List<String> statuses, String pattern) {

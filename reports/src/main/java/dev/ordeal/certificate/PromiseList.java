@@ -5,7 +5,7 @@ import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.pages.Html;
-import dev.ordeal.pages.PromiseMeaning;
+import dev.ordeal.promises.Promises;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
@@ -79,7 +79,7 @@ final class PromiseList {
   }
 
   private static String meaning(Promise promise) {
-    String meaning = PromiseMeaning.of(promise.name());
+    String meaning = Promises.meaning(promise.name());
     return meaning.isEmpty() ? "" : " Measured: " + meaning + ".";
   }
 

@@ -226,7 +226,7 @@ final class ApplicationForm {
    */
   private static void checkCounting(
       HttpApplication application, Values promises, Problems problems) {
-    for (Field<Check> field : PromiseSyntax.ALL) {
+    for (Field<Check> field : ScenarioForm.EACH_PROMISE) {
       if (promises.get(field).filter(ApplicationWrites.class::isInstance).isEmpty()) {
         continue;
       }

@@ -47,7 +47,7 @@ final class FeatureRules {
   static void check(Values promises, EnvironmentPlan plan, Problems problems) {
     boolean hasOwnProxy =
         plan.offers(Capability.MANAGED_SETTINGS) && !plan.route().proxies().isEmpty();
-    for (Field<Check> field : PromiseSyntax.ALL) {
+    for (Field<Check> field : ScenarioForm.EACH_PROMISE) {
       if (promises.get(field).isEmpty()) {
         continue;
       }

@@ -1,6 +1,9 @@
 package dev.ordeal.language;
 
+import dev.ordeal.checks.Check;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.promises.PromiseType;
+import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Located;
@@ -140,8 +143,11 @@ final class ScenarioForm {
           "steps",
           Shapes.partlyListOf("steps", new StepForm()),
           "Faults, operations and conditions, in order.");
+  static final List<Field<Check>> EACH_PROMISE =
+      Promises.ALL.stream().map(PromiseType::field).toList();
   static final Field<Values> PROMISES =
-      Field.required("promises", PromiseSyntax.FORM, "The promises to judge.");
+      Field.required(
+          "promises", new Form("`promises`", List.copyOf(EACH_PROMISE)), "The promises to judge.");
   static final Field<java.util.SortedMap<String, Values>> EXPECTED =
       Field.optional(
           "expected",

@@ -227,7 +227,7 @@ public final class ScenarioReader {
     return values.mapping().entries().stream()
         .filter(entry -> !unjudged.contains(entry.key().text()))
         .flatMap(entry ->
-            PromiseSyntax.ALL.stream()
+            ScenarioForm.EACH_PROMISE.stream()
                 .filter(field -> field.name().equals(entry.key().text()))
                 .map(values::need))
         .map(check ->

@@ -6,6 +6,7 @@ import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
@@ -28,6 +29,15 @@ final class ScenarioRules {
    * agent, the sensors, and extra clients that step in while others are stalled.
    */
   private static final int MOST_SESSIONS = 165;
+
+  private static final Map<String, String> LOAD_EXAMPLES =
+      Map.of(
+          "writes", "200/s",
+          "reads", "100/s",
+          "registers", "50/s",
+          "long-sessions", "10",
+          "idle-clients", "100",
+          "application", "{ rate: 50/s }");
 
   private ScenarioRules() {}
 
@@ -123,49 +133,25 @@ final class ScenarioRules {
       problems.add(
           promises.position(),
           "a scenario needs at least one promise",
-          "add one of " + String.join(", ", PromiseSyntax.names()));
+          "add one of " + String.join(", ", Promises.names()));
     }
-    needs(
-        file,
-        promises,
-        problems,
-        WRITES,
-        "writes: 200/s",
-        "writes-out",
-        "writes-misrouted",
-        "acknowledged-writes-lost",
-        "availability",
-        "writes-refused",
-        "reads-stale");
-    needs(
-        file,
-        promises,
-        problems,
-        ScenarioForm.APPLICATION,
-        "application: { rate: 50/s }",
-        "application-writes-lost",
-        "application-writes-duplicated");
-    if (file.get(WORKLOAD)
-        .filter(load -> load.has(READS) || load.has(ScenarioForm.APPLICATION))
-        .isEmpty()) {
-      needs(file, promises, problems, WRITES, "writes: 200/s", "service-restored");
+    file.get(WORKLOAD)
+        .ifPresent(workload ->
+            promises.mapping().entries().forEach(entry -> load(entry.key(), workload, problems)));
+  }
+
+  private static void load(LocatedNode.Scalar promise, Values workload, Problems problems) {
+    String needed = Promises.named(promise.text()).map(type -> type.needs().workload()).orElse("");
+    for (String choice : needed.split(" and ", -1)) {
+      List<String> keys = List.of(choice.split(" or ", -1));
+      if (!choice.isEmpty()
+          && keys.stream().allMatch(key -> workload.mapping().at(key).isEmpty())) {
+        problems.add(
+            promise.position(),
+            "`%s` needs `%s` in the workload".formatted(promise.text(), keys.getFirst()),
+            "add `%s: %s`".formatted(keys.getFirst(), LOAD_EXAMPLES.get(keys.getFirst())));
+      }
     }
-    needs(
-        file,
-        promises,
-        problems,
-        READS,
-        "reads: 100/s",
-        UnjudgedPromises.OF_READS.toArray(String[]::new));
-    needs(
-        file,
-        promises,
-        problems,
-        ScenarioForm.IDLE_CLIENTS,
-        "idle-clients: 100",
-        "clients-served-again");
-    needs(file, promises, problems, REGISTERS, "registers: 50/s", "registers-linearizable");
-    needs(file, promises, problems, LONG_SESSIONS, "long-sessions: 10", "old-sessions-closed");
   }
 
   private static void anyJudged(Values promises, UnjudgedPromises unjudged, Problems problems) {
@@ -176,28 +162,6 @@ final class ScenarioRules {
           entries.getFirst().key().position(),
           "all promises are about reads, but " + unjudged.reason(),
           unjudged.hint());
-    }
-  }
-
-  private static void needs(
-      Values file,
-      Values promises,
-      Problems problems,
-      Field<?> load,
-      String example,
-      String... names) {
-    if (file.get(WORKLOAD).map(workload -> workload.has(load)).orElse(true)) {
-      return;
-    }
-    for (String name : names) {
-      promises
-          .mapping()
-          .entry(name)
-          .ifPresent(entry ->
-              problems.add(
-                  entry.key().position(),
-                  "`" + name + "` needs `" + load.name() + "` in the workload",
-                  "add `" + example + "`"));
     }
   }
 
@@ -232,9 +196,9 @@ final class ScenarioRules {
           problems.add(
               name.position(),
               "`" + name.value() + "` is not promised in this scenario",
-              PromiseSyntax.names().contains(name.value())
+              Promises.names().contains(name.value())
                   ? "add it to `promises`"
-                  : Suggestion.hint(name.value(), PromiseSyntax.names()));
+                  : Suggestion.hint(name.value(), Promises.names()));
         }
       }
     }

@@ -9,6 +9,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.promises.Promises;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class EveryPromiseHasACategoryTest {
 
   @TestFactory
   Stream<DynamicTest> a_broken_promise_matches_exactly_one_category() {
-    return Stream.concat(Stream.of(StepsCompleted.PROMISE), PromiseSyntax.names().stream())
+    return Stream.concat(Stream.of(StepsCompleted.PROMISE), Promises.names().stream())
         .map(promise ->
             dynamicTest(promise, () -> assertThat(categoriesOfBroken(promise)).hasSize(1)));
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
@@ -87,11 +88,11 @@ class ManualTest {
         PROMISE
             .matcher(Files.readString(SCENARIOS))
             .results()
-            .filter(line -> PromiseSyntax.names().contains(line.group(1)))
+            .filter(line -> Promises.names().contains(line.group(1)))
             .toList();
     assertThat(lines)
         .extracting(line -> line.group(1))
-        .containsExactlyInAnyOrderElementsOf(PromiseSyntax.names());
+        .containsExactlyInAnyOrderElementsOf(Promises.names());
     return lines.stream()
         .flatMap(line ->
             CODE.matcher(line.group(2))

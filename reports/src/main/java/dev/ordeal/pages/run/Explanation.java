@@ -5,8 +5,8 @@ import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Judge;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
-import dev.ordeal.pages.PromiseMeaning;
 import dev.ordeal.pages.Severity;
+import dev.ordeal.promises.Promises;
 import dev.ordeal.world.DurationText;
 import java.util.Comparator;
 import java.util.List;
@@ -103,7 +103,7 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
 
   /** Names what may have happened. */
   private static String unknown(Verdict verdict) {
-    String broken = PromiseMeaning.broken(verdict.promise());
+    String broken = Promises.broken(verdict.promise());
     return broken.isEmpty()
         ? "It is unknown whether %s held. ".formatted(verdict.promise())
         : "It cannot be ruled out that %s. ".formatted(broken);
@@ -124,7 +124,7 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
 
   /** With the name of the promise, which readers look for in the scenario. */
   private static String describe(Verdict verdict) {
-    String broken = PromiseMeaning.broken(verdict.promise());
+    String broken = Promises.broken(verdict.promise());
     return broken.isEmpty() ? verdict.promise() : "%s (%s)".formatted(broken, verdict.promise());
   }
 

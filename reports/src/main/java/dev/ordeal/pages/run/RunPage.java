@@ -16,7 +16,7 @@ import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
-import dev.ordeal.pages.PromiseMeaning;
+import dev.ordeal.promises.Promises;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -151,7 +151,7 @@ public final class RunPage {
       html.append(Html.text(row.bound() + expectation(verdicts.get(i))));
       html.append(Html.element("p", row.words()));
       String measured =
-          Stream.of(PromiseMeaning.of(row.promise()), row.measured())
+          Stream.of(Promises.meaning(row.promise()), row.measured())
               .filter(text -> !text.isEmpty())
               .collect(Collectors.joining(". Result: "));
       if (!measured.isEmpty()) {

@@ -1,4 +1,4 @@
-package dev.ordeal.language;
+package dev.ordeal.promises;
 
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;

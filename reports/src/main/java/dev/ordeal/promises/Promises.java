@@ -1,0 +1,307 @@
+package dev.ordeal.promises;
+
+import dev.ordeal.analysis.Degradation;
+import dev.ordeal.checks.AcknowledgedWritesLost;
+import dev.ordeal.checks.ApplicationWrites;
+import dev.ordeal.checks.ApplicationWrites.Kind;
+import dev.ordeal.checks.Availability;
+import dev.ordeal.checks.Check;
+import dev.ordeal.checks.ClientsServedAgain;
+import dev.ordeal.checks.EveryNodeStreamsAgain;
+import dev.ordeal.checks.FalseFailovers;
+import dev.ordeal.checks.LeaderChanges;
+import dev.ordeal.checks.LeadersAtOnce;
+import dev.ordeal.checks.OldSessionsClosed;
+import dev.ordeal.checks.ProxyIsolated;
+import dev.ordeal.checks.ReadsBalanced;
+import dev.ordeal.checks.ReadsDistributed;
+import dev.ordeal.checks.ReadsMisrouted;
+import dev.ordeal.checks.ReadsStale;
+import dev.ordeal.checks.RegistersLinearizable;
+import dev.ordeal.checks.RegistersLinearizable.UnacknowledgedReads;
+import dev.ordeal.checks.ReplicaReadsNeverGoBack;
+import dev.ordeal.checks.ServiceRestored;
+import dev.ordeal.checks.TimelinesLost;
+import dev.ordeal.checks.TrafficFiltered;
+import dev.ordeal.checks.UnauthorizedClientsRefused;
+import dev.ordeal.checks.WritesMisrouted;
+import dev.ordeal.checks.WritesOut;
+import dev.ordeal.checks.WritesRefused;
+import dev.ordeal.names.Internal;
+import dev.ordeal.promises.PromiseType.Breach;
+import dev.ordeal.promises.PromiseType.Topic;
+import dev.ordeal.yaml.Field;
+import dev.ordeal.yaml.Form;
+import dev.ordeal.yaml.Scalars;
+import dev.ordeal.yaml.Shape;
+import dev.ordeal.yaml.Values;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/** Declares every promise. A new one needs its check, and an entry here. */
+@Internal
+public final class Promises {
+  private static final Field<Duration> AT_MOST_TIME =
+      Field.required("at-most", Scalars.DURATION, "The maximum time.");
+  private static final Field<Duration> WITHIN =
+      Field.required("within", Scalars.DURATION, "The maximum time.");
+  private static final Field<Integer> LEADERS =
+      Field.required("at-most", Scalars.count(1, 99), "The maximum number.");
+  private static final Field<Duration> AFTER_LEADING =
+      Field.optional(
+          "after-leading",
+          Scalars.DURATION,
+          "Ignores outages in which a node failed before it had been the leader for this long.");
+  private static final Field<Duration> LASTING =
+      Field.optional(
+          "lasting",
+          Scalars.DURATION,
+          "Counts only timelines that accepted writes for at least this long.");
+  private static final Field<Duration> LIMIT =
+      Field.optional("limit", Scalars.DURATION, "The time limit of the linearizability check.");
+  private static final Field<UnacknowledgedReads> UNACKNOWLEDGED_READS =
+      Field.optional(
+          "unacknowledged-reads",
+          Scalars.oneOf("a treatment of such reads", UnacknowledgedReads.class),
+          "Whether reads of writes that were never acknowledged are judged.");
+  private static final Field<Double> FRACTION =
+      Field.required("within", Scalars.PERCENT, "The largest deviation from equal shares.");
+  private static final Field<Double> AT_LEAST_SHARE =
+      Field.required("at-least", Scalars.PERCENT, "The minimum percentage.");
+  private static final Field<ReadsDistributed.Algorithm> BY =
+      Field.required(
+          "by",
+          Scalars.oneOf("a balance algorithm", ReadsDistributed.Algorithm.class),
+          "The algorithm.");
+  private static final Field<Integer> CONNECTIONS_PER_CLIENT =
+      Field.optional(
+          "connections-per-client",
+          Scalars.count(1, 100),
+          "Also tests that one address gets this many connections, and no more.");
+
+  private static final Field<Double> SHARE =
+      Field.optional(
+          "share",
+          Scalars.PERCENT.that(share -> share > 0, "the share must be above 0%", ""),
+          "The percentage of operations that must succeed.");
+
+  public static final List<PromiseType> ALL =
+      List.of(
+          new PromiseType(
+              "writes-out",
+              "the longest time without a successful write, after the first fault",
+              new Breach(Topic.LATE, "clients could not write for too long"),
+              needs("writes", Capability.WRITE_ROUTE),
+              form(Promises::writesOut, AT_MOST_TIME, AFTER_LEADING)),
+          new PromiseType(
+              "leaders-at-once",
+              "how many nodes accepted writes at the same instant",
+              new Breach(Topic.SPLIT_BRAIN, "two nodes accepted writes at once"),
+              needs("", Capability.SERVERS),
+              one(LEADERS, LeadersAtOnce::new)),
+          new PromiseType(
+              "writes-misrouted",
+              "successful writes on a node that was not the leader",
+              new Breach(Topic.MISROUTED, "writes went to a node that was not the leader"),
+              needs("writes", Capability.WRITE_ROUTE),
+              faults(WritesMisrouted::new)),
+          new PromiseType(
+              "reads-misrouted",
+              "reads served by a node that was not a healthy replica",
+              new Breach(Topic.MISROUTED, "reads went to a node that was not a healthy replica"),
+              needs("reads", Capability.READ_PORT, Capability.ROUTED_READS, Capability.READ_ROUTE),
+              faults(ReadsMisrouted::new)),
+          new PromiseType(
+              "reads-balanced",
+              "how evenly connections were distributed across the replicas",
+              new Breach(Topic.MISROUTED, "some replicas got far more connections than others"),
+              needs(
+                  "reads", Capability.READ_PORT, Capability.BALANCED_READS, Capability.READ_SHARES),
+              one(FRACTION, ReadsBalanced::new)),
+          new PromiseType(
+              "old-sessions-closed",
+              "time until a former leader had closed the sessions of its clients",
+              new Breach(Topic.LATE, "a former leader kept sessions of its clients open"),
+              needs("long-sessions", Capability.WRITE_ROUTE),
+              one(WITHIN, OldSessionsClosed::new)),
+          new PromiseType(
+              "acknowledged-writes-lost",
+              "writes that were acknowledged to a client and are missing afterwards",
+              new Breach(Topic.LOST_WRITE, "writes that were acknowledged to a client are missing"),
+              needs("writes", Capability.STORAGE),
+              count((least, most, _) -> new AcknowledgedWritesLost(least, most))),
+          new PromiseType(
+              "timelines-lost",
+              "PostgreSQL timelines whose writes are missing from all later ones",
+              new Breach(Topic.LOST_WRITE, "all writes of a PostgreSQL timeline are missing"),
+              needs("", Capability.STORAGE),
+              name ->
+                  NumberBounds.faults(
+                      name,
+                      (_, most, v) -> new TimelinesLost(most, v.get(LASTING, Duration.ZERO)),
+                      LASTING)),
+          new PromiseType(
+              "registers-linearizable",
+              "whether all nodes together behaved like one database",
+              new Breach(
+                  Topic.INCONSISTENT_READ, "the nodes together did not behave like one database"),
+              needs("registers", Capability.STORAGE, Capability.WRITE_ROUTE),
+              form(Promises::linearizable, LIMIT, UNACKNOWLEDGED_READS)),
+          new PromiseType(
+              "replica-reads-never-go-back",
+              "reads that were older than an earlier one in the same session",
+              new Breach(Topic.INCONSISTENT_READ, "a session read older data than before"),
+              needs("reads", Capability.READ_PORT, Capability.SERVERS),
+              form(_ -> new ReplicaReadsNeverGoBack())),
+          new PromiseType(
+              "availability",
+              "the share of all operations that succeeded",
+              new Breach(Topic.LATE, "too many operations failed"),
+              needs("writes", Capability.WRITE_ROUTE, Capability.READ_ROUTE),
+              one(AT_LEAST_SHARE, Availability::new)),
+          new PromiseType(
+              "false-failovers",
+              "leader changes that no fault explains",
+              new Breach(Topic.FALSE_FAILOVER, "the leader changed although no fault explains it"),
+              needs("", Capability.SERVERS),
+              faults(FalseFailovers::new)),
+          new PromiseType(
+              "leader-changes",
+              "all changes of leader",
+              new Breach(Topic.FALSE_FAILOVER, "the leader changed too often or too rarely"),
+              needs("", Capability.SERVERS),
+              count((least, most, _) -> new LeaderChanges(least, most))),
+          new PromiseType(
+              "every-node-streams-again",
+              "time from healing the last fault until all replicas streamed from the leader",
+              new Breach(Topic.LATE, "a replica did not resume streaming in time"),
+              needs("", Capability.SERVERS),
+              one(WITHIN, EveryNodeStreamsAgain::new)),
+          new PromiseType(
+              "reads-distributed",
+              "whether new connections reached the replicas as the algorithm requires",
+              new Breach(Topic.MISROUTED, "the proxy did not follow the balancing algorithm"),
+              needs("reads", Capability.READ_PORT, Capability.PROXY, Capability.READ_SHARES),
+              one(BY, ReadsDistributed::new)),
+          new PromiseType(
+              "clients-served-again",
+              "time from a fault until each idle client had a working session again",
+              new Breach(Topic.LATE, "idle clients had no working session for too long"),
+              needs("idle-clients", Capability.REAL_PROGRAMS, Capability.WRITE_ROUTE),
+              one(WITHIN, ClientsServedAgain::new)),
+          new PromiseType(
+              "unauthorized-clients-refused",
+              "test connections without TLS, without a certificate, and with another cluster's"
+                  + " account",
+              new Breach(Topic.UNPROTECTED, "a member served an unauthorized client"),
+              needs("", Capability.SECURITY),
+              form(_ -> new UnauthorizedClientsRefused())),
+          new PromiseType(
+              "traffic-filtered",
+              "test connections that the proxy must refuse, and others that it must pass",
+              new Breach(Topic.UNPROTECTED, "the proxy passed or refused the wrong connections"),
+              needs("", Capability.OWN_PROXY),
+              form(
+                  v -> new TrafficFiltered(v.get(CONNECTIONS_PER_CLIENT)), CONNECTIONS_PER_CLIENT)),
+          new PromiseType(
+              "proxy-isolated",
+              "the privileges and the file system of the running proxy",
+              new Breach(Topic.UNPROTECTED, "the proxy was not isolated"),
+              needs("", Capability.OWN_PROXY),
+              form(_ -> new ProxyIsolated())),
+          new PromiseType(
+              "service-restored",
+              "time from a fault until nearly all operations succeeded again, and went on"
+                  + " succeeding",
+              new Breach(Topic.LATE, "operations kept failing for too long"),
+              needs(
+                  "writes or reads or application", Capability.WRITE_ROUTE, Capability.READ_ROUTE),
+              form(Promises::serviceRestored, WITHIN, SHARE)),
+          new PromiseType(
+              "reads-stale",
+              "the age of the oldest write that a read from a replica lacked",
+              new Breach(Topic.INCONSISTENT_READ, "a replica served old data"),
+              needs("writes and reads", Capability.READ_PORT, Capability.READ_ROUTE),
+              one(AT_MOST_TIME, ReadsStale::new)),
+          new PromiseType(
+              "writes-refused",
+              "writes that reached a read-only server",
+              new Breach(Topic.MISROUTED, "writes went to a read-only server"),
+              needs("writes", Capability.WRITE_ROUTE),
+              faults(WritesRefused::new)),
+          new PromiseType(
+              "application-writes-lost",
+              "successful calls of the application whose rows are missing afterwards",
+              new Breach(Topic.LOST_WRITE, "writes that the application had confirmed are missing"),
+              needs("application", Capability.REAL_PROGRAMS, Capability.STORAGE),
+              count((least, most, _) -> new ApplicationWrites(Kind.LOST, least, most))),
+          new PromiseType(
+              "application-writes-duplicated",
+              "calls of the application whose rows are there more than once",
+              new Breach(Topic.LOST_WRITE, "the application stored writes more than once"),
+              needs("application", Capability.REAL_PROGRAMS),
+              count((least, most, _) -> new ApplicationWrites(Kind.DUPLICATED, least, most))));
+
+  private Promises() {}
+
+  public static List<String> names() {
+    return ALL.stream().map(PromiseType::name).toList();
+  }
+
+  /** Empty for the verdict on the steps, and for a user's own check. */
+  public static Optional<PromiseType> named(String name) {
+    return ALL.stream().filter(type -> type.name().equals(name)).findFirst();
+  }
+
+  /** What is measured; blank for a user's own check. */
+  public static String meaning(String name) {
+    return name.equals("story")
+        ? "whether every step completed and the environment recovered afterwards"
+        : named(name).map(PromiseType::meaning).orElse("");
+  }
+
+  /** What happened if it was broken, as a clause; blank for a user's own check. */
+  public static String broken(String name) {
+    return name.equals("story")
+        ? "a step failed or the environment did not recover"
+        : named(name).map(type -> type.breach().clause()).orElse("");
+  }
+
+  private static Check writesOut(Values values) {
+    return new WritesOut(values.need(AT_MOST_TIME), values.get(AFTER_LEADING, Duration.ZERO));
+  }
+
+  private static Check serviceRestored(Values values) {
+    return new ServiceRestored(values.need(WITHIN), values.get(SHARE, Degradation.USUAL_SHARE));
+  }
+
+  private static Check linearizable(Values values) {
+    return new RegistersLinearizable(
+        values.get(LIMIT, Duration.ofSeconds(30)),
+        values.get(UNACKNOWLEDGED_READS, UnacknowledgedReads.JUDGED));
+  }
+
+  private static PromiseType.Prerequisites needs(String workload, Capability... capabilities) {
+    return new PromiseType.Prerequisites(workload, List.of(capabilities));
+  }
+
+  private static Function<String, Shape<Check>> count(NumberBounds.CheckFactory<Check> check) {
+    return name -> NumberBounds.any(name, check);
+  }
+
+  private static Function<String, Shape<Check>> faults(LongFunction<Check> check) {
+    return name -> NumberBounds.faults(name, (_, most, _) -> check.apply(most));
+  }
+
+  private static <T> Function<String, Shape<Check>> one(Field<T> key, Function<T, Check> check) {
+    return form(values -> check.apply(values.need(key)), key);
+  }
+
+  private static Function<String, Shape<Check>> form(
+      Function<Values, Check> check, Field<?>... keys) {
+    return name -> Form.of("`" + name + "`", keys).map(check);
+  }
+}
