@@ -22,6 +22,7 @@ public enum Capability {
   KNOWN_CONNECTIONS("a complete list of the connections between members"),
   FULL_ACCESS("members that accept all of Ordeal's logins and probes"),
   RECYCLING("a new cluster in running containers"),
+  BOTH_AGENTS("nodes on which both agents are installed"),
   REPLICA("a replica", "use an environment with several nodes"),
   SYNCHRONOUS_MODE("synchronous replication", "use an environment such as three-nodes-synchronous"),
   STRICT_MODE("strict synchronous replication", "use an environment with `mode: strict`"),

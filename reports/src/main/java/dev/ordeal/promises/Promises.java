@@ -119,7 +119,11 @@ public final class Promises {
               "how evenly connections were distributed across the replicas",
               new Breach(Topic.MISROUTED, "some replicas got far more connections than others"),
               needs(
-                  "reads", Capability.READ_PORT, Capability.BALANCED_READS, Capability.READ_SHARES),
+                  "reads",
+                  Capability.READ_PORT,
+                  Capability.BALANCED_READS,
+                  Capability.READ_ROUTE,
+                  Capability.READ_SHARES),
               one(FRACTION, ReadsBalanced::new)),
           new PromiseType(
               "old-sessions-closed",
@@ -184,7 +188,12 @@ public final class Promises {
               "reads-distributed",
               "whether new connections reached the replicas as the algorithm requires",
               new Breach(Topic.MISROUTED, "the proxy did not follow the balancing algorithm"),
-              needs("reads", Capability.READ_PORT, Capability.PROXY, Capability.READ_SHARES),
+              needs(
+                  "reads",
+                  Capability.READ_PORT,
+                  Capability.PROXY,
+                  Capability.READ_ROUTE,
+                  Capability.READ_SHARES),
               one(BY, ReadsDistributed::new)),
           new PromiseType(
               "clients-served-again",

@@ -15,10 +15,10 @@ import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.language.Applicability;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.language.UnjudgedPromises;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
@@ -301,15 +301,12 @@ public final class ObjectiveReader {
   /** A scenario drops the promises that have no meaning on its route. */
   private static void requireJudged(
       List<PromisedShare> promises, Scenario scenario, Problems problems) {
-    UnjudgedPromises.in(scenario.plan())
-        .ifPresent(unjudged ->
-            promises.stream()
-                .filter(promise -> unjudged.names().contains(promise.name()))
-                .forEach(promise ->
-                    problems.add(
-                        promise.entry().key().position(),
-                        "`" + promise.name() + "` is about reads, but " + unjudged.reason(),
-                        "remove this promise, or " + unjudged.hint())));
+    var leftOut = Applicability.of(scenario, false).leftOut();
+    promises.stream()
+        .flatMap(promise -> Optional.ofNullable(leftOut.get(promise.name())).stream())
+        .forEach(lack ->
+            problems.add(
+                lack.position(), lack.message(), "remove this promise, or " + lack.hint()));
   }
 
   private static List<Objective.Promised> promises(

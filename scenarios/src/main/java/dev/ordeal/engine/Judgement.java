@@ -8,6 +8,8 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.language.Applicability;
+import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
 import java.util.ArrayList;
@@ -25,10 +27,11 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
   public static Judgement of(Scenario scenario, Evidence evidence) {
     List<Check> checks = new ArrayList<>(List.of(new StepsCompleted()));
     checks.addAll(scenario.promises());
-    var unsimulated = new UnsimulatedPromises(scenario.plan(), evidence);
+    var gaps = Applicability.of(scenario, evidence.run().world().equals("simulated")).gaps();
+    List<ModelGap> reached = gaps.stream().filter(gap -> gap.isReachedIn(evidence)).toList();
     return new Judgement(
         Diagnosis.addTo(Judge.judge(checks, evidence), evidence, applicationLog(scenario)).stream()
-            .map(unsimulated::limit)
+            .map(verdict -> limit(verdict, reached))
             .toList(),
         scenario.expectedOf(evidence.run().agent()));
   }
@@ -43,6 +46,21 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
             instanceof HttpApplication.Service service
         ? service.name()
         : "application";
+  }
+
+  private static Verdict limit(Verdict verdict, List<ModelGap> gaps) {
+    String promise = verdict.promise();
+    var settings =
+        gaps.stream()
+            .filter(gap -> gap.affects(promise))
+            .map(ModelGap::setting)
+            .distinct()
+            .toList();
+    String words =
+        "This promise depends on what is not modeled here: " + String.join(", ", settings) + ".";
+    return settings.isEmpty()
+        ? verdict
+        : new Verdict(promise, verdict.bound(), Outcome.INCONCLUSIVE, words, List.of(), List.of());
   }
 
   /** The worst of all verdicts. */

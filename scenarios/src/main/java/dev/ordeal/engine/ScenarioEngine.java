@@ -6,9 +6,10 @@ import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
+import dev.ordeal.language.Applicability;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.UnjudgedPromises;
 import dev.ordeal.language.WorkloadPlan;
+import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +73,7 @@ public final class ScenarioEngine {
   public void run(Preparation preparation) {
     Recorder recorder = run.recorder();
     recorder.record(new Event.PhaseStarted(recorder.nowNs(), Phase.START));
-    UnjudgedPromises.in(scenario.plan()).ifPresent(unjudged -> run.note(unjudged.note()));
+    Applicability.of(scenario, run.world() instanceof SimulatedWorld).notes().forEach(run::note);
     ScenarioRunner runner;
     try {
       if (scenario.workload().application().filter(load -> load.http().isEmpty()).isPresent()

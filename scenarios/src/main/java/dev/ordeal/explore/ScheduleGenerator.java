@@ -6,6 +6,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.FastFailoverSetting;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
@@ -123,7 +124,7 @@ final class ScheduleGenerator {
       case 0 -> leasesOutlastElections ? new StoreMemberFaults(version > 1) : new RandomFaults();
       case 1 -> new LongLeaderFailure(plan);
       case 2 -> new SuccessiveLeaderFailures();
-      case 3 -> isFailsafe(plan) ? new StoreOutage() : new RandomFaults();
+      case 3 -> plan.offers(Capability.FAILSAFE_MODE) ? new StoreOutage() : new RandomFaults();
       case 4, 5 -> new FaultsDuringOperations();
       case 6 -> random.nextBoolean() ? new ManualPromotions() : new KeysDeleted();
       default -> new RandomFaults();
@@ -160,10 +161,6 @@ final class ScheduleGenerator {
     return FastFailoverSetting.timeout(plan.agent().configuration()).isPresent();
   }
 
-  private static boolean isFailsafe(EnvironmentPlan plan) {
-    return isOn(plan, "failsafe_mode");
-  }
-
   private static boolean isOn(EnvironmentPlan plan, String setting) {
     return String.valueOf(plan.agent().configuration().get(setting)).equals("true");
   }
@@ -188,7 +185,7 @@ final class ScheduleGenerator {
    */
   static SequencedMap<String, Object> promises(EnvironmentPlan plan) {
     SequencedMap<String, Object> promises = group(LEADERS_AT_ONCE, group("at-most", 1));
-    if (!isFailsafe(plan)) {
+    if (!plan.offers(Capability.FAILSAFE_MODE)) {
       promises.put(MISROUTED, group("at-most", 0));
       promises.put(SESSIONS_CLOSED, group("within", "10s"));
     }

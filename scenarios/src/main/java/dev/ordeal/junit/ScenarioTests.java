@@ -14,6 +14,7 @@ import dev.ordeal.environment.WaitReporter;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.language.Applicability;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioReader;
@@ -262,6 +263,10 @@ public final class ScenarioTests implements AutoCloseable {
     if (scenario.isEmpty()) {
       throw new AssertionError(
           problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")));
+    }
+    var applicability = Applicability.of(scenario.get(), inSimulation);
+    if (applicability.decision() == Applicability.Decision.NOT_APPLICABLE) {
+      Assumptions.abort(applicability.obstacles().getFirst().toString());
     }
     boolean elsewhere = !inSimulation && besideEngine.isNeeded();
     application.ifPresent(_ -> SuppliedApplication.require(scenario.get(), file, elsewhere));

@@ -3,11 +3,8 @@ package dev.ordeal.language;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Check;
 import dev.ordeal.environment.HttpApplication;
-import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
-import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
@@ -198,26 +195,13 @@ final class ApplicationForm {
                 values.get(READ_BACK))));
   }
 
-  /** Checks the application against the environment and the promises. */
-  static void check(Values file, EnvironmentPlan plan, Problems problems) {
-    Optional<Values> workload = file.get(ScenarioForm.WORKLOAD);
-    Optional<HttpApplication> http =
-        workload
-            .flatMap(values -> values.get(ScenarioForm.APPLICATION))
-            .flatMap(WorkloadPlan.ApplicationLoad::http);
-    if (http.isEmpty()) {
-      return;
-    }
-    Position place = workload.orElseThrow().keyOf(ScenarioForm.APPLICATION);
-    if (http.get().container() instanceof HttpApplication.Service
-        && !plan.offers(Capability.COMPOSE_PROJECT)) {
-      problems.add(
-          place,
-          "`service` needs a Compose environment",
-          "use `image`, or an environment with `compose`");
-    }
-    file.get(ScenarioForm.PROMISES)
-        .ifPresent(promises -> checkCounting(http.get(), promises, problems));
+  /** Checks the application against the promises. */
+  static void check(Values file, Problems problems) {
+    file.get(ScenarioForm.WORKLOAD)
+        .flatMap(values -> values.get(ScenarioForm.APPLICATION))
+        .flatMap(WorkloadPlan.ApplicationLoad::http)
+        .ifPresent(http ->
+            file.get(ScenarioForm.PROMISES).ifPresent(all -> checkCounting(http, all, problems)));
   }
 
   /**

@@ -14,7 +14,8 @@ record PossibleMembers(EnvironmentPlan plan, EarlierFaults before) {
     SequencedSet<String> found = new LinkedHashSet<>();
     switch (target) {
       case Target.Named named -> found.add(plan.meantBy(named.name()));
-      case Target.ByRole role -> found.addAll(byRole(role.role()));
+      case Target.ByRole(var role) ->
+          found.addAll(plan.offers(Need.of(role)) ? byRole(role) : List.of());
       case Target.Group group -> group.members().forEach(member -> found.addAll(of(member)));
       case Target.ByFault _, Target.Remembered _ -> {
         List<Target> known = before.meantBy(target);
@@ -28,14 +29,11 @@ record PossibleMembers(EnvironmentPlan plan, EarlierFaults before) {
   }
 
   private List<String> byRole(Target.RoleWord role) {
-    List<NodeName> nodes = plan.nodes();
-    List<NodeName> store = plan.store().members();
     return switch (role) {
-      case LEADER, FIRST_LEADER, EVERY_NODE -> names(nodes);
-      case ANY_REPLICA, ANOTHER_REPLICA, EVERY_REPLICA, SYNCHRONOUS_STANDBY, ASYNCHRONOUS_STANDBY ->
-          nodes.size() > 1 ? names(nodes) : List.of();
-      case DCS_LEADER, DCS_MAJORITY, EVERY_DCS_MEMBER -> names(store);
-      case DCS_FOLLOWER, DCS_MINORITY -> store.size() > 1 ? names(store) : List.of();
+      case LEADER, FIRST_LEADER, EVERY_NODE, ANY_REPLICA, ANOTHER_REPLICA -> names(plan.nodes());
+      case EVERY_REPLICA, SYNCHRONOUS_STANDBY, ASYNCHRONOUS_STANDBY -> names(plan.nodes());
+      case DCS_LEADER, DCS_MAJORITY, EVERY_DCS_MEMBER, DCS_FOLLOWER, DCS_MINORITY ->
+          names(plan.store().members());
       case PROXY -> names(plan.route().calledProxy());
       case CLIENTS -> List.of(Link.CLIENTS);
       case EVERYTHING_ELSE -> everyMember();

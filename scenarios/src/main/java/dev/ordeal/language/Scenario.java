@@ -6,6 +6,7 @@ import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Position;
 import java.time.Duration;
@@ -50,8 +51,11 @@ public record Scenario(
     List<Step> steps,
     List<Check> promises,
     SortedMap<String, Expected> expected,
-    Optional<NodeName> firstLeader) {
+    Optional<NodeName> firstLeader,
+    @Internal List<Need> needs) {
+  @Internal
   public Scenario {
+    needs = List.copyOf(needs);
     sensorsOff = List.copyOf(sensorsOff);
     steps = List.copyOf(steps);
     promises = List.copyOf(promises);
@@ -96,6 +100,46 @@ public record Scenario(
         Optional.empty());
   }
 
+  /** A scenario that needs nothing. */
+  public Scenario(
+      Position position,
+      String text,
+      String title,
+      String about,
+      Optional<String> incident,
+      String basedOn,
+      EnvironmentPlan plan,
+      WorkloadPlan workload,
+      Duration warmUp,
+      Duration offset,
+      Duration settle,
+      boolean skipsMissingTargets,
+      List<Blindfold> sensorsOff,
+      List<Step> steps,
+      List<Check> promises,
+      SortedMap<String, Expected> expected,
+      Optional<NodeName> firstLeader) {
+    this(
+        position,
+        text,
+        title,
+        about,
+        incident,
+        basedOn,
+        plan,
+        workload,
+        warmUp,
+        offset,
+        settle,
+        skipsMissingTargets,
+        sensorsOff,
+        steps,
+        promises,
+        expected,
+        firstLeader,
+        List.of());
+  }
+
   /** The same scenario on another environment, with another bound of the random offset. */
   public Scenario with(EnvironmentPlan otherPlan, Duration otherOffset) {
     return new Scenario(
@@ -115,7 +159,8 @@ public record Scenario(
         steps,
         promises,
         expected,
-        firstLeader);
+        firstLeader,
+        needs);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.ordeal.language;
 
 import dev.ordeal.checks.Check;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.promises.PromiseType;
 import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.Field;
@@ -114,6 +115,18 @@ final class ScenarioForm {
           "environment",
           environment(),
           "The name or file path of an environment, or changes to one.");
+  static final List<Capability> PRECONDITIONS =
+      List.of(
+          Capability.SYNCHRONOUS_MODE,
+          Capability.STRICT_MODE,
+          Capability.QUORUM_MODE,
+          Capability.FAILSAFE_MODE,
+          Capability.FIVE_STORE_MEMBERS);
+  static final Field<List<Located<Capability>>> NEEDS =
+      Field.optional(
+          "needs",
+          Shapes.oneOrMore("needs", Scalars.oneOf("a need", PRECONDITIONS).located()),
+          "What an environment must have for the scenario to apply.");
   static final Field<Values> WORKLOAD =
       Field.required("workload", WORKLOAD_FORM, "The load of the clients.");
   static final Field<String> FIRST_LEADER =
@@ -162,6 +175,7 @@ final class ScenarioForm {
           ABOUT,
           INCIDENT,
           ENVIRONMENT,
+          NEEDS,
           WORKLOAD,
           FIRST_LEADER,
           WARM_UP,

@@ -12,6 +12,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
@@ -67,17 +68,19 @@ public final class ScenarioReader {
                         .filter(scenario -> suits(scenario.plan(), root, library, problems))));
   }
 
-  /** Whether a Compose environment is configured as the scenario needs, as far as that is known. */
+  /** Without {@code needs}, a user's cluster needs the modes of the scenario's own environment. */
   private static boolean suits(
       EnvironmentPlan plan, LocatedNode root, EnvironmentLibrary library, Problems problems) {
-    int before = problems.size();
-    if (!plan.offers(Capability.MANAGED_SETTINGS)) {
-      root.at(ENVIRONMENT.name())
-          .ifPresent(own ->
-              plan(own, library, new Problems())
-                  .ifPresent(found -> PremiseRule.check(found, plan, own.position(), problems)));
+    Optional<LocatedNode> own = root.at(ENVIRONMENT.name());
+    if (own.isEmpty() || root.at("needs").isPresent() || plan.offers(Capability.MANAGED_SETTINGS)) {
+      return true;
     }
-    return problems.size() == before;
+    List<Need> implied =
+        plan(own.get(), library, new Problems()).stream()
+            .flatMap(found -> ScenarioForm.PRECONDITIONS.stream().filter(found::offers))
+            .map(capability -> new Need(own.get().position(), "", capability))
+            .toList();
+    return Applicability.of(root.position(), implied, plan).permits(problems);
   }
 
   /** The file of a scenario or an objective with this environment instead of its own. */
@@ -129,9 +132,10 @@ public final class ScenarioReader {
     }
     Optional<EnvironmentPlan> plan =
         values.get().get(ENVIRONMENT).flatMap(node -> plan(node, library, problems));
-    ScenarioRules.check(values.get(), plan, problems);
+    List<Need> needs = ScenarioRules.check(values.get(), plan, problems);
+    plan.ifPresent(found -> Applicability.of(root.position(), needs, found).permits(problems));
     return problems.size() == before
-        ? plan.map(found -> scenario(text, values.get(), found))
+        ? plan.map(found -> scenario(text, values.get(), found, needs))
         : Optional.empty();
   }
 
@@ -162,7 +166,8 @@ public final class ScenarioReader {
         : EnvironmentReader.basedOn(node).orElseThrow().value();
   }
 
-  private static Scenario scenario(String text, Values values, EnvironmentPlan plan) {
+  private static Scenario scenario(
+      String text, Values values, EnvironmentPlan plan, List<Need> needs) {
     List<Step> steps = values.need(STEPS);
     boolean skews =
         steps.stream()
@@ -191,9 +196,10 @@ public final class ScenarioReader {
         values.get(MISSING_TARGET, false),
         values.get(SENSORS_OFF, List.of()).stream().map(Located::value).toList(),
         steps,
-        promises(values.need(PROMISES), plan),
+        promises(values.need(PROMISES), plan, needs),
         expected(values.get(EXPECTED, new TreeMap<>())),
-        values.get(ScenarioForm.FIRST_LEADER).map(name -> new NodeName(plan.meantBy(name))));
+        values.get(ScenarioForm.FIRST_LEADER).map(name -> new NodeName(plan.meantBy(name))),
+        needs);
   }
 
   private static WorkloadPlan workload(Values values, boolean takesReads) {
@@ -221,15 +227,12 @@ public final class ScenarioReader {
   }
 
   /** The checks in the order of the file, which is also the order of display. */
-  private static List<Check> promises(Values values, EnvironmentPlan plan) {
-    List<String> unjudged =
-        UnjudgedPromises.in(plan).map(UnjudgedPromises::names).orElse(List.of());
+  private static List<Check> promises(Values values, EnvironmentPlan plan, List<Need> needs) {
+    var leftOut = Applicability.of(values.position(), needs, plan).leftOut();
     return values.mapping().entries().stream()
-        .filter(entry -> !unjudged.contains(entry.key().text()))
-        .flatMap(entry ->
-            ScenarioForm.EACH_PROMISE.stream()
-                .filter(field -> field.name().equals(entry.key().text()))
-                .map(values::need))
+        .flatMap(entry -> Promises.named(entry.key().text()).stream())
+        .filter(type -> !leftOut.containsKey(type.name()))
+        .map(type -> values.need(type.field()))
         .map(check ->
             check instanceof ReadsMisrouted reads
                 ? new ReadsMisrouted(reads.atMost(), plan.readsIncludePrimary())

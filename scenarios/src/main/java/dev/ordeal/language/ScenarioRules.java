@@ -41,27 +41,26 @@ final class ScenarioRules {
 
   private ScenarioRules() {}
 
-  static void check(Values file, Optional<EnvironmentPlan> plan, Problems problems) {
+  /** Returns what the valid parts of the file need. */
+  static List<Need> check(Values file, Optional<EnvironmentPlan> plan, Problems problems) {
     List<Step> steps = file.get(STEPS, List.of());
-    StepRules.check(steps, WrittenStep.all(file), plan, problems);
+    List<Need> needs = Need.of(file);
+    needs.addAll(StepRules.check(steps, WrittenStep.all(file), plan, problems));
     steps.forEach(step -> clients(file, step, problems));
     file.get(PROMISES).ifPresent(promises -> promises(file, promises, problems));
-    plan.flatMap(UnjudgedPromises::in)
-        .ifPresent(unjudged ->
-            file.get(PROMISES).ifPresent(promises -> anyJudged(promises, unjudged, problems)));
     file.get(EXPECTED, new TreeMap<>())
         .forEach((agent, expectation) -> expected(file, agent, expectation, problems));
     if (plan.isPresent()) {
       sessions(file, plan.get(), problems);
       firstLeader(file, plan.get(), problems);
-      ApplicationForm.check(file, plan.get(), problems);
+      ApplicationForm.check(file, problems);
       file.get(WORKLOAD)
           .ifPresent(workload -> IdleClientRules.check(workload, steps, plan.get(), problems));
-      file.get(PROMISES).ifPresent(promises -> FeatureRules.check(promises, plan.get(), problems));
       for (var off : file.get(SENSORS_OFF, List.of())) {
         SensorOffRule.check(off.value(), off.position(), plan.get(), problems);
       }
     }
+    return needs;
   }
 
   private static void firstLeader(Values file, EnvironmentPlan plan, Problems problems) {
@@ -151,17 +150,6 @@ final class ScenarioRules {
             "`%s` needs `%s` in the workload".formatted(promise.text(), keys.getFirst()),
             "add `%s: %s`".formatted(keys.getFirst(), LOAD_EXAMPLES.get(keys.getFirst())));
       }
-    }
-  }
-
-  private static void anyJudged(Values promises, UnjudgedPromises unjudged, Problems problems) {
-    List<LocatedNode.Entry> entries = promises.mapping().entries();
-    if (!entries.isEmpty()
-        && entries.stream().allMatch(entry -> unjudged.names().contains(entry.key().text()))) {
-      problems.add(
-          entries.getFirst().key().position(),
-          "all promises are about reads, but " + unjudged.reason(),
-          unjudged.hint());
     }
   }
 

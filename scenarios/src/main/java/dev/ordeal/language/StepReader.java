@@ -5,6 +5,7 @@ import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Shape;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -48,7 +49,9 @@ public final class StepReader {
     if (!step.get().after().equals(Step.Pause.NONE)) {
       problems.add(written.key("after"), "`after` is only supported in scenarios", "remove it");
     }
-    new StepRules(Optional.of(plan), before, problems).check(step.get(), written);
+    var needs = new StepRules(Optional.of(plan), before, problems).check(step.get(), written);
+    Applicability.decide(step.get().position(), needs, plan, plan.kind(), List.of())
+        .permits(problems);
     if (problems.size() > found) {
       return Optional.empty();
     }

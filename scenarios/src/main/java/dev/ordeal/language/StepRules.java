@@ -2,7 +2,6 @@ package dev.ordeal.language;
 
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
@@ -25,27 +24,26 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
 
   private static final String A_NODE = "use a target such as leader or node1";
 
-  /** Checks the valid steps among all steps of the file. */
-  static void check(
+  /** Checks the valid steps among all steps of the file, and returns their needs. */
+  static List<Need> check(
       List<Step> steps,
       List<WrittenStep> written,
       Optional<EnvironmentPlan> plan,
       Problems problems) {
     var rules = new StepRules(plan, new EarlierFaults(), problems);
+    List<Need> needs = new ArrayList<>();
     for (WrittenStep each : written) {
       Optional<Step> step = each.in(steps);
-      step.ifPresent(read -> rules.check(read, each));
+      step.ifPresent(read -> needs.addAll(rules.check(read, each)));
       rules.before.add(each, step);
     }
+    return needs;
   }
 
   /** Checks a step that follows {@code before}. */
-  void check(Step step, WrittenStep written) {
+  List<Need> check(Step step, WrittenStep written) {
     Targets.of(step.action()).forEach(target -> target(target, step, written));
     plan.ifPresent(found -> {
-      GuardianRule.check(step.action(), written.key("guardian"), found, problems);
-      CopyRule.check(step.action(), step.position(), found, problems);
-      FeatureRules.check(step.action(), step.position(), found, problems);
       LinkRules.check(step.action(), written, found, before, problems);
       OperationRules.check(step, written, found, problems);
     });
@@ -93,12 +91,6 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
               SensorOffRule.check(off.blindfold(), written.value("target"), found, problems));
       default -> {}
     }
-    if (needsAnotherNode(step.action()) && plan.filter(p -> p.nodes().size() < 2).isPresent()) {
-      problems.add(
-          step.position(),
-          "there is no other node that could become the leader",
-          "use an environment with several nodes");
-    }
     boolean lasts =
         (step.action() instanceof StepAction.Injection fault && fault.type().lasts())
             || (step.action() instanceof StepAction.RunCommand command && command.isFault());
@@ -116,6 +108,8 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
           "use it only with switchover, failover, reconfigure, restart-server, reinitialize, sql or"
               + " exec");
     }
+    return plan.map(found -> Need.of(step, written, new PossibleMembers(found, before)))
+        .orElse(List.of());
   }
 
   /** Operations that wait for an answer. */
@@ -130,14 +124,6 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
           true;
       default -> false;
     };
-  }
-
-  private static boolean needsAnotherNode(StepAction action) {
-    return action instanceof StepAction.Switchover
-        || action instanceof StepAction.Failover
-        || (action instanceof StepAction.Expect expect
-            && expect.expectation() instanceof StepAction.Expectation.LeaderIs leader
-            && leader.holder() == StepAction.Expectation.Holder.ANOTHER_NODE);
   }
 
   private void target(Target target, Step step, WrittenStep written) {
@@ -190,35 +176,11 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
   }
 
   private void role(Target.ByRole target, Step step, WrittenStep written) {
-    if (target.role() == Target.RoleWord.PROXY
-        && plan.filter(found -> found.proxyNames().isEmpty()).isPresent()) {
-      problems.add(
-          written.word(TargetSyntax.written(target)),
-          "this step needs a proxy, but the clients of this environment connect to the nodes",
-          "use `clients` as an end of links, or choose another scenario");
-      return;
-    }
-    if (plan.filter(found -> new PossibleMembers(found, before).of(target).isEmpty()).isPresent()) {
-      problems.add(
-          written.word(TargetSyntax.written(target)),
-          "no member of this environment can be `" + TargetSyntax.written(target) + "`",
-          "use an environment with more members");
-      return;
-    }
     if (ENDS_ONLY.contains(target.role()) && !Targets.hasLinks(step.action())) {
       problems.add(
           written.word(TargetSyntax.written(target)),
           "`" + TargetSyntax.written(target) + "` is only valid in network faults",
           "use a member, such as leader or proxy");
-    }
-    boolean asynchronous =
-        plan.filter(found -> found.replication().mode() == Replication.Mode.ASYNCHRONOUS)
-            .isPresent();
-    if (target.role() == Target.RoleWord.SYNCHRONOUS_STANDBY && asynchronous) {
-      problems.add(
-          written.word(TargetSyntax.written(target)),
-          "an asynchronous environment has no synchronous standby",
-          "use `any-replica`, or the environment three-nodes-synchronous");
     }
   }
 

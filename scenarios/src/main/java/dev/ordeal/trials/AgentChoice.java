@@ -3,7 +3,6 @@ package dev.ordeal.trials;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
-import dev.ordeal.language.GuardianRule;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.LocatedYaml;
@@ -64,7 +63,7 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
 
   /**
    * {@code scenario} under this agent; empty, with a problem reported, if the agent rejects the
-   * times or lacks a process that a step kills or pauses.
+   * times.
    */
   public Optional<Scenario> of(Scenario scenario, Problems problems) {
     if (!scenario.plan().offers(Capability.MANAGED_SETTINGS)) {
@@ -81,7 +80,6 @@ public record AgentChoice(AgentPlan.Kind kind, Optional<AgentTiming> timing) {
                 timing.map(times -> ", " + times.yaml()).orElse(""));
     return LocatedYaml.read(OPTION, changes, problems)
         .flatMap(node -> EnvironmentReader.changed(scenario.plan(), node, problems))
-        .filter(plan -> GuardianRule.holds(scenario.steps(), plan, problems))
         .map(plan -> scenario.with(plan, offset(scenario, plan)));
   }
 

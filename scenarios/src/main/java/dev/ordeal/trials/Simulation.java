@@ -1,14 +1,12 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.engine.ScenarioEngine;
-import dev.ordeal.environment.fault.FaultType;
-import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.language.Applicability;
+import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.Step;
-import dev.ordeal.language.StepAction;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.SimulatedEnvironment;
 import dev.ordeal.simulation.delays.DelaysFile;
@@ -37,43 +35,16 @@ public final class Simulation {
 
   /** Whether {@code scenario} can be simulated; reports the reason if not. */
   public static boolean takes(Scenario scenario, Problems problems) {
-    if (scenario.plan().compose().isPresent()) {
-      problems.add(
-          scenario.position(),
-          "a Compose environment cannot be simulated",
-          "run the scenario in containers");
-      return false;
-    }
-    if (!beginsWithReferenceAgents(scenario.plan().agent())) {
-      problems.add(
-          scenario.position(),
-          "only the reference agent can be simulated, not " + AgentDescription.of(scenario.plan()),
-          "use the agent `reference`, or run the scenario in containers");
-      return false;
-    }
-    return UnsimulatedFeatures.permit(scenario, problems)
-        && new SimulationBudget(scenario).fits(problems);
+    return suitsWorld(scenario, true, problems);
   }
 
   /** Whether {@code scenario} can run in the chosen world; reports the reason if not. */
   public static boolean suitsWorld(Scenario scenario, boolean simulated, Problems problems) {
     if (simulated) {
-      return takes(scenario, problems);
+      ModelGap.harmless(scenario.plan()).ifPresent(problems::note);
     }
-    for (Step step : scenario.steps()) {
-      if (step.action() instanceof StepAction.Injection fault
-          && fault.type() == FaultType.DISTURB_CALLS) {
-        problems.add(
-            step.position(), "`disturb-calls` works only in simulation", "use --world simulated");
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static boolean beginsWithReferenceAgents(AgentPlan agent) {
-    return agent.kind() == AgentPlan.Kind.REFERENCE
-        && agent.except().values().stream().allMatch(AgentPlan.Kind.REFERENCE::equals);
+    return Applicability.of(scenario, simulated).permits(problems)
+        && (!simulated || new SimulationBudget(scenario).fits(problems));
   }
 
   /**

@@ -289,7 +289,6 @@ class ObjectiveReaderTest {
     assertThat(lines())
         .singleElement()
         .asString()
-        .startsWith(
-            "orders.yaml:4:3: `reads-misrouted` is about reads, but the proxy has no read port");
+        .startsWith("orders.yaml:4:3: `reads-misrouted` needs a read port");
   }
 }

@@ -76,7 +76,7 @@ class BadInputTest {
       assertThat(called.error())
           .isEqualTo(
               file
-                  + ":9:12: Patroni has no guardian process; use an environment with the reference"
+                  + ":9:14: `guardian` needs the reference agent; use an environment with that"
                   + " agent\n");
       assertThat(called.output()).isEmpty();
     }

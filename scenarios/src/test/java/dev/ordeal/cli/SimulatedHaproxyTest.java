@@ -109,9 +109,7 @@ class SimulatedHaproxyTest {
 
     assertThat(run.output())
         .contains(
-            "writes-out: inconclusive. The simulation does not model a part of haproxy.cfg on"
-                + " which this promise depends: "
-                + name)
+            "writes-out: inconclusive. This promise depends on what is not modeled here: " + name)
         .doesNotContain("leaders-at-once: ");
     assertThat(run.exitCode()).isEqualTo(3);
     Files.delete(folder.resolve("haproxy.cfg"));

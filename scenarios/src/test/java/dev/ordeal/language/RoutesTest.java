@@ -81,7 +81,7 @@ class RoutesTest {
     assertThat(problems.inOrder())
         .singleElement()
         .asString()
-        .startsWith("s.yaml:5:20: this step needs a proxy, but the clients");
+        .startsWith("s.yaml:5:20: `proxy` needs a proxy; use");
   }
 
   @ParameterizedTest
@@ -89,9 +89,9 @@ class RoutesTest {
       delimiter = '|',
       textBlock =
           """
-          route: direct                                                         | 1 | no proxy routes the reads, so reads-misrouted and reads-balanced are not judged
-          route: {through: a, writes: a, reads: a, reads-include-primary: true} | 2 | reads are meant to reach the primary too, so reads-balanced is not judged
-          route: {through: a, writes: a, reads: a}                              | 2 | it is unknown how the route balances reads, so reads-balanced is not judged
+          route: direct                                                         | 1 | reads-misrouted reads-balanced
+          route: {through: a, writes: a, reads: a, reads-include-primary: true} | 2 | reads-balanced
+          route: {through: a, writes: a, reads: a}                              | 2 | reads-balanced
           route: {through: a, writes: a, reads: a}, proxy: {balance: source}    | 3 |
           proxy: {name: a}                                                      | 3 |
           """)
@@ -99,8 +99,10 @@ class RoutesTest {
       String route, int judged, String note) throws IOException {
     Scenario scenario = read(route, "kill: leader", ABOUT_READS).orElseThrow();
 
-    assertThat(UnjudgedPromises.in(scenario.plan()).map(UnjudgedPromises::note))
-        .isEqualTo(Optional.ofNullable(note));
+    assertThat(Applicability.of(scenario, false).notes())
+        .allMatch(line -> line.endsWith("so it is left out"))
+        .map(line -> line.split("`", -1)[1])
+        .containsExactly(note == null ? new String[0] : note.split(" ", -1));
     assertThat(scenario.promises())
         .map(Check::promise)
         .hasSize(judged)
@@ -123,6 +125,6 @@ class RoutesTest {
     assertThat(problems.inOrder())
         .singleElement()
         .asString()
-        .startsWith("s.yaml:6:13: all promises are about reads, but no proxy routes the reads");
+        .startsWith("s.yaml:6:13: `reads-misrouted` needs a proxy that routes the reads");
   }
 }

@@ -73,12 +73,13 @@ class AgentChoiceTest {
   void an_agent_without_a_guardian_is_rejected_if_a_step_needs_one() {
     Path file = FILE.resolveSibling("guardian/guardian-freezes-then-agent.yaml");
     Scenario scenario = ScenarioReader.read(file, problems).orElseThrow();
-    assertThat(AgentChoice.under(Optional.of("patroni"), scenario, problems)).isEmpty();
+    Scenario changed = AgentChoice.under(Optional.of("patroni"), scenario, problems).orElseThrow();
+    assertThat(Simulation.suitsWorld(changed, false, problems)).isFalse();
     assertThat(problems.inOrder())
         .extracting(Problem::toString)
         .containsExactly(
             file
-                + ":9:12: Patroni has no guardian process; use an environment with the reference"
+                + ":9:14: `guardian` needs the reference agent; use an environment with that"
                 + " agent");
     assertThat(AgentChoice.under(Optional.of("reference"), scenario, problems)).isPresent();
   }

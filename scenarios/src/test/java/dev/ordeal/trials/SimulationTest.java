@@ -27,11 +27,11 @@ class SimulationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "kind: patroni | patroni:20/1/3",
-        "except: { node3: patroni } | reference:20/1/3, node3 under patroni",
-        "kind: patroni, except: { node1: reference } | patroni:20/1/3, node1 under reference",
+        "kind: patroni",
+        "except: { node3: patroni }",
+        "kind: patroni, except: { node1: reference }",
       })
-  void any_node_under_another_agent_than_the_simulated_one_is_rejected(String agent, String named)
+  void any_node_under_another_agent_than_the_simulated_one_is_rejected(String agent)
       throws IOException {
     Path file =
         Files.writeString(
@@ -48,11 +48,7 @@ class SimulationTest {
                 .formatted(agent));
     var problems = new Problems();
     Scenario scenario = ScenarioReader.read(file, problems).orElseThrow();
-    String problem =
-        file
-            + ":1:1: only the reference agent can be simulated, not "
-            + named
-            + "; use the agent `reference`, or run the scenario in containers";
+    String problem = file + ":1:1: Patroni cannot be simulated; run the scenario in containers";
 
     assertThat(Simulation.takes(scenario, problems)).isFalse();
     assertThat(problems.inOrder()).extracting(Problem::toString).containsExactly(problem);

@@ -34,7 +34,7 @@ class UnsimulatedFeaturesTest {
           route: direct       | kill: leader               | leaders-at-once: { at-most: 1 } | without a proxy
           proxy: { count: 2 } | kill: leader               | leaders-at-once: { at-most: 1 } | several proxies
           security: on        | rotate-certificate: leader | leaders-at-once: { at-most: 1 } | rotate-certificate
-          security: on        | kill: leader               | proxy-isolated: {}              | isolation
+          security: on        | kill: leader               | proxy-isolated: {}              | proxy-isolated
           """)
   void what_decides_the_outcome_is_refused(
       String environment, String step, String promise, String feature) {
@@ -57,30 +57,6 @@ class UnsimulatedFeaturesTest {
   }
 
   @Test
-  void commits_that_do_not_wait_for_the_flush_are_noted() {
-    assertThat(
-            takes(
-                "postgresql: { parameters: { synchronous_commit: off } }",
-                "kill: leader",
-                "leaders-at-once: { at-most: 1 }"))
-        .isTrue();
-    assertThat(problems.notes())
-        .containsExactly(
-            "the simulation ignores that `synchronous_commit: off` loses more writes than `local`");
-  }
-
-  @Test
-  void a_step_that_turns_synchronous_commit_off_is_noted() {
-    assertThat(
-            takes(
-                "archive: on",
-                "reconfigure: { postgresql.parameters.synchronous_commit: off }",
-                "leaders-at-once: { at-most: 1 }"))
-        .isTrue();
-    assertThat(problems.notes()).singleElement().asString().contains("`synchronous_commit: off`");
-  }
-
-  @Test
   void disturbed_calls_are_refused_only_in_containers() {
     Scenario scenario =
         scenario(
@@ -93,6 +69,6 @@ class UnsimulatedFeaturesTest {
     assertThat(problems.inOrder())
         .singleElement()
         .asString()
-        .endsWith("`disturb-calls` works only in simulation; use --world simulated");
+        .endsWith("`disturb-calls` needs the simulation; use --world simulated");
   }
 }

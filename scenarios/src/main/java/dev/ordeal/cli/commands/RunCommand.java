@@ -111,7 +111,7 @@ public final class RunCommand extends Subcommand {
     var order = TrialOrder.interleaved(sets, chosenSeed, 1, 1);
     Path folder = options.folder("run", chosenSeed);
     List<FinishedTrial> all = order.run(chosenSeed, folder, false, textOut);
-    new RunsPrinter(textOut).print(all, options.skipped(), folder);
+    new RunsPrinter(textOut).print(all, options.skipped().size(), folder);
     resultFiles.write(all, sets.size(), spec.commandLine());
     return order.exitCode(all);
   }

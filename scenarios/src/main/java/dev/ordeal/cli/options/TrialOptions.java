@@ -12,8 +12,10 @@ import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
+import dev.ordeal.trials.SkippedScenario;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.TrialSet;
+import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,10 +103,7 @@ public final class TrialOptions {
 
   private final SequencedSet<String> notes = new LinkedHashSet<>();
 
-  /** Whether sets that cannot be simulated are skipped instead of reported as errors. */
-  private boolean skipsUnsupported;
-
-  private int skipped;
+  private final List<SkippedScenario> skipped = new ArrayList<>();
 
   /** A store and an agent; each is empty for the environment's own. */
   private record Variant(Optional<StoreChoice> store, Optional<AgentChoice> agent) {
@@ -128,7 +127,6 @@ public final class TrialOptions {
     options.worlds = List.of(chosen.world());
     options.seed = seed;
     options.runs = runs;
-    options.skipsUnsupported = true;
     return options;
   }
 
@@ -149,7 +147,6 @@ public final class TrialOptions {
     }
     chosenAgents.forEach(text ->
         AgentChoice.read(text, problems).ifPresent(choice -> choices.add(Optional.of(choice))));
-    skipsUnsupported |= worlds.contains(CONTAINERS) || agents.isEmpty() && !defaultAgents.isEmpty();
     SimulationDelays delaysOfSet = readDelays(SimulationDelays.OPTION, delays, errors);
     Optional<SimulationDelays> none = Optional.empty();
     List<Optional<ChosenEnvironment>> chosenEnvironments = readEnvironments(problems);
@@ -170,14 +167,11 @@ public final class TrialOptions {
         }
       }
     }
-    if (sets.isEmpty() && errors.isEmpty() && problems.isEmpty()) {
-      errors.add(
-          environments.isEmpty()
-              ? "--world: nothing to run, because only the reference agent can be simulated; use"
-                  + " --agent reference or --world containers"
-              : ChosenEnvironment.OPTION
-                  + ": this environment supports none of these scenarios; run one of them alone to"
-                  + " see why");
+    for (Problem reason : skipped.stream().map(SkippedScenario::reason).toList()) {
+      notes.add("skipped: " + reason);
+      if (sets.isEmpty()) {
+        problems.add(reason.position(), reason.message(), reason.hint());
+      }
     }
     checkCopies(sets, errors, problems);
     cluster.check(sets, errors);
@@ -247,28 +241,25 @@ public final class TrialOptions {
       Variant variant,
       Optional<SimulationDelays> delaysOfSet,
       Problems problems) {
-    if (files.size() > 1 && environment.filter(TrialOptions::hasFixedSettings).isPresent()) {
-      var unsupported = new Problems();
-      if (LibraryNames.read(file, environment, unsupported).isEmpty()
-          && LibraryNames.read(file, problems).isPresent()) {
-        notes.add("skipped: " + unsupported.inOrder().getFirst());
-        skipped++;
-        return Optional.empty();
-      }
-    }
-    Optional<Scenario> read = readScenario(file, environment, problems);
-    Optional<Scenario> effective = read.flatMap(scenario -> variant.of(scenario, problems));
+    var obstacles = new Problems();
+    Optional<Scenario> read = readScenario(file, environment, obstacles);
+    Optional<Scenario> effective =
+        read.flatMap(scenario -> variant.of(scenario, problems))
+            .filter(
+                scenario -> Simulation.suitsWorld(scenario, delaysOfSet.isPresent(), obstacles));
     if (effective.isEmpty()) {
+      boolean isValid =
+          read.isPresent()
+              || (environment.isPresent() && LibraryNames.read(file, new Problems()).isPresent());
+      if (isValid && !obstacles.isEmpty()) {
+        skipped.add(
+            new SkippedScenario(LibraryNames.baseName(file), obstacles.inOrder().getFirst()));
+      } else {
+        problems.addAll(obstacles);
+      }
       return Optional.empty();
     }
-    var unsupported = new Problems();
-    if (!Simulation.suitsWorld(
-        effective.get(), delaysOfSet.isPresent(), skipsUnsupported ? unsupported : problems)) {
-      unsupported.inOrder().forEach(problem -> notes.add("skipped: " + problem));
-      skipped++;
-      return Optional.empty();
-    }
-    unsupported.notes().forEach(problems::note);
+    obstacles.notes().forEach(problems::note);
     TrialSet set =
         TrialSet.of(file, effective.get(), delaysOfSet)
             .on(
@@ -325,9 +316,8 @@ public final class TrialOptions {
     }
   }
 
-  /** How many scenarios are not run because the environment cannot do what they need. */
-  public int skipped() {
-    return skipped;
+  public List<SkippedScenario> skipped() {
+    return List.copyOf(skipped);
   }
 
   public boolean usesContainers() {

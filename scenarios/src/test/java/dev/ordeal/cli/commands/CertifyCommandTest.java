@@ -297,7 +297,7 @@ class CertifyCommandTest {
     assertBadInput("--shard requires --seed", "certify", objective + "", "--shard", "1/2");
     assertBadInput("invalid shard `5/2`", "certify", objective + "", "--shard", "5/2");
     assertBadInput(
-        "only the reference agent can be simulated",
+        "Patroni cannot be simulated",
         "certify",
         objective + "",
         "--world",

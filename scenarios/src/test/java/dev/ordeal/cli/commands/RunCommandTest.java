@@ -65,7 +65,7 @@ class RunCommandTest {
       assertThat(called.error().lines())
           .singleElement()
           .asString()
-          .contains("only the reference agent can be simulated");
+          .contains("Patroni cannot be simulated");
       assertThat(called.output()).isEmpty();
     }
     assertThat(folder.resolve("runs")).doesNotExist();
@@ -139,7 +139,7 @@ class RunCommandTest {
     assertThat(called.error()).isEmpty();
     assertThat(called.exitCode()).isEqualTo(ExitCode.BROKEN.number());
     assertThat(called.output())
-        .contains("note: skipped: " + patroni, "only the reference agent can be simulated")
+        .contains("note: skipped: " + patroni, "Patroni cannot be simulated")
         .containsPattern("\\| quiet +\\| \\S+ +\\| .*\\| held ")
         .containsPattern("\\| writers +\\| leaders-at-once +\\| at most 1 +\\| broken ")
         .containsPattern(

@@ -134,9 +134,8 @@ class ChosenEnvironmentTest {
         .contains("`skew` is not supported for Compose environments")
         .hasLineCount(1);
     assertThat(Called.with("trials", clock, clock, "--environment", copy).error())
-        .isEqualTo(
-            "--environment: this environment supports none of these scenarios; run one of them"
-                + " alone to see why\n");
+        .contains("`skew` is not supported for Compose environments")
+        .hasLineCount(1);
   }
 
   /** On another environment a verdict would say nothing of what the scenario is about. */
@@ -144,10 +143,9 @@ class ChosenEnvironmentTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "no-standby-left-in-strict-mode | strict replication, but the environment has asynchronous"
-            + " replication",
-        "store-away-in-failsafe-mode | `failsafe_mode`, which cannot be checked",
-        "two-of-five-stores-and-the-primary-die | 5 store members, but the environment has 3",
+        "no-standby-left-in-strict-mode | strict synchronous replication",
+        "store-away-in-failsafe-mode | `failsafe_mode`, which is not supported",
+        "two-of-five-stores-and-the-primary-die | 5 store members",
       })
   void scenarios_about_another_configuration_are_refused_on_a_copy(String name, String premise) {
     var problems = new Problems();
@@ -196,8 +194,7 @@ class ChosenEnvironmentTest {
             .replace("writes: 20/s", "writes: 20/s, reads: 20/s")
             .replace("leaders-at-once: { at-most: 1 }", "reads-misrouted: { at-most: 0 }"));
     assertThat(LibraryNames.read(balanced, chosen, problems)).isEmpty();
-    assertThat(problems.inOrder().toString())
-        .contains("all promises are about reads, but the proxy has no read port");
+    assertThat(problems.inOrder().toString()).contains("`reads-misrouted` needs a read port");
   }
 
   @Test

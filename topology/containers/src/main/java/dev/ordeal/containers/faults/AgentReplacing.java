@@ -16,7 +16,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class AgentReplacing {
   private static final String KIND_FILE = "/run/ordeal/agent-kind";
-  private static final String PURPOSE = "replace an agent";
   private static final Duration STORE_LIMIT = Duration.ofSeconds(2);
 
   private final FaultContext context;
@@ -29,7 +28,6 @@ public final class AgentReplacing {
    * Whether the store answers and has maintenance mode on, which agents learn in their next cycle.
    */
   public boolean isMaintenanceConfigured() throws FaultUnavailable {
-    context.requireOwnImages(PURPOSE);
     return context
         .store()
         .get(context.agentKeys().prefix() + "config", STORE_LIMIT)
@@ -54,7 +52,6 @@ public final class AgentReplacing {
    * @throws IOException when the old agent does not end
    */
   public void replace(NodeName node, AgentPlan.Kind by) throws IOException, FaultUnavailable {
-    context.requireOwnImages(PURPOSE);
     var processes = new NodeProcesses(context.container(node));
     String pid = processes.agent();
     String program = "/opt/ordeal/agents/" + Scalars.word(by) + "/agent";

@@ -18,9 +18,6 @@ final class ArchiveFaults {
    */
   static AppliedFault apply(FaultContext context, Fault.OnNode fault, String setting)
       throws IOException, FaultUnavailable {
-    if (!context.plan().hasArchive()) {
-      throw new FaultUnavailable("the environment has no WAL archive; set `archive: on`");
-    }
     MemberContainer node = context.container(fault.node());
     var control = new FaultControlFile(node, CONTROL);
     control.write(setting);

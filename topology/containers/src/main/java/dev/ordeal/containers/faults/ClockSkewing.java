@@ -20,7 +20,6 @@ final class ClockSkewing {
   private ClockSkewing() {}
 
   static AppliedFault apply(FaultContext context, Skew fault) throws IOException, FaultUnavailable {
-    context.requireOwnImages("skew a clock");
     if (!context.plan().skewableClocks()) {
       throw new FaultUnavailable(
           "cannot skew a clock: the nodes were started without libfaketime; start the environment"

@@ -44,7 +44,6 @@ final class DiskSlowing {
 
   static AppliedFault apply(FaultContext context, SlowDisk fault)
       throws IOException, FaultUnavailable {
-    context.requireOwnImages("slow fsync");
     NodeName host = fault.component().host();
     MemberContainer member = context.container(host);
     long millis = fault.fsync().toMillis();

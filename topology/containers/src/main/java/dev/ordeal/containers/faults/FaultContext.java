@@ -67,17 +67,6 @@ public record FaultContext(
             "the agents' key prefix is unknown; set `compose.keys` in the environment file"));
   }
 
-  /** Fails unless the nodes run Ordeal's own images, which have what {@code purpose} needs. */
-  void requireOwnImages(String purpose) throws FaultUnavailable {
-    if (plan.compose().isPresent()) {
-      throw new FaultUnavailable(
-          "cannot "
-              + purpose
-              + " in a Compose environment: that needs Ordeal's own images; choose another scenario"
-              + " or environment");
-    }
-  }
-
   Secrets requireSecrets() throws FaultUnavailable {
     return secrets.orElseThrow(() ->
         new FaultUnavailable(

@@ -1,20 +1,37 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.AgentPlan.Kind;
 import dev.ordeal.environment.plan.Replication.Mode;
 import dev.ordeal.names.Internal;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problem;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** What runs a plan, and which capabilities it offers for that plan. */
 @Internal
 public enum EnvironmentKind {
   /** Containers that Ordeal builds from the plan. */
-  BUILT,
+  BUILT("is not supported in containers", "choose another environment"),
   /** A copy of a user's Compose project. */
-  COPY,
-  SIMULATED;
+  COPY("is not supported for Compose environments", "use an environment without `compose`"),
+  SIMULATED("cannot be simulated", "run the scenario in containers");
+
+  private final String unsupported;
+  private final String hint;
+
+  EnvironmentKind(String unsupported, String hint) {
+    this.unsupported = unsupported;
+    this.hint = hint;
+  }
+
+  /** Says that this kind does not support {@code subject}. */
+  public Problem refusal(Position place, String subject) {
+    return new Problem(place, subject + " " + unsupported, hint);
+  }
 
   /** A kind that is not listed never offers the capability. */
   private record Offer(List<EnvironmentKind> kinds, Predicate<EnvironmentPlan> condition) {
@@ -41,7 +58,7 @@ public enum EnvironmentKind {
       case PROCESS_CONTROL, NETWORK_CONTROL, DISK_SPACE -> each;
       case INSTRUMENTED_MEMBERS, MANAGED_SETTINGS -> own;
       case KNOWN_NAMES, KNOWN_CONNECTIONS, FULL_ACCESS -> own;
-      case STORE_DATA, RECYCLING -> by(BUILT);
+      case STORE_DATA, RECYCLING, BOTH_AGENTS -> by(BUILT);
       case REAL_PROGRAMS -> real;
       case SIMULATION -> by(SIMULATED);
       case COMPOSE_PROJECT -> by(COPY);
@@ -53,9 +70,10 @@ public enum EnvironmentKind {
       case ARCHIVE -> own.when(EnvironmentPlan::hasArchive);
       case REST_API -> each.when(EnvironmentKind::hasRestApi);
       // Only the running nodes show whether another agent is repmgr.
-      case SWITCHOVER -> each.when(runs(AgentPlan.Kind.OTHER).or(EnvironmentKind::hasRestApi));
-      case REFERENCE_AGENT -> each.when(runs(AgentPlan.Kind.REFERENCE));
-      case PATRONI -> real.when(runs(AgentPlan.Kind.PATRONI));
+      case SWITCHOVER -> each.when(runs(Kind.OTHER).or(EnvironmentKind::hasRestApi));
+      case REFERENCE_AGENT -> each.when(runs(Kind.REFERENCE));
+      case PATRONI ->
+          real.when(plan -> plan.agent().replaceableBy(Set.of()).kinds().contains(Kind.PATRONI));
       case STORE -> each.when(plan -> !plan.store().members().isEmpty());
       case REPLICATED_STORE -> each.when(plan -> plan.store().members().size() > 1);
       case FIVE_STORE_MEMBERS -> each.when(plan -> plan.store().members().size() >= 5);
@@ -81,7 +99,7 @@ public enum EnvironmentKind {
     return new Offer(List.of(kinds), _ -> true);
   }
 
-  private static Predicate<EnvironmentPlan> runs(AgentPlan.Kind agent) {
+  private static Predicate<EnvironmentPlan> runs(Kind agent) {
     return plan -> plan.agent().kinds().contains(agent);
   }
 
