@@ -12,6 +12,7 @@ public enum Capability {
   PROCESS_CONTROL("control of power and processes"),
   NETWORK_CONTROL("control of the network"),
   DISK_SPACE("disks of limited size"),
+  VOLATILE_CACHE("disks that lose unsynced writes with the power"),
   STORE_DATA("the files of the store"),
   REAL_PROGRAMS("real programs"),
   SIMULATION("the simulation", "use --world simulated"),

@@ -14,6 +14,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The verdicts on the steps and promises of a scenario, with the outcomes expected of the agent.
@@ -28,7 +29,10 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
     List<Check> checks = new ArrayList<>(List.of(new StepsCompleted()));
     checks.addAll(scenario.promises());
     var gaps = Applicability.of(scenario, evidence.run().world().equals("simulated")).gaps();
-    List<ModelGap> reached = gaps.stream().filter(gap -> gap.isReachedIn(evidence)).toList();
+    List<ModelGap> reached =
+        Stream.concat(gaps.stream(), ModelGap.recordedIn(evidence))
+            .filter(gap -> gap.isReachedIn(evidence))
+            .toList();
     return new Judgement(
         Diagnosis.addTo(Judge.judge(checks, evidence), evidence, applicationLog(scenario)).stream()
             .map(verdict -> limit(verdict, reached))
@@ -52,7 +56,7 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
     String promise = verdict.promise();
     var settings =
         gaps.stream()
-            .filter(gap -> gap.affects(promise))
+            .filter(gap -> gap.invalidates(verdict))
             .map(ModelGap::setting)
             .distinct()
             .toList();

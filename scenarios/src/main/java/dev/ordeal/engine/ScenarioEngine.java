@@ -6,7 +6,6 @@ import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
-import dev.ordeal.language.Applicability;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.world.SimulatedWorld;
@@ -73,7 +72,7 @@ public final class ScenarioEngine {
   public void run(Preparation preparation) {
     Recorder recorder = run.recorder();
     recorder.record(new Event.PhaseStarted(recorder.nowNs(), Phase.START));
-    Applicability.of(scenario, run.world() instanceof SimulatedWorld).notes().forEach(run::note);
+    RunCaveats.planned(scenario, run.world() instanceof SimulatedWorld).forEach(run::note);
     ScenarioRunner runner;
     try {
       if (scenario.workload().application().filter(load -> load.http().isEmpty()).isPresent()
@@ -89,6 +88,7 @@ public final class ScenarioEngine {
           .flatMap(WorkloadPlan.ApplicationLoad::http)
           .ifPresent(run.environment()::require);
       preparation.prepare(run.environment());
+      RunCaveats.observed(scenario, run.environment()).forEach(run::note);
       // Ports exist only once the environment runs.
       runner = new ScenarioRunner(run, scenario, preparation.isClusterWarm(), logs);
       runner.prepare(preparation);

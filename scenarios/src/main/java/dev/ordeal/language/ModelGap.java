@@ -1,17 +1,26 @@
 package dev.ordeal.language;
 
+import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.analysis.SafetyFact;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.configuration.ProxyModel.Unsimulated;
 import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyOptions;
+import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.yaml.Scalars;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,15 +29,77 @@ import java.util.stream.Stream;
  * @param sessions the number of concurrent sessions from which it has an effect
  */
 public record ModelGap(Capability component, String setting, int sessions) {
+  private static final Pattern NOTE = Pattern.compile("not modeled \\(([a-z-]+)\\): (.+)");
+
   static List<ModelGap> of(Scenario scenario, EnvironmentKind kind) {
+    List<ConfiguredSetting> settings = ConfiguredSetting.of(scenario);
+    List<ModelGap> gaps = new ArrayList<>();
+    if (UnsyncedWrites.survive(scenario, kind)) {
+      gaps.addAll(UnsyncedWrites.gaps(scenario, settings));
+    }
+    if (kind.supports(Capability.REAL_PROGRAMS)) {
+      return gaps;
+    }
+    for (ConfiguredSetting setting : settings) {
+      if (setting.turnsOff("synchronous_commit")) {
+        gaps.add(UnsyncedWrites.gap("synchronous_commit=off"));
+      } else if (!setting.suitsSimulation()) {
+        gaps.add(new ModelGap(Capability.SERVERS, setting.name(), 0));
+      }
+    }
     boolean hasReads = scenario.workload().readsPerSecond() > 0;
-    return scenario.plan().route().proxies().stream()
-        .filter(_ -> !kind.supports(Capability.REAL_PROGRAMS))
-        .flatMap(proxy -> proxy.imported().stream())
-        .flatMap(file -> file.model().unsimulated().stream())
-        .map(ModelGap::of)
+    scenario.plan().route().proxies().stream()
+        .flatMap(ModelGap::of)
         .filter(gap -> hasReads || gap.component == Capability.WRITE_ROUTE)
-        .toList();
+        .forEach(gaps::add);
+    return gaps;
+  }
+
+  private static Stream<ModelGap> of(ProxyPlan proxy) {
+    if (proxy.imported().isPresent()) {
+      return proxy.imported().get().model().unsimulated().stream().map(ModelGap::of);
+    }
+    ProxyOptions options = proxy.options();
+    int limit = Math.min(options.maximumConnections(), options.serverConnections());
+    int least = Math.min(limit, options.connectionsPerClient().orElse(limit));
+    return Stream.of(Capability.WRITE_ROUTE, Capability.READ_ROUTE)
+        .filter(_ -> !options.equals(ProxyOptions.USUAL))
+        .map(route -> new ModelGap(route, "the proxy's connection limits", least));
+  }
+
+  /** Those that a run has recorded; they also limit the promises of any other scenario. */
+  public static Stream<ModelGap> recordedIn(Evidence evidence) {
+    return evidence
+        .of(Event.Note.class)
+        .map(note -> NOTE.matcher(note.words()))
+        .filter(Matcher::matches)
+        .flatMap(note ->
+            Stream.of(Capability.values())
+                .filter(component -> Scalars.word(component).equals(note.group(1)))
+                .map(component -> new ModelGap(component, note.group(2), 0)));
+  }
+
+  /** Records the gaps that are certain to have an effect, and the safety facts that they hide. */
+  public static List<String> notes(List<ModelGap> gaps) {
+    List<ModelGap> certain = gaps.stream().filter(gap -> gap.sessions == 0).distinct().toList();
+    List<String> notes = new ArrayList<>();
+    certain.forEach(gap ->
+        notes.add("not modeled (%s): %s".formatted(Scalars.word(gap.component), gap.setting)));
+    for (SafetyFact fact : SafetyFact.values()) {
+      String promise =
+          switch (fact) {
+            case TIME_WITHOUT_WRITES -> "writes-out";
+            case LOST_WRITES -> "acknowledged-writes-lost";
+            case TWO_PRIMARIES -> "leaders-at-once";
+          };
+      certain.stream()
+          .filter(gap -> gap.affects(promise))
+          .map(ModelGap::setting)
+          .reduce((one, other) -> one + ", " + other)
+          .ifPresent(all ->
+              notes.add(CoverageNotes.notObservable(fact, "this run does not model " + all)));
+    }
+    return notes;
   }
 
   private static ModelGap of(Unsimulated directive) {
@@ -48,14 +119,22 @@ public record ModelGap(Capability component, String setting, int sessions) {
     return Stream.of(
             plan.offers(Capability.SECURITY) ? "`security`" : "",
             plan.images().versions().equals(Versions.USUAL) ? "" : "`versions`",
-            isUsual ? "" : "the proxy's threads, isolation, limits and filters")
+            isUsual ? "" : "the proxy's threads, isolation and filters")
         .filter(setting -> !setting.isEmpty())
         .reduce((one, other) -> one + ", " + other)
         .map("the simulation ignores "::concat);
   }
 
-  public boolean affects(String promise) {
-    return Need.ofPromise(promise).contains(component);
+  /** Every promise of the language depends on the servers. */
+  boolean affects(String promise) {
+    List<Capability> needs = Need.ofPromise(promise);
+    return needs.contains(component) || (component == Capability.SERVERS && !needs.isEmpty());
+  }
+
+  /** Real storage could only have lost more, so a loss that was seen stands. */
+  public boolean invalidates(Verdict verdict) {
+    return affects(verdict.promise())
+        && (component != Capability.STORAGE || verdict.outcome() == Outcome.PASS);
   }
 
   /** Whether the proxy reported enough concurrent sessions for it to have an effect. */

@@ -3,6 +3,7 @@ package dev.ordeal.language;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ReadsDistributed;
 import dev.ordeal.environment.HttpApplication;
+import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -79,6 +80,11 @@ public record Need(Position place, String word, Capability capability, String no
         needs.add(new Need(written.word(word), word, of(role)));
       }
       if (action instanceof StepAction.OnComponents fault) {
+        if (fault.type() == FaultType.WIPE
+            && members.plan().store().members().stream()
+                .anyMatch(member -> members.of(target).contains(member.value()))) {
+          needs.add(new Need(step.position(), "wipe: " + word, Capability.STORE_DATA));
+        }
         if (fault.part() == StepAction.Part.GUARDIAN) {
           String node = target instanceof Target.Named ? word : "";
           needs.add(

@@ -58,7 +58,7 @@ final class OperationRules {
     }
   }
 
-  private static int mostMembers(Target target, EnvironmentPlan plan) {
+  static int mostMembers(Target target, EnvironmentPlan plan) {
     List<Target> all = Targets.flat(target);
     int nodes = plan.nodes().size();
     return all.stream()

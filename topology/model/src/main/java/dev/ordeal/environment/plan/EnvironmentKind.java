@@ -59,6 +59,7 @@ public enum EnvironmentKind {
       case INSTRUMENTED_MEMBERS, MANAGED_SETTINGS -> own;
       case KNOWN_NAMES, KNOWN_CONNECTIONS, FULL_ACCESS -> own;
       case STORE_DATA, RECYCLING, BOTH_AGENTS -> by(BUILT);
+      case VOLATILE_CACHE -> by();
       case REAL_PROGRAMS -> real;
       case SIMULATION -> by(SIMULATED);
       case COMPOSE_PROJECT -> by(COPY);

@@ -1,0 +1,67 @@
+package dev.ordeal.engine;
+
+import dev.ordeal.environment.Command;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.language.Applicability;
+import dev.ordeal.language.ConfiguredSetting;
+import dev.ordeal.language.ModelGap;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.language.UnsyncedWrites;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The notes with which a run says, before its first step, what it cannot show. */
+public final class RunCaveats {
+  private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
+
+  private RunCaveats() {}
+
+  /** What the files tell. */
+  public static List<String> planned(Scenario scenario, boolean simulated) {
+    var applicability = Applicability.of(scenario, simulated);
+    List<String> notes = new ArrayList<>(applicability.notes());
+    notes.addAll(ModelGap.notes(applicability.gaps()));
+    return notes;
+  }
+
+  /** What only the running environment tells. */
+  static List<String> observed(Scenario scenario, Environment environment) {
+    EnvironmentPlan plan = scenario.plan();
+    List<ModelGap> gaps = new ArrayList<>();
+    if (!plan.offers(Capability.MANAGED_SETTINGS)
+        && UnsyncedWrites.survive(scenario, plan.kind())) {
+      plan.nodes().forEach(node -> gaps.addAll(storageGaps(scenario, environment, node)));
+    }
+    List<String> notes = new ArrayList<>(ModelGap.notes(gaps));
+    return notes;
+  }
+
+  private static List<ModelGap> storageGaps(
+      Scenario scenario, Environment environment, NodeName node) {
+    String sql =
+        "select name, setting from pg_settings where name in ('%s')"
+            .formatted(String.join("', '", UnsyncedWrites.PARAMETERS));
+    var command =
+        new Command(Command.Language.SQL, List.of(sql), Optional.empty(), Optional.empty());
+    Command.Running query = environment.start(command, node, Map.of());
+    Command.Result result =
+        query.await(QUERY_LIMIT).orElseGet(() -> Command.Result.none(query.stop()));
+    if (!result.status().equals(Optional.of(0))) {
+      return List.of(UnsyncedWrites.gap("the settings of " + node + ", which could not be read"));
+    }
+    return UnsyncedWrites.gaps(
+        scenario,
+        result
+            .output()
+            .lines()
+            .map(row -> row.split("\\|", 2))
+            .map(row -> ConfiguredSetting.parameter(row[0], row[1]))
+            .toList());
+  }
+}

@@ -1,0 +1,89 @@
+package dev.ordeal.language;
+
+import dev.ordeal.environment.plan.DynamicConfiguration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A setting that is in effect at some time of a run, in lower case.
+ *
+ * @param path its keys in the dynamic configuration, joined by dots
+ */
+public record ConfiguredSetting(String path, String value) {
+  private static final String PARAMETERS = "postgresql.parameters.";
+  private static final Pattern SET =
+      Pattern.compile("(?i)\\bset\\s+(\\w+)(?:\\s*=|\\s+to)\\s*'?(\\w+)");
+
+  /** The agent's own code applies these in the simulation. */
+  private static final Pattern MODELED =
+      Pattern.compile(
+          "(?!postgresql\\.).*|postgresql\\.(use_pg_rewind|use_slots|remove_data_directory_.*"
+              + "|recovery_conf\\.recovery_min_apply_delay)");
+
+  /** Parameters that are modeled, or change neither failovers nor what the workload sees. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "synchronous_commit|fsync|full_page_writes|archive_(mode|command|timeout)|hot_standby.*"
+              + "|max_(connections|wal_senders|replication_slots|prepared_transactions|stack_depth)"
+              + "|max_.*(workers?|_per_|standby_).*|.*reserved_connections|(min|max)_wal_size"
+              + "|wal_(level|log_hints|keep_.*|compression|writer_.*|receiver_status_interval)"
+              + "|.*_(mem|buffers|cost|io_concurrency)|huge_page.*|effective_cache_size|temp_file_limit"
+              + "|(log|syslog|track|autovacuum|vacuum|bgwriter|checkpoint|enable|jit|geqo|ssl|lc).*"
+              + "|default_(statistics_target|toast_compression|text_search_config)|search_path"
+              + "|timezone|datestyle|password_encryption|unix_socket_.*|tcp_keepalives_.*"
+              + "|deadlock_timeout|idle_in_transaction_session_timeout"
+              + "|(pg_stat_statements|auto_explain)\\..*");
+
+  public ConfiguredSetting {
+    path = path.toLowerCase(Locale.ROOT);
+    value = value.replace("'", "").toLowerCase(Locale.ROOT);
+  }
+
+  public static ConfiguredSetting parameter(String name, String value) {
+    return new ConfiguredSetting(PARAMETERS + name, value);
+  }
+
+  /** Those of the environment, and each that a step sets. */
+  static List<ConfiguredSetting> of(Scenario scenario) {
+    return Stream.concat(
+            flat("", DynamicConfiguration.of(scenario.plan(), Map.of())),
+            scenario.steps().stream().flatMap(step -> of(step.action())))
+        .toList();
+  }
+
+  static Stream<ConfiguredSetting> of(StepAction action) {
+    return switch (action) {
+      case StepAction.Reconfigure(var keys) ->
+          keys.entrySet().stream()
+              .flatMap(key -> flat(key.getKey(), DynamicConfiguration.scalar(key.getValue())));
+      case StepAction.RunCommand step ->
+          SET.matcher(step.command().text())
+              .results()
+              .map(set -> parameter(set.group(1), set.group(2)));
+      default -> Stream.empty();
+    };
+  }
+
+  private static Stream<ConfiguredSetting> flat(String path, Object value) {
+    String prefix = path.isEmpty() ? "" : path + ".";
+    return value instanceof Map<?, ?> group
+        ? group.entrySet().stream().flatMap(key -> flat(prefix + key.getKey(), key.getValue()))
+        : Stream.of(new ConfiguredSetting(path, String.valueOf(value)));
+  }
+
+  String name() {
+    return path.replace(PARAMETERS, "");
+  }
+
+  /** PostgreSQL accepts any unambiguous prefix of a Boolean value. */
+  boolean turnsOff(String parameter) {
+    return path.equals(PARAMETERS + parameter) && value.matches("off?|f.*|no?|0");
+  }
+
+  boolean suitsSimulation() {
+    return MODELED.matcher(path).matches() || HARMLESS.matcher(name()).matches();
+  }
+}
