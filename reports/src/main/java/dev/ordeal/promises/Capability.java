@@ -19,6 +19,9 @@ public enum Capability {
   COMPOSE_PROJECT("a Compose environment", "use `image`, or an environment with `compose`"),
   INSTRUMENTED_MEMBERS("members with Ordeal's tools for clocks, disks and data"),
   MANAGED_SETTINGS("settings that Ordeal writes"),
+  NO_LOCAL_OVERRIDE(
+      "nodes whose local configuration does not override it",
+      "use `exec` to change the files of the nodes"),
   KNOWN_NAMES("agents and standbys that are named after their nodes"),
   KNOWN_CONNECTIONS("a complete list of the connections between members"),
   FULL_ACCESS("members that accept all of Ordeal's logins and probes"),

@@ -1,6 +1,9 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.environment.Command;
+import dev.ordeal.environment.configuration.HaproxyRoute;
+import dev.ordeal.environment.configuration.ImportedProxy;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.language.Applicability;
@@ -27,6 +30,19 @@ public final class RunCaveats {
     var applicability = Applicability.of(scenario, simulated);
     List<String> notes = new ArrayList<>(applicability.notes());
     notes.addAll(ModelGap.notes(applicability.gaps()));
+    if (scenario.plan().pooler().isEmpty()
+        && scenario.plan().route().proxies().stream()
+            .flatMap(proxy -> proxy.imported().flatMap(ImportedProxy::route).stream())
+            .anyMatch(HaproxyRoute::leadsToPooler)) {
+      notes.add(CoverageNotes.notTested("the pooler behind haproxy.cfg"));
+    }
+    scenario.needs().stream()
+        .filter(need -> !simulated && need.capability() == Capability.NO_LOCAL_OVERRIDE)
+        .forEach(need ->
+            notes.add(
+                "`reconfigure` cannot change "
+                    + need.word()
+                    + " on a node whose local file sets it"));
     return notes;
   }
 

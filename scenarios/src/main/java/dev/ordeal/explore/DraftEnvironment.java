@@ -6,9 +6,11 @@ import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.Quantity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +31,17 @@ record DraftEnvironment(
 
   DraftEnvironment(String name, Optional<StoreKind> store) {
     this(name, store, group());
+  }
+
+  /** With the reference agent in place of Patroni, and the same times. */
+  static DraftEnvironment simulated(String name, Optional<StoreKind> store) {
+    EnvironmentPlan plan = new DraftEnvironment(name, Optional.empty()).plan();
+    var agent = group("kind", "reference", "except", group());
+    agent.put("ttl", Quantity.text(plan.agent().timeToLive()));
+    agent.put("loop-wait", Quantity.text(plan.agent().loopWait()));
+    agent.put("retry-timeout", Quantity.text(plan.agent().retryTimeout()));
+    return new DraftEnvironment(
+        name, store, plan.offers(Capability.PATRONI) ? group("agent", agent) : group());
   }
 
   /** Another environment on the same store, with the same changes. */

@@ -1,16 +1,23 @@
 package dev.ordeal.explore;
 
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.language.Applicability;
+import dev.ordeal.language.Need;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.simulation.ports.Decorator;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
+import dev.ordeal.yaml.Located;
+import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,6 +33,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs random schedules on all cores until one breaks a promise, a limit is reached, or the user
@@ -158,6 +166,21 @@ public final class Exploration {
   /** The state from which this call starts. */
   public ExplorationState before() {
     return previous;
+  }
+
+  /** Whether schedules for a user's environment can be simulated; reports the reason if not. */
+  public static boolean accepts(Located<String> name, EnvironmentPlan plan, Problems problems) {
+    var needs =
+        Stream.of(Capability.REPLICA, Capability.REPLICATED_STORE)
+            .map(capability -> new Need(name.position(), "explore", capability, ""))
+            .toList();
+    EnvironmentPlan explored =
+        plan.offers(Capability.MANAGED_SETTINGS)
+            ? DraftEnvironment.simulated(name.value(), Optional.empty()).plan()
+            : plan;
+    return Applicability.decide(
+            name.position(), needs, explored, EnvironmentKind.SIMULATED, List.of())
+        .permits(problems);
   }
 
   /** The environments that a version of the generator uses unless it is given others. */

@@ -54,7 +54,9 @@ final class ScheduleGenerator {
    * @param environments names or files of environments, at least one
    */
   ScheduleGenerator(List<String> environments) {
-    this(environments, StoreKind.DEFAULT, Exploration.FIRST_GENERATOR);
+    this.version = Exploration.FIRST_GENERATOR;
+    this.environments =
+        environments.stream().map(name -> new DraftEnvironment(name, Optional.empty())).toList();
   }
 
   /**
@@ -65,7 +67,7 @@ final class ScheduleGenerator {
     this.version = version;
     Optional<StoreKind> other = Optional.of(store).filter(kind -> kind != StoreKind.DEFAULT);
     this.environments =
-        environments.stream().map(name -> new DraftEnvironment(name, other)).toList();
+        environments.stream().map(name -> DraftEnvironment.simulated(name, other)).toList();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.ordeal.explore;
 
 import dev.ordeal.simulation.ports.Decorator;
+import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.yaml.Problems;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -163,7 +164,10 @@ final class ScheduleShrinker {
       }
     }
     for (String key : List.copyOf(draft.environment().changes().keySet())) {
-      any |= acceptIfValid(draft.withEnvironment(draft.environment().without(key)));
+      // The only change to a user's environment is the agent that makes it fit for the simulation.
+      if (EnvironmentLibrary.shippedNames().contains(draft.environment().name())) {
+        any |= acceptIfValid(draft.withEnvironment(draft.environment().without(key)));
+      }
     }
     boolean alone = draft.promises().keySet().equals(Set.of(promise));
     if (alone

@@ -1,5 +1,6 @@
 package dev.ordeal.language;
 
+import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
@@ -46,6 +47,10 @@ public record Applicability(
   private static final List<Capability> DISPENSABLE =
       List.of(Capability.READ_PORT, Capability.ROUTED_READS, Capability.BALANCED_READS);
 
+  /** The simulation offers these for plans whose containers do not. */
+  private static final List<Capability> OF_WORLD =
+      List.of(Capability.SIMULATION, Capability.NO_LOCAL_OVERRIDE);
+
   public static Applicability of(Scenario scenario, boolean simulated) {
     EnvironmentKind kind = simulated ? EnvironmentKind.SIMULATED : scenario.plan().kind();
     return decide(
@@ -54,11 +59,11 @@ public record Applicability(
 
   /** While a file is read, in which the world is not known yet. */
   static Applicability of(Position place, List<Need> needs, EnvironmentPlan plan) {
-    var known = needs.stream().filter(need -> need.capability() != Capability.SIMULATION).toList();
+    var known = needs.stream().filter(need -> !OF_WORLD.contains(need.capability())).toList();
     return decide(place, known, plan, plan.kind(), List.of());
   }
 
-  static Applicability decide(
+  public static Applicability decide(
       Position place,
       List<Need> needs,
       EnvironmentPlan plan,
@@ -67,6 +72,13 @@ public record Applicability(
     for (Capability part : PARTS) {
       if (plan.offers(part) && !kind.supports(part)) {
         Problem refusal = kind.refusal(place, part.text());
+        if (part == Capability.PATRONI) {
+          var times = DynamicConfiguration.of(plan, Map.of());
+          String hint =
+              "use the agent `reference:%s/%s/%s`, which has the same times, or "
+                  .formatted(times.get("ttl"), times.get("loop_wait"), times.get("retry_timeout"));
+          refusal = new Problem(place, refusal.message(), hint + refusal.hint());
+        }
         return new Applicability(Decision.REFUSE, List.of(refusal), Map.of(), gaps);
       }
     }

@@ -1,6 +1,9 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.plan.DynamicConfiguration;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.PoolerPlan;
+import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -81,6 +84,17 @@ public record ConfiguredSetting(String path, String value) {
   /** PostgreSQL accepts any unambiguous prefix of a Boolean value. */
   boolean turnsOff(String parameter) {
     return path.equals(PARAMETERS + parameter) && value.matches("off?|f.*|no?|0");
+  }
+
+  /** Whether Ordeal's own nodes have it in their local file, which overrides the dynamic value. */
+  boolean isLocal(EnvironmentPlan plan) {
+    boolean hasCallback = plan.pooler().filter(PoolerPlan::restartsOnRoleChange).isPresent();
+    return path.matches(
+            "postgresql\\.(pg_hba|listen|connect_address|(data|bin)_dir|pgpass|authentication.*)")
+        || name().matches("unix_socket_directories|log_replication_commands")
+        || (plan.offers(Capability.SECURITY) && name().matches("ssl(_(ca|cert|key)_file)?"))
+        || (plan.hasArchive() && path.equals("postgresql.recovery_conf.restore_command"))
+        || (hasCallback && path.equals("postgresql.callbacks.on_role_change"));
   }
 
   boolean suitsSimulation() {

@@ -74,6 +74,12 @@ public record Need(Position place, String word, Capability capability, String no
             && leader.holder() == StepAction.Expectation.Holder.ANOTHER_NODE)) {
       needs.add(new Need(step.position(), written.verbs().getFirst(), Capability.REPLICA));
     }
+    if (action instanceof StepAction.Reconfigure) {
+      ConfiguredSetting.of(action)
+          .filter(setting -> setting.isLocal(members.plan()))
+          .forEach(setting ->
+              needs.add(new Need(step.position(), setting.path(), Capability.NO_LOCAL_OVERRIDE)));
+    }
     for (Target target : Targets.flat(new Target.Group(Targets.of(action)))) {
       String word = TargetSyntax.written(target);
       if (target instanceof Target.ByRole(var role)) {

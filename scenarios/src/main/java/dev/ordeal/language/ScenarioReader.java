@@ -5,6 +5,7 @@ import static dev.ordeal.language.ScenarioForm.*;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.ReadsMisrouted;
+import dev.ordeal.environment.configuration.MistakenFile;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
@@ -120,6 +121,9 @@ public final class ScenarioReader {
   public static Optional<Scenario> read(
       LocatedNode root, String text, EnvironmentLibrary library, Problems problems) {
     int before = problems.size();
+    if (MistakenFile.report(root, problems)) {
+      return Optional.empty();
+    }
     if (EnvironmentReader.declaresOne(root)) {
       return problems.none(
           root.position(),

@@ -48,7 +48,10 @@ class SimulationTest {
                 .formatted(agent));
     var problems = new Problems();
     Scenario scenario = ScenarioReader.read(file, problems).orElseThrow();
-    String problem = file + ":1:1: Patroni cannot be simulated; run the scenario in containers";
+    String problem =
+        file
+            + ":1:1: Patroni cannot be simulated; use the agent `reference:20/1/3`, which has the"
+            + " same times, or run the scenario in containers";
 
     assertThat(Simulation.takes(scenario, problems)).isFalse();
     assertThat(problems.inOrder()).extracting(Problem::toString).containsExactly(problem);

@@ -1,10 +1,10 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.certify.Shard;
+import dev.ordeal.cli.options.ExploredEnvironments;
 import dev.ordeal.cli.options.ExploredStore;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.OutputFolder;
-import dev.ordeal.cli.options.ShippedEnvironments;
 import dev.ordeal.cli.output.ExplorationPrinter;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.Exploration;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 public final class ExploreCommand extends Subcommand {
   private static final int SHRINKING_RUNS = 400;
 
-  @Mixin private ShippedEnvironments environments = new ShippedEnvironments();
+  @Mixin private ExploredEnvironments environments = new ExploredEnvironments();
 
   @Mixin private ExploredStore store = new ExploredStore();
   @Mixin private GeneratorOption generator = new GeneratorOption();
@@ -117,6 +117,7 @@ public final class ExploreCommand extends Subcommand {
     chosen.ifPresent(_ -> checkSameStore(folder, kind));
     environments.chosen().ifPresent(names -> checkSameEnvironments(folder, names));
     int version = generatorFor(folder);
+    environments.checkGenerator(version, errors);
     Optional<Duration> limit = Optional.ofNullable(time).flatMap(Quantity::duration);
     if (time != null && limit.isEmpty()) {
       errors.add(InputErrors.invalidTime(time));
@@ -147,7 +148,7 @@ public final class ExploreCommand extends Subcommand {
   private int generatorFor(Path folder) {
     Optional<Integer> chosen = generator.read(errors);
     if (!ExplorationState.isIn(folder)) {
-      return chosen.orElse(Exploration.LATEST_GENERATOR);
+      return chosen.orElse(environments.latestGenerator());
     }
     int stored = ExplorationState.read(folder).generatorVersion();
     if (stored < Exploration.FIRST_GENERATOR || stored > Exploration.LATEST_GENERATOR) {

@@ -1,8 +1,8 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.cli.options.ExploredEnvironments;
 import dev.ordeal.cli.options.ExploredStore;
 import dev.ordeal.cli.options.RunsOption;
-import dev.ordeal.cli.options.ShippedEnvironments;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.Exploration;
 import dev.ordeal.terminal.ExitCode;
@@ -24,7 +24,7 @@ public final class ReplayCommand extends Subcommand {
   @Parameters(paramLabel = "SEED", description = "Seed of the schedule.")
   private long seed;
 
-  @Mixin private ShippedEnvironments environments = new ShippedEnvironments();
+  @Mixin private ExploredEnvironments environments = new ExploredEnvironments();
 
   @Mixin private ExploredStore store = new ExploredStore();
   @Mixin private GeneratorOption generator = new GeneratorOption();
@@ -36,6 +36,7 @@ public final class ReplayCommand extends Subcommand {
     environments.check(errors);
     StoreKind kind = store.read(errors).orElse(StoreKind.DEFAULT);
     int version = generator.read(errors).orElse(Exploration.FIRST_GENERATOR);
+    environments.checkGenerator(version, errors);
     runs.check(errors);
     requireValidInput();
     Path file =

@@ -34,6 +34,7 @@ public final class ImportedHaproxyConfiguration {
   private static final String ADDED_READS = "ordeal-replicas";
 
   private final List<NodeName> nodes;
+  private final int serverPort;
   private final ProxyPlan proxy;
   private final HaproxyRoute route;
   private final Set<String> overridden;
@@ -42,8 +43,9 @@ public final class ImportedHaproxyConfiguration {
   private final Map<Integer, Position> origins = new LinkedHashMap<>();
   private final Map<String, Map<String, NodeName>> servers = new LinkedHashMap<>();
 
-  private ImportedHaproxyConfiguration(List<NodeName> nodes, ProxyPlan proxy, ImportedProxy file) {
-    this.nodes = nodes;
+  private ImportedHaproxyConfiguration(EnvironmentPlan plan, ProxyPlan proxy, ImportedProxy file) {
+    this.nodes = plan.nodes();
+    this.serverPort = plan.pooler().isPresent() ? ServicePorts.POOLER : ServicePorts.POSTGRESQL;
     this.proxy = proxy;
     this.route = file.route().orElseThrow(ImportedHaproxyConfiguration::notKept);
     this.overridden = file.overridden();
@@ -59,9 +61,7 @@ public final class ImportedHaproxyConfiguration {
    * @throws UnsupportedProject if the plan comes from a run folder, which lacks the user's file
    */
   public static Optional<ImportedHaproxyConfiguration> of(EnvironmentPlan plan, ProxyPlan proxy) {
-    return proxy
-        .imported()
-        .map(file -> new ImportedHaproxyConfiguration(plan.nodes(), proxy, file));
+    return proxy.imported().map(file -> new ImportedHaproxyConfiguration(plan, proxy, file));
   }
 
   private static UnsupportedProject notKept() {
@@ -177,7 +177,7 @@ public final class ImportedHaproxyConfiguration {
     NodeName node = nodes.get(index);
     servers.computeIfAbsent(backend, _ -> new LinkedHashMap<>()).put(name, node);
     String rest = (options + " " + overrides.ofServers()).strip();
-    return "server %s %s:%d %s".formatted(quoted(name), node, ServicePorts.POSTGRESQL, rest);
+    return "server %s %s:%d %s".formatted(quoted(name), node, serverPort, rest);
   }
 
   /** The words of {@code line} with the ports of Ordeal's nodes and the limit on the lag. */
@@ -188,7 +188,8 @@ public final class ImportedHaproxyConfiguration {
     for (Word word : line.words()) {
       String text = word.text();
       if (hasPort && words.size() > first && line.text(words.size() - 1).equals("port")) {
-        text = Integer.toString(route.checkPort(section, word));
+        int port = route.checkPort(section, word);
+        text = Integer.toString(port == ServicePorts.POSTGRESQL ? serverPort : port);
       } else if (overridden.contains("maximum-lag") && isOfCheckForReads(line)) {
         String path = HaproxyCheck.of(route.reads().orElseThrow().backend()).path();
         text = text.replace(path, Request.pathWithLag(path, proxy.maximumLagBytes()));

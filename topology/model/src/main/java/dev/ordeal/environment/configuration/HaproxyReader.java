@@ -219,6 +219,11 @@ final class HaproxyReader {
   }
 
   private void describeWarnings(ProxyModel model) {
+    if (route.leadsToPooler() && environment.root().at("pooler").isEmpty()) {
+      result.add(
+          "not tested",
+          List.of("the pooler to which it routes; `pooler: on` adds PgBouncer to each node"));
+    }
     result.add("not simulated", model.unsimulated().stream().map(Unsimulated::directive).toList());
     if (environment.keysOf("proxy").contains("check")) {
       return;

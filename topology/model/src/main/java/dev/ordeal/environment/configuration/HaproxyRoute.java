@@ -4,6 +4,7 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.configuration.HaproxyFile.Line;
 import dev.ordeal.environment.configuration.HaproxyFile.Section;
 import dev.ordeal.environment.configuration.HaproxyFile.Word;
+import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -128,5 +129,18 @@ public record HaproxyRoute(
                     .map(line -> line.text(HaproxyServer.firstOption(line) - 1))
                     .anyMatch(address -> address.endsWith(":" + port.text())));
     return isOfServer ? ServicePorts.POSTGRESQL : ServicePorts.REST;
+  }
+
+  /** Whether a server has PgBouncer's usual port, or it or its section is named after PgBouncer. */
+  @Internal
+  public boolean leadsToPooler() {
+    return sides().stream()
+        .map(Side::backend)
+        .anyMatch(backend ->
+            HaproxyServer.of(backend).stream()
+                .anyMatch(server ->
+                    server.address().port().equals(Optional.of(6432))
+                        || (backend.name() + server.name() + server.address().host())
+                            .contains("bouncer")));
   }
 }

@@ -60,6 +60,7 @@ public enum EnvironmentKind {
       case KNOWN_NAMES, KNOWN_CONNECTIONS, FULL_ACCESS -> own;
       case STORE_DATA, RECYCLING, BOTH_AGENTS -> by(BUILT);
       case VOLATILE_CACHE -> by();
+      case NO_LOCAL_OVERRIDE -> by(COPY, SIMULATED);
       case REAL_PROGRAMS -> real;
       case SIMULATION -> by(SIMULATED);
       case COMPOSE_PROJECT -> by(COPY);

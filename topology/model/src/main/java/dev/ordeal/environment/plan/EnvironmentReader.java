@@ -4,6 +4,7 @@ import static dev.ordeal.environment.plan.ComposeForm.COMPOSE;
 import static dev.ordeal.environment.plan.EnvironmentForm.*;
 
 import dev.ordeal.environment.configuration.ConfigurationFiles;
+import dev.ordeal.environment.configuration.MistakenFile;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Field;
@@ -81,7 +82,8 @@ public final class EnvironmentReader {
   public static Optional<EnvironmentPlan> read(
       String name, String file, String text, Problems problems) {
     int before = problems.size();
-    Optional<LocatedNode> root = LocatedYaml.read(file, text, problems);
+    Optional<LocatedNode> root =
+        LocatedYaml.read(file, text, problems).filter(node -> !MistakenFile.report(node, problems));
     if (root.filter(EnvironmentReader::isScenario).isPresent()) {
       return problems.none(
           root.get().position(),

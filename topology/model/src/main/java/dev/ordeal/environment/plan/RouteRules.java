@@ -63,9 +63,6 @@ final class RouteRules {
               ProxyOptions.FIELDS.stream()
                   .filter(proxy::has)
                   .forEach(key -> refuseWithFile(proxy, key, problems)));
-      if (plan.pooler().isPresent()) {
-        refuseWithFile(file, PoolerPlan.POOLER, problems);
-      }
       if (plan.security().tls().isPresent()) {
         refuseWithFile(file, SecurityForm.SECURITY, problems);
       }
