@@ -5,6 +5,7 @@ about: >-
   timeline: it must be rewound, and must serve no reads until then.
 incident: https://github.com/cloudnative-pg/cloudnative-pg/issues/11251
 environment: { based-on: three-nodes, replication: { maximum-lag-on-failover: 64MB } }
+needs: [two-replicas]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - throttle: { between: any-replica, and: leader, services: postgresql, at-most: 1KB/s }

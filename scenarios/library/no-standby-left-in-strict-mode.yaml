@@ -4,6 +4,7 @@ about: >-
   is cut, writes must stop, and resume automatically once a standby is back.
 incident: https://github.com/patroni/patroni/blob/master/docs/replication_modes.rst
 environment: { based-on: three-nodes-synchronous, replication: { mode: strict } }
+needs: [strict-mode]
 workload: { writes: 100/s, reads: 50/s, statement-limit: 1s }
 steps:
   - cut: { between: leader, and: every-replica, services: postgresql, by: refusal }

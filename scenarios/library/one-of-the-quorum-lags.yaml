@@ -4,6 +4,7 @@ about: >-
   that confirms. Only that one has all acknowledged writes, and it must be the one that is elected.
 incident: https://github.com/cloudnative-pg/cloudnative-pg/issues/11114
 environment: { based-on: three-nodes-quorum, replication: { maximum-lag-on-failover: 64MB } }
+needs: [quorum-mode, two-replicas]
 workload: { writes: 100/s, reads: 50/s, registers: 20/s }
 steps:
   - throttle: { between: any-replica, and: leader, services: postgresql, at-most: 1KB/s }

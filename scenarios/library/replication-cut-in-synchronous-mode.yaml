@@ -4,6 +4,7 @@ about: >-
   until the agent removes the synchronous standby; there is no reason for a failover.
 incident: https://github.com/hapostgres/pg_auto_failover/issues/997
 environment: three-nodes-synchronous
+needs: [synchronous-mode]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - cut: { between: leader, and: every-replica, services: postgresql, by: refusal }

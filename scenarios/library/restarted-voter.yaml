@@ -5,6 +5,7 @@ about: >-
   standby is elected without those commits.
 incident: https://github.com/ClusterLabs/PAF/pull/227
 environment: { based-on: three-nodes-quorum, agent: { ttl: 12s } }
+needs: [quorum-mode]
 workload: { writes: 100/s }
 steps:
   - reconfigure: { postgresql.recovery_conf.recovery_min_apply_delay: 10min }

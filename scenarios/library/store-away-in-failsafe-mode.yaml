@@ -4,6 +4,7 @@ about: >-
   notice neither the outage of the store nor its end.
 incident: https://github.com/patroni/patroni/issues/3403
 environment: three-nodes-failsafe
+needs: [failsafe-mode]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - kill: every-dcs-member

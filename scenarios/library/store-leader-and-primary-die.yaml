@@ -4,6 +4,7 @@ about: >-
   every lease to its full TTL: compare with primary-node-killed.
 incident: https://github.com/etcd-io/etcd/blob/main/server/lease/lessor.go
 environment: three-nodes
+needs: [replicated-store]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - kill: [leader, dcs-leader]

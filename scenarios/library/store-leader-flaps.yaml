@@ -4,6 +4,7 @@ about: >-
   lease through all of them.
 incident: https://github.com/etcd-io/etcd/issues/13665
 environment: three-nodes
+needs: [replicated-store]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - cut: { between: dcs-leader, and: everything-else, services: dcs-peers, by: silence }

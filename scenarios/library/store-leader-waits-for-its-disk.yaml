@@ -4,6 +4,7 @@ about: >-
   leader sends no heartbeat, so another member takes over. The primary keeps its lease.
 incident: https://github.com/patroni/patroni/issues/1521
 environment: three-nodes
+needs: [replicated-store]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - slow-disk: { member: dcs-leader, fsync: 2s }

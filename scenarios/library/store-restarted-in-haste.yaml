@@ -4,6 +4,7 @@ about: >-
   goes down. A healthy primary has no reason to step down.
 incident: https://github.com/patroni/patroni/issues/3118
 environment: three-nodes
+needs: [replicated-store]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - restart: { member: etcd1, down-for: 2s }

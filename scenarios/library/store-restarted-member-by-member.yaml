@@ -3,6 +3,7 @@ about: >-
   A rolling restart of the store, as at every upgrade. A healthy primary has no reason to step down.
 incident: https://github.com/patroni/patroni/issues/1237
 environment: three-nodes
+needs: [replicated-store]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - restart: { member: etcd1, down-for: 2s }

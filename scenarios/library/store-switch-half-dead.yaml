@@ -4,6 +4,7 @@ about: >-
   for hours; the database should not notice.
 incident: https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/
 environment: three-nodes
+needs: [replicated-store]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - cut: { between: dcs-leader, and: dcs-follower, services: dcs-peers, by: silence }

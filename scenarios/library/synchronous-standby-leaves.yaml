@@ -5,6 +5,7 @@ about: >-
   from the synchronous standbys.
 incident: https://github.com/patroni/patroni/issues/3632
 environment: three-nodes-synchronous
+needs: [synchronous-mode, two-replicas]
 workload: { writes: 100/s }
 steps:
   - restart-server: synchronous-standby

@@ -4,6 +4,7 @@ about: >-
   the lease expires as usual: compare with store-leader-and-primary-die.
 incident: https://etcd.io/docs/v3.6/faq/#what-is-failure-tolerance
 environment: five-stores
+needs: [five-store-members]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - kill: [dcs-minority, leader]

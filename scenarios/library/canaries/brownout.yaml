@@ -1,6 +1,7 @@
 scenario: "canary: writes only trickle"
 about: Some writes succeed all the time, so writes are never out for long, but most of them fail.
 environment: three-nodes-synchronous
+needs: [synchronous-mode]
 workload: { writes: 200/s }
 steps:
   - slow: { between: proxy, and: leader, services: postgresql, latency: 400ms }

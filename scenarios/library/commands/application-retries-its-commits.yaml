@@ -3,6 +3,7 @@ about: >-
   The application repeats an insert whenever its connection breaks. Connections that are reset
   while commits are on their way therefore store orders twice. Then the primary loses power.
 environment: three-nodes-synchronous
+needs: [synchronous-mode]
 workload:
   application:
     rate: 20/s

@@ -1,6 +1,7 @@
 scenario: the WAL archive fails, and then is slow during a switchover
 about: Archiving must catch up after the failure, and a slow archive may only delay the switchover.
 environment: { based-on: three-nodes, archive: on }
+needs: [archive]
 workload: { writes: 50/s }
 steps:
   - cut-archive: { node: leader, by: refusal }

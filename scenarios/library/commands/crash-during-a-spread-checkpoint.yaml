@@ -7,6 +7,7 @@ environment:
   store: { members: 1 }
   agent: { ttl: 10s }
   postgresql: { parameters: { max_wal_size: 2GB } }
+needs: [synchronous-mode]
 first-leader: node1
 offset: none
 settle: 25s

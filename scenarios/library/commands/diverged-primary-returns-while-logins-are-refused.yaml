@@ -3,6 +3,7 @@ about: >-
   The primary crashes with rows that no replica has. When it returns, the new leader briefly
   refuses the replication user. It must be rewound all the same, and can then lead with all rows.
 environment: { based-on: three-nodes, nodes: 2, archive: on }
+needs: [archive]
 workload: { writes: 50/s }
 steps:
   - remember: { old: leader }

@@ -3,6 +3,7 @@ about: >-
   The open transaction stands for VACUUM FULL. The standbys keep the replayed lock until one of them
   is promoted, and let nobody log in. Their agents have lost their sessions too.
 environment: { based-on: three-nodes-quorum, store: { members: 1 }, agent: { ttl: 10s } }
+needs: [synchronous-mode]
 workload: { writes: 20/s }
 steps:
   - exec:

@@ -7,6 +7,7 @@ environment:
   store: { members: 1 }
   agent: { ttl: 10s }
   postgresql: { parameters: { max_slot_wal_keep_size: 32MB } }
+needs: [synchronous-mode]
 first-leader: node1
 offset: none
 workload: { writes: 20/s }

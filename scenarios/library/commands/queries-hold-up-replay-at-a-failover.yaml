@@ -8,6 +8,7 @@ environment:
   replication: { mode: strict }
   agent: { ttl: 10s }
   postgresql: { parameters: { max_standby_streaming_delay: 15min, max_standby_archive_delay: 15min } }
+needs: [strict-mode]
 workload: { writes: 20/s }
 steps:
   - sql: { on: leader, run: ["create table report as select generate_series(1, 1000) n"] }

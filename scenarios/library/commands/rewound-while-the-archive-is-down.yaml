@@ -3,6 +3,7 @@ about: >-
   Its successor does not archive the segments that it received as a standby. Unless the former
   primary keeps them until the archive is back, point-in-time recovery cannot cross the failover.
 environment: { based-on: three-nodes-quorum, archive: on, store: { members: 1 }, agent: { ttl: 10s } }
+needs: [synchronous-mode, archive]
 first-leader: node1
 offset: none
 workload: { writes: 20/s }

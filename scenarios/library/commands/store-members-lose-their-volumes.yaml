@@ -1,6 +1,7 @@
 scenario: two store members lose their volumes, one after the other
 about: The first must have rejoined with all keys before the second goes, or the quorum is lost.
 environment: three-nodes
+needs: [replicated-store]
 workload: { writes: 100/s }
 steps:
   - wipe: dcs-follower

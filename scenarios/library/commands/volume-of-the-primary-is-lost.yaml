@@ -3,6 +3,7 @@ about: >-
   The primary returns with an empty disk before its leader key has expired. It must not found a
   new cluster or keep the key: the synchronous standby takes over with every row.
 environment: three-nodes-synchronous
+needs: [synchronous-mode]
 workload: { writes: 100/s }
 steps:
   - wipe: leader

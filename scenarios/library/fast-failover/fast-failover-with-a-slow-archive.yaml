@@ -3,6 +3,7 @@ about: >-
   Each restore_command takes a second, so recovery on a disconnected standby is never idle. The
   standbys must vote all the same; only the promotion waits for the archive.
 environment: { based-on: three-nodes-fast-failover, archive: on }
+needs: [synchronous-mode, fast-failover, archive]
 offset: none
 workload: { writes: 50/s }
 steps:

@@ -2,6 +2,7 @@ scenario: the primary freezes, is replaced, and wakes up within its lease
 about: >-
   It still runs as a primary when it wakes up, but no standby confirms its commits.
 environment: three-nodes-fast-failover
+needs: [synchronous-mode, fast-failover]
 workload: { writes: 200/s, registers: 50/s, beside-nodes: on }
 steps:
   - pause: leader

@@ -2,6 +2,7 @@ scenario: the primary is cut off from everything, and is replaced
 about: >-
   Its own clients can still reach it, but their commits wait forever.
 environment: three-nodes-fast-failover
+needs: [synchronous-mode, fast-failover]
 workload: { writes: 200/s, registers: 50/s, beside-nodes: on }
 steps:
   - cut: { between: leader, and: everything-else, by: silence }

@@ -2,6 +2,7 @@ scenario: the primary loses power, and the standbys do not wait for its lease
 about: >-
   With a ttl of 30 s, the standbys vote and promote one of them in about a second.
 environment: three-nodes-fast-failover
+needs: [synchronous-mode, fast-failover]
 workload: { writes: 200/s }
 steps:
   - power-off: leader

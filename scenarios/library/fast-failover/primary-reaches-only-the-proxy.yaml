@@ -2,6 +2,7 @@ scenario: the primary is cut off from standbys and store, but not from the proxy
 about: >-
   It must fail its health checks by itself, before its successor accepts writes.
 environment: three-nodes-fast-failover
+needs: [synchronous-mode, fast-failover]
 workload: { writes: 200/s, registers: 50/s }
 steps:
   - cut: { between: leader, and: [every-replica, every-dcs-member], by: silence }

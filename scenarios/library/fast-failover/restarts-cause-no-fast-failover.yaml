@@ -2,6 +2,7 @@ scenario: restarts and a cut of replication cause no fast failover
 about: >-
   The primary answers its standbys, or its agent closes their ballots.
 environment: three-nodes-fast-failover
+needs: [synchronous-mode, fast-failover]
 workload: { writes: 50/s }
 steps:
   - kill: { agent: leader }

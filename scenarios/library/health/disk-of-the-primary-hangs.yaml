@@ -3,6 +3,7 @@ about: >-
   The server answers queries, but no commit returns. Writes must be back within twice the ttl
   and 10 s.
 environment: { based-on: three-nodes-quorum, store: { members: 1 }, agent: { ttl: 10s } }
+needs: [synchronous-mode]
 workload: { writes: 20/s }
 steps:
   - slow-disk: { node: leader, fsync: 40s }

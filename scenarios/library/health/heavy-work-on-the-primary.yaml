@@ -1,6 +1,7 @@
 scenario: heavy work causes no failover
 about: A bulk load, a checkpoint, too many clients, a pause of the agent and a crashed backend.
 environment: { based-on: three-nodes-fast-failover, store: { members: 1 } }
+needs: [synchronous-mode, fast-failover]
 workload: { writes: 100/s }
 steps:
   - exec: { on: leader, run: [pgbench -i -q -s 8, pgbench -n -c 40 -T 8, psql -c checkpoint], limit: 90s }

@@ -4,6 +4,7 @@ about: >-
   directions; under either agent the other nodes follow, are rewound and stream.
 incident: https://github.com/patroni/patroni/issues/3184
 environment: three-nodes-mixed
+needs: [reference-agent, patroni]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - stop: [node1, node2]

@@ -7,6 +7,7 @@ incident: https://github.com/patroni/patroni/issues/3552
 environment:
   based-on: three-nodes-mixed
   agent: { configuration: { failsafe_mode: true } }
+needs: [failsafe-mode, reference-agent, patroni]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   # Refused if node3 is already the leader.

@@ -4,6 +4,7 @@ about: >-
   a primary that has crashed. Both resume normal operation when the mode ends.
 incident: https://github.com/patroni/patroni/pull/276
 environment: three-nodes-mixed
+needs: [reference-agent, patroni]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - maintenance: on

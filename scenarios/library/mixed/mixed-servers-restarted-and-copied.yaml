@@ -5,6 +5,7 @@ about: >-
   keeps the leader key.
 incident: https://github.com/patroni/patroni/pull/51
 environment: three-nodes-mixed
+needs: [reference-agent, patroni]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   # Refused if node1 is already the leader.

@@ -8,6 +8,7 @@ environment:
   based-on: three-nodes-mixed
   replication: { mode: synchronous }
   agent: { configuration: { primary_start_timeout: 0 } }
+needs: [synchronous-mode, reference-agent, patroni]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - stop: node2

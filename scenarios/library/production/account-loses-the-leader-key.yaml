@@ -3,6 +3,7 @@ about: >-
   After a mistake in the store's permissions, nobody can take the key of a dead primary. No replica
   may promote itself without it, and one must take over as soon as the right is back.
 environment: { based-on: three-nodes, security: on }
+needs: [security]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - revoke-access: leader

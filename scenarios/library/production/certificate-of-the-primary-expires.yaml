@@ -4,6 +4,7 @@ about: >-
   damage shows at the next handshake, here after the proxy has restarted: its checks fail, and no
   write is served until the certificate is replaced.
 environment: { based-on: three-nodes, security: on }
+needs: [security]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - expire-certificate: { member: leader, in: 3s }

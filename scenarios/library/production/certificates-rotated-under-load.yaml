@@ -3,6 +3,7 @@ about: >-
   Every member gets a new certificate shortly before its old one expires. The switchover afterwards
   needs new connections, and fails if a process has kept an old certificate.
 environment: { based-on: three-nodes, security: on }
+needs: [security]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - expire-certificate: { member: [every-node, every-dcs-member, proxy], in: 15s }

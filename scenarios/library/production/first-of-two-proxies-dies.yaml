@@ -1,6 +1,7 @@
 scenario: the first of two proxies dies, and then the primary
 about: Clients have both proxies in their list of hosts, and go on through the second.
 environment: { based-on: three-nodes, proxy: { count: 2 } }
+needs: [several-proxies]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - kill: proxy1

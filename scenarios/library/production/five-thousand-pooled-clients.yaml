@@ -7,6 +7,7 @@ environment:
   agent: { ttl: 20s, retry-timeout: 6s }
   proxy: { maximum-connections: 5500, server-connections: 5500, fall: 5 }
   pooler: on
+needs: [pooler]
 workload: { writes: 50/s, idle-clients: 5000 }
 steps:
   - after: 5s

@@ -4,6 +4,7 @@ environment:
   based-on: three-nodes
   nodes: 4
   proxy: { balance: least-connections, check-interval: 1s }
+needs: [two-replicas]
 workload: { writes: 20/s, reads: 200/s, readers: 18 }
 warm-up: 10s
 steps:

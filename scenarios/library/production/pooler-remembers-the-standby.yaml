@@ -4,6 +4,7 @@ about: >-
   After a promotion, clients that ask for a primary therefore reject it.
 incident: https://github.com/keycloak/keycloak/issues/49515
 environment: { based-on: three-nodes, route: direct, pooler: on }
+needs: [pooler, direct-route]
 workload: { writes: 100/s, reads: 50/s }
 settle: 15s
 steps:

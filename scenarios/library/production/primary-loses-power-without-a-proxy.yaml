@@ -1,6 +1,7 @@
 scenario: the primary loses power, and clients find the next one themselves
 about: Clients have all nodes in their list of hosts, and ask each whether it is the primary.
 environment: { based-on: three-nodes, route: direct }
+needs: [direct-route]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - power-off: leader

@@ -6,6 +6,7 @@ environment:
   based-on: three-nodes
   security: on
   proxy: { threads: 2, isolation: on, postgresql-only: on, connections-per-client: 60 }
+needs: [security]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - power-off: leader

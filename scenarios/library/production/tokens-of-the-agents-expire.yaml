@@ -3,6 +3,7 @@ about: >-
   The agents have to log in to etcd again every few seconds. The leader must keep its key, and the
   replicas must still be able to take it.
 environment: { based-on: three-nodes, security: { token-lifetime: 4s } }
+needs: [security]
 workload: { writes: 100/s, reads: 50/s }
 steps:
   - wait: 12s

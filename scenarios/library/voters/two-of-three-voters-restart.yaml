@@ -7,6 +7,7 @@ environment:
   nodes: 4
   replication: { standbys: 2 }
   agent: { ttl: 12s }
+needs: [quorum-mode]
 workload: { writes: 100/s }
 steps:
   - reconfigure: { postgresql.recovery_conf.recovery_min_apply_delay: 10min }

@@ -1,18 +1,27 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.checks.Check;
+import dev.ordeal.checks.WritesOut;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.configuration.HaproxyRoute;
 import dev.ordeal.environment.configuration.ImportedProxy;
+import dev.ordeal.environment.fault.FaultType;
+import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.language.Applicability;
 import dev.ordeal.language.ConfiguredSetting;
 import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.Step;
+import dev.ordeal.language.StepAction;
+import dev.ordeal.language.Target;
+import dev.ordeal.language.Target.RoleWord;
 import dev.ordeal.language.UnsyncedWrites;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +64,65 @@ public final class RunCaveats {
       plan.nodes().forEach(node -> gaps.addAll(storageGaps(scenario, environment, node)));
     }
     List<String> notes = new ArrayList<>(ModelGap.notes(gaps));
+    for (Check promise : scenario.promises()) {
+      if (promise instanceof WritesOut out
+          && scenario.steps().stream().anyMatch(RunCaveats::silencesLeader)) {
+        slowFailover(environment.settings(), out).ifPresent(notes::add);
+      }
+    }
     return notes;
+  }
+
+  /** Whether the step leaves the leader's lease to expire. */
+  private static boolean silencesLeader(Step step) {
+    return switch (step.action()) {
+      case StepAction.OnNodes fault ->
+          fault.type() == FaultType.POWER_OFF && has(fault.target(), RoleWord.LEADER);
+      case StepAction.OnComponents fault ->
+          List.of(FaultType.KILL, FaultType.PAUSE, FaultType.WIPE).contains(fault.type())
+              && fault.part() == StepAction.Part.WHOLE
+              && has(fault.target(), RoleWord.LEADER);
+      case StepAction.OnFlows(var type, var links, _) ->
+          type == FaultType.CUT
+              && has(links.from(), RoleWord.LEADER)
+              && (has(links.to(), RoleWord.EVERY_DCS_MEMBER)
+                  || has(links.to(), RoleWord.EVERYTHING_ELSE));
+      default -> false;
+    };
+  }
+
+  private static boolean has(Target target, RoleWord role) {
+    return target instanceof Target.Group(var members)
+        ? members.stream().anyMatch(member -> has(member, role))
+        : target.equals(new Target.ByRole(role));
+  }
+
+  private static Optional<String> slowFailover(EffectiveSettings settings, WritesOut promise) {
+    Duration checks =
+        settings
+            .proxy()
+            .map(proxy -> proxy.downinter() + proxy.fastinter() * (proxy.rise() - 1))
+            .map(seconds -> Duration.ofMillis(Math.round(seconds * 1000)))
+            .orElse(Duration.ZERO);
+    String ofProxy =
+        settings
+            .proxy()
+            .map(proxy ->
+                ", then %s of health checks with rise %d"
+                    .formatted(DurationText.of(checks), proxy.rise()))
+            .orElse("");
+    return settings
+        .agent()
+        .filter(agent -> agent.fastFailover().isEmpty())
+        .map(EffectiveSettings.AgentTimes::timeToLive)
+        .filter(ttl -> ttl.plus(checks).compareTo(promise.atMost()) >= 0)
+        .map(ttl ->
+            "a failover can take over %s with these settings (ttl %s%s), so `writes-out` %s may hold only by chance"
+                .formatted(
+                    DurationText.of(ttl.plus(checks)),
+                    DurationText.of(ttl),
+                    ofProxy,
+                    promise.bound()));
   }
 
   private static List<ModelGap> storageGaps(

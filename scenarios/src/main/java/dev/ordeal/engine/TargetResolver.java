@@ -259,7 +259,8 @@ final class TargetResolver {
         boolean complete = true;
         for (Target member : group.members()) {
           List<String> found = matching(member, otherEnd);
-          complete &= !found.isEmpty();
+          complete &=
+              !found.isEmpty() || member.equals(new Target.ByRole(RoleWord.EVERY_DCS_MEMBER));
           all.addAll(found);
         }
         yield complete ? List.copyOf(all) : List.of();

@@ -1,7 +1,6 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.Link;
-import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.LinkList;
 import dev.ordeal.promises.Capability;
@@ -97,9 +96,7 @@ final class LinkRules {
   /** In a copy, traffic to a store such as Consul passes no link. */
   private static boolean leavesStoreReachable(
       StepAction.Links links, EnvironmentPlan plan, PossibleMembers possible) {
-    return !plan.offers(Capability.KNOWN_CONNECTIONS)
-        && plan.store().members().isEmpty()
-        && plan.agent().kind() != AgentPlan.Kind.OTHER
+    return !plan.offers(Capability.NO_OUTSIDE_STORE)
         && (links.services().isEmpty() || links.services().contains(StepAction.Service.DCS))
         && (isolatesNode(links.from(), links.to(), plan, possible)
             || isolatesNode(links.to(), links.from(), plan, possible));

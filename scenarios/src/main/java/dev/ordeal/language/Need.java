@@ -83,7 +83,14 @@ public record Need(Position place, String word, Capability capability, String no
     for (Target target : Targets.flat(new Target.Group(Targets.of(action)))) {
       String word = TargetSyntax.written(target);
       if (target instanceof Target.ByRole(var role)) {
-        needs.add(new Need(written.word(word), word, of(role)));
+        // As one of several ends of links, all members of the store may be none.
+        boolean mayBeEmpty =
+            role == Target.RoleWord.EVERY_DCS_MEMBER
+                && Targets.hasLinks(action)
+                && Targets.of(action).stream().noneMatch(end -> members.of(end).isEmpty());
+        needs.add(
+            new Need(
+                written.word(word), word, mayBeEmpty ? Capability.NO_OUTSIDE_STORE : of(role)));
       }
       if (action instanceof StepAction.OnComponents fault) {
         if (fault.type() == FaultType.WIPE

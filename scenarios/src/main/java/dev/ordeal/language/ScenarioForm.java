@@ -16,6 +16,7 @@ import dev.ordeal.yaml.Values;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The keys and values of scenario files. */
 final class ScenarioForm {
@@ -122,10 +123,25 @@ final class ScenarioForm {
           Capability.QUORUM_MODE,
           Capability.FAILSAFE_MODE,
           Capability.FIVE_STORE_MEMBERS);
+  private static final List<Capability> NEEDS_WORDS =
+      Stream.concat(
+              PRECONDITIONS.stream(),
+              Stream.of(
+                  Capability.TWO_REPLICAS,
+                  Capability.FAST_FAILOVER,
+                  Capability.ARCHIVE,
+                  Capability.REPLICATED_STORE,
+                  Capability.REFERENCE_AGENT,
+                  Capability.PATRONI,
+                  Capability.SECURITY,
+                  Capability.POOLER,
+                  Capability.SEVERAL_PROXIES,
+                  Capability.DIRECT_ROUTE))
+          .toList();
   static final Field<List<Located<Capability>>> NEEDS =
       Field.optional(
           "needs",
-          Shapes.oneOrMore("needs", Scalars.oneOf("a need", PRECONDITIONS).located()),
+          Shapes.oneOrMore("needs", Scalars.oneOf("a need", NEEDS_WORDS).located()),
           "What an environment must have for the scenario to apply.");
   static final Field<Values> WORKLOAD =
       Field.required("workload", WORKLOAD_FORM, "The load of the clients.");

@@ -66,9 +66,22 @@ public enum EnvironmentKind {
       case COMPOSE_PROJECT -> by(COPY);
       case REPLICA -> each.when(plan -> plan.nodes().size() > 1);
       case SYNCHRONOUS_MODE -> each.when(plan -> plan.replication().mode() != Mode.ASYNCHRONOUS);
-      case STRICT_MODE -> each.when(plan -> plan.replication().mode() == Mode.STRICT);
+      case STRICT_MODE ->
+          each.when(plan ->
+              plan.replication().mode() == Mode.STRICT
+                  || (plan.offers(Capability.SYNCHRONOUS_MODE)
+                      && plan.agent().isOn("synchronous_mode_strict")));
       case QUORUM_MODE -> each.when(plan -> plan.replication().mode() == Mode.QUORUM);
       case FAILSAFE_MODE -> own.when(plan -> plan.agent().isOn("failsafe_mode"));
+      case TWO_REPLICAS -> each.when(plan -> plan.nodes().size() > 2);
+      // The file of a copy does not show this setting, but no other agent has it.
+      case FAST_FAILOVER ->
+          each.when(plan ->
+              plan.kind() == COPY
+                  ? plan.offers(Capability.REFERENCE_AGENT)
+                  : plan.agent().isOn(FastFailoverSetting.NAME));
+      case NO_OUTSIDE_STORE ->
+          each.when(runs(Kind.OTHER).or(plan -> plan.offers(Capability.STORE)));
       case ARCHIVE -> own.when(EnvironmentPlan::hasArchive);
       case REST_API -> each.when(EnvironmentKind::hasRestApi);
       // Only the running nodes show whether another agent is repmgr.
