@@ -1,7 +1,7 @@
 package dev.ordeal.explore;
 
-import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
+import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.yaml.Problems;
 import java.time.Duration;
 import java.util.ArrayList;

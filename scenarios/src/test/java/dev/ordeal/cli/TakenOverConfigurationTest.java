@@ -56,7 +56,7 @@ class TakenOverConfigurationTest {
     assertThat(called.output())
         .contains("note: " + folder.resolve("etc/patroni.yml") + ": imported: ttl 30, ")
         .contains("note: " + folder.resolve("etc/haproxy.cfg") + ": removed: ");
-    assertThat(called.output().lines()).hasSize(8);
+    assertThat(called.output().lines()).hasSize(9);
   }
 
   @Test

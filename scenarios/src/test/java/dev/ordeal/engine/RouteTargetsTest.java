@@ -17,10 +17,14 @@ import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The target {@code proxy} follows the route of the plan. */
 class RouteTargetsTest {
@@ -55,7 +59,25 @@ class RouteTargetsTest {
         Stream.of(proxies)
             .map(name -> read("proxy: { name: " + name + " }").route().proxies().getFirst())
             .toList();
-    EnvironmentPlan plan = read("nodes: 3").withRoute(ClientRoute.through(route));
+    return targets(world, read("nodes: 3").withRoute(ClientRoute.through(route)));
+  }
+
+  @Test
+  void a_list_may_name_all_members_of_a_store_that_has_none(@TempDir Path folder)
+      throws IOException {
+    Path compose = Files.writeString(folder.resolve("compose.yaml"), "services: {}");
+    var none = read("{ compose: { file: '" + compose + "' }, store: { members: 0 } }").store();
+    var list =
+        new Target.Group(List.of(PROXY, new Target.ByRole(Target.RoleWord.EVERY_DCS_MEMBER)));
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world ->
+            assertThat(targets(world, read("nodes: 3").withStore(none)).members(list))
+                .containsExactly("proxy"));
+  }
+
+  private static TargetResolver targets(World world, EnvironmentPlan plan) {
     var environment = new SimulatedEnvironment(plan, world, Set.of());
     var run = RunContext.of(world, environment, new MemoryRecorder(world), List.of());
     return new TargetResolver(run, new FaultInjector(run, new FaultMarks(run.recorder()), false));
