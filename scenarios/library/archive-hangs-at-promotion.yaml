@@ -6,6 +6,7 @@ about: >-
   has no archives, and its switchover succeeds.
 incident: https://github.com/patroni/patroni/issues/3603
 environment: three-nodes
+needs: [real-programs]
 workload: { writes: 50/s }
 steps:
   - switchover: { to: node1 } # so that node2 is not the leader; refused if node1 already is

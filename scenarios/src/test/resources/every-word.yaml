@@ -3,7 +3,7 @@
 scenario: every word
 about: Not a story that anybody would tell.
 incident: https://example.org/incident
-needs: quorum-mode # synchronous-mode, strict-mode, failsafe-mode, five-store-members, two-replicas, fast-failover, archive, replicated-store, reference-agent, patroni, security, pooler, several-proxies, direct-route
+needs: quorum-mode # synchronous-mode, strict-mode, failsafe-mode, five-store-members, two-replicas, fast-failover, archive, replicated-store, reference-agent, patroni, security, pooler, several-proxies, direct-route, real-programs
 environment:
   based-on: three-nodes-synchronous
   archive: on

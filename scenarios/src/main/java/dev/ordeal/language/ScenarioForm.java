@@ -136,7 +136,8 @@ final class ScenarioForm {
                   Capability.SECURITY,
                   Capability.POOLER,
                   Capability.SEVERAL_PROXIES,
-                  Capability.DIRECT_ROUTE))
+                  Capability.DIRECT_ROUTE,
+                  Capability.REAL_PROGRAMS))
           .toList();
   static final Field<List<Located<Capability>>> NEEDS =
       Field.optional(

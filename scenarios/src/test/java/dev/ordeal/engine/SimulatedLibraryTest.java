@@ -76,6 +76,7 @@ final class SimulatedLibraryTest {
             .filter(file -> !file.startsWith("library/health") || isSimulated(file))
             .filter(file -> !file.startsWith("library/commands"))
             .filter(file -> !file.endsWith("canaries/unprotected.yaml"))
+            .filter(file -> !file.endsWith("archive-hangs-at-promotion.yaml"))
             .forEach(files::add);
       }
     }
