@@ -1,6 +1,4 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.yaml.Problem;
-
 /** One of several scenarios that does not apply to its environment. */
-public record SkippedScenario(String name, Problem reason) {}
+public record SkippedScenario(String scenario, String reason) {}

@@ -51,12 +51,10 @@ public final class CompareCommand extends Subcommand {
     requireValidInput();
     long first = options.firstSeed();
     PrintWriter out = resultFiles.textOut(spec.commandLine());
-    options.notes().forEach(out::println);
     var order = TrialOrder.interleaved(sets, first, options.count(), block);
-    List<FinishedTrial> all =
-        order.run(first, options.folder("compare", first), options.isSameCluster(), out);
+    List<FinishedTrial> all = order.run(first, options.folder("compare", first), options, out);
     new ComparisonPrinter(out).print(all);
-    resultFiles.write(all, order.trials().size(), spec.commandLine());
+    resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
     return order.exitCode(all);
   }
 }

@@ -98,7 +98,7 @@ public final class JudgeCommand extends Subcommand {
       run.judgedByOther().ifPresent(scenario -> out.println(scenario.note()));
       run.note().ifPresent(out::println);
     }
-    files.write(List.of(result));
+    files.write(List.of(result), List.of());
   }
 
   private ExitCode judgeTrials() throws IOException {
@@ -110,7 +110,7 @@ public final class JudgeCommand extends Subcommand {
     if (files.isJson()) {
       // Run folders in several folders may have the same name.
       Function<Path, String> shown = folders.size() > 1 ? Path::toString : TrialResults::nameOf;
-      out.println(TrialResults.json(results, trials.planned(), shown));
+      out.println(TrialResults.json(results, List.of(), trials.planned(), shown));
     } else {
       boolean comparison = results.stream().map(RunResult::agentLabel).distinct().count() > 1;
       if (comparison) {
@@ -127,7 +127,7 @@ public final class JudgeCommand extends Subcommand {
         out.println("Judged by the promises in " + replacement + ".");
       }
     }
-    files.write(results);
+    files.write(results, List.of());
     return TrialOrder.worstOutcome(trials.all()).orElse(ExitCode.INCONCLUSIVE);
   }
 }

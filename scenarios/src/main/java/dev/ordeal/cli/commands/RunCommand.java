@@ -107,12 +107,11 @@ public final class RunCommand extends Subcommand {
     errors.addAll(resultFiles.problems());
     requireValidInput();
     PrintWriter textOut = resultFiles.textOut(spec.commandLine());
-    options.notes().forEach(textOut::println);
     var order = TrialOrder.interleaved(sets, chosenSeed, 1, 1);
     Path folder = options.folder("run", chosenSeed);
-    List<FinishedTrial> all = order.run(chosenSeed, folder, false, textOut);
+    List<FinishedTrial> all = order.run(chosenSeed, folder, options, textOut);
     new RunsPrinter(textOut).print(all, options.skipped().size(), folder);
-    resultFiles.write(all, sets.size(), spec.commandLine());
+    resultFiles.write(all, options.skipped(), sets.size(), spec.commandLine());
     return order.exitCode(all);
   }
 
@@ -175,7 +174,7 @@ public final class RunCommand extends Subcommand {
             chosenSeed);
     runText.end(result.judgement(), result.folder(), repeatCommand).forEach(textOut::println);
     textOut.flush();
-    resultFiles.write(List.of(RunResult.of(result)));
+    resultFiles.write(List.of(RunResult.of(result)), List.of());
     return ExitCode.of(result.judgement().outcome());
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.cli.output.TrialLines;
 import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.engine.Judgement;
@@ -51,12 +52,9 @@ record TrialOrder(List<NextTrial> trials) {
     return new TrialOrder(trials);
   }
 
-  /**
-   * Runs all trials, or those before an interruption, and writes their results.
-   *
-   * @param isSameCluster as in {@link TrialSeries}
-   */
-  List<FinishedTrial> run(long first, Path folder, boolean isSameCluster, PrintWriter out) {
+  /** Runs all trials, or those before an interruption, and writes their results. */
+  List<FinishedTrial> run(long first, Path folder, TrialOptions options, PrintWriter out) {
+    options.notes().forEach(out::println);
     out.println(
         TerminalText.count(trials.size(), "trial")
             + ", first seed: "
@@ -67,7 +65,7 @@ record TrialOrder(List<NextTrial> trials) {
     var lines = new TrialLines(out, trials.size());
     var times = new PhaseTimes();
     World world = RealWorld.of(first);
-    try (var series = new TrialSeries(folder, first, isSameCluster);
+    try (var series = new TrialSeries(folder, first, options.isSameCluster());
         var _ = SignalHandler.install(series::interrupt, series::close)) {
       for (NextTrial next : trials) {
         if (!series.isInterrupted()) {
@@ -80,7 +78,7 @@ record TrialOrder(List<NextTrial> trials) {
             trial = series.run(next.set(), next.seed(), listeners);
           } catch (UnsupportedProject refusal) {
             if (!all.isEmpty()) {
-              write(all, folder);
+              write(all, options, folder);
             }
             throw refusal;
           }
@@ -91,7 +89,7 @@ record TrialOrder(List<NextTrial> trials) {
           all.add(trial);
         }
       }
-      write(all, folder);
+      write(all, options, folder);
     }
     if (!times.text().isEmpty()) {
       out.println(times.text());
@@ -99,8 +97,8 @@ record TrialOrder(List<NextTrial> trials) {
     return all;
   }
 
-  private void write(List<FinishedTrial> all, Path folder) {
-    TrialResults.write(all, trials.size(), folder);
+  private void write(List<FinishedTrial> all, TrialOptions options, Path folder) {
+    TrialResults.write(all, options.skipped(), trials.size(), folder);
     TrialsOverview.write(all, folder);
   }
 

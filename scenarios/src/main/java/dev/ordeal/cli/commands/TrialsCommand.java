@@ -35,12 +35,10 @@ public final class TrialsCommand extends Subcommand {
     requireValidInput();
     long first = options.firstSeed();
     PrintWriter out = resultFiles.textOut(spec.commandLine());
-    options.notes().forEach(out::println);
     var order = TrialOrder.interleaved(sets, first, options.count(), options.count());
-    List<FinishedTrial> all =
-        order.run(first, options.folder("trials", first), options.isSameCluster(), out);
+    List<FinishedTrial> all = order.run(first, options.folder("trials", first), options, out);
     new TrialsPrinter(out).print(all);
-    resultFiles.write(all, order.trials().size(), spec.commandLine());
+    resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
     return order.exitCode(all);
   }
 }

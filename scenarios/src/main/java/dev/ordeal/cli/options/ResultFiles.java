@@ -4,6 +4,7 @@ import dev.ordeal.cli.results.ResultWriter;
 import dev.ordeal.cli.results.RunResult;
 import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.SkippedScenario;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,9 +69,9 @@ public final class ResultFiles {
   }
 
   /** Writes the requested files. */
-  public void write(List<RunResult> results) {
+  public void write(List<RunResult> results, List<SkippedScenario> skipped) {
     if (junitXml != null) {
-      ResultWriter.writeJUnitXml(junitXml, results);
+      ResultWriter.writeJUnitXml(junitXml, results, skipped);
     }
     if (metrics != null) {
       ResultWriter.writeMetrics(metrics, results);
@@ -78,11 +79,12 @@ public final class ResultFiles {
   }
 
   /** Prints the results of {@code planned} trials as JSON if requested, and writes the files. */
-  public void write(List<FinishedTrial> all, int planned, CommandLine command) {
+  public void write(
+      List<FinishedTrial> all, List<SkippedScenario> skipped, int planned, CommandLine command) {
     List<RunResult> results = all.stream().map(RunResult::of).toList();
     if (json) {
-      command.getOut().println(TrialResults.json(results, planned));
+      command.getOut().println(TrialResults.json(results, skipped, planned));
     }
-    write(results);
+    write(results, skipped);
   }
 }

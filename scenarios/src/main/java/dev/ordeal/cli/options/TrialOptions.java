@@ -19,8 +19,10 @@ import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +105,7 @@ public final class TrialOptions {
 
   private final SequencedSet<String> notes = new LinkedHashSet<>();
 
-  private final List<SkippedScenario> skipped = new ArrayList<>();
+  private final Map<Problem, String> skipped = new LinkedHashMap<>();
 
   /** A store and an agent; each is empty for the environment's own. */
   private record Variant(Optional<StoreChoice> store, Optional<AgentChoice> agent) {
@@ -167,7 +169,7 @@ public final class TrialOptions {
         }
       }
     }
-    for (Problem reason : skipped.stream().map(SkippedScenario::reason).toList()) {
+    for (Problem reason : skipped.keySet()) {
       notes.add("skipped: " + reason);
       if (sets.isEmpty()) {
         problems.add(reason.position(), reason.message(), reason.hint());
@@ -252,8 +254,7 @@ public final class TrialOptions {
           read.isPresent()
               || (environment.isPresent() && LibraryNames.read(file, new Problems()).isPresent());
       if (isValid && !obstacles.isEmpty()) {
-        skipped.add(
-            new SkippedScenario(LibraryNames.baseName(file), obstacles.inOrder().getFirst()));
+        skipped.put(obstacles.inOrder().getFirst(), LibraryNames.baseName(file));
       } else {
         problems.addAll(obstacles);
       }
@@ -317,7 +318,9 @@ public final class TrialOptions {
   }
 
   public List<SkippedScenario> skipped() {
-    return List.copyOf(skipped);
+    return skipped.entrySet().stream()
+        .map(each -> new SkippedScenario(each.getValue(), each.getKey().toString()))
+        .toList();
   }
 
   public boolean usesContainers() {

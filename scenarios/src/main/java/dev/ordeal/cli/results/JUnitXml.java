@@ -7,6 +7,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.pages.Markup;
+import dev.ordeal.trials.SkippedScenario;
 import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.List;
@@ -54,10 +55,19 @@ final class JUnitXml {
         results.stream().collect(Collectors.groupingBy(JUnitXml::className, Collectors.counting()));
   }
 
-  static String of(List<RunResult> results) {
+  static String of(List<RunResult> results, List<SkippedScenario> skipped) {
     var xml = new JUnitXml(results);
     set(xml.root, "name", "ordeal");
     results.forEach(xml::suite);
+    for (SkippedScenario each : skipped) {
+      Element suite = xml.child(xml.root, "testsuite");
+      set(suite, "name", each.scenario());
+      set(
+          xml.child(xml.testCase(suite, each.scenario(), "run", 0), "skipped"),
+          "message",
+          each.reason());
+      count(suite);
+    }
     count(xml.root);
     set(xml.root, "time", seconds(results.stream().mapToLong(r -> r.duration().toNanos()).sum()));
     return xml.text();

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.results;
 
+import dev.ordeal.trials.SkippedScenario;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,8 +15,9 @@ public final class ResultWriter {
   /**
    * @throws UncheckedIOException when the file cannot be written
    */
-  public static void writeJUnitXml(Path file, List<RunResult> results) {
-    write(file, JUnitXml.of(results));
+  public static void writeJUnitXml(
+      Path file, List<RunResult> results, List<SkippedScenario> skipped) {
+    write(file, JUnitXml.of(results, skipped));
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.RepeatCommand;
+import dev.ordeal.trials.SkippedScenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -117,8 +118,8 @@ public final class TrialResults {
    *
    * @param planned the number of trials that were to be run
    */
-  public static String json(List<RunResult> all, int planned) {
-    return json(all, planned, TrialResults::nameOf);
+  public static String json(List<RunResult> all, List<SkippedScenario> skipped, int planned) {
+    return json(all, skipped, planned, TrialResults::nameOf);
   }
 
   /**
@@ -126,7 +127,11 @@ public final class TrialResults {
    *
    * @param shown what to print for each run folder
    */
-  public static String json(List<RunResult> all, int planned, Function<Path, String> shown) {
+  public static String json(
+      List<RunResult> all,
+      List<SkippedScenario> skipped,
+      int planned,
+      Function<Path, String> shown) {
     Map<String, Object> content = new LinkedHashMap<>();
     content.put(StoredJson.VERSION, SCHEMA);
     content.put("ordeal", OrdealVersion.text());
@@ -134,6 +139,9 @@ public final class TrialResults {
     content.put(
         "trials",
         all.stream().map(result -> Row.of(result, shown.apply(result.folder()))).toList());
+    if (!skipped.isEmpty()) {
+      content.put("skipped", skipped);
+    }
     return JSON.writeValueAsString(content);
   }
 
@@ -147,10 +155,11 @@ public final class TrialResults {
    * @param planned the number of trials that were to be run
    * @param folder the folder of the run folders
    */
-  public static void write(List<FinishedTrial> all, int planned, Path folder) {
+  public static void write(
+      List<FinishedTrial> all, List<SkippedScenario> skipped, int planned, Path folder) {
     try {
       Files.createDirectories(folder);
-      String json = json(all.stream().map(RunResult::of).toList(), planned);
+      String json = json(all.stream().map(RunResult::of).toList(), skipped, planned);
       Files.writeString(folder.resolve(FILE), json + "\n");
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + folder.resolve(FILE), error);

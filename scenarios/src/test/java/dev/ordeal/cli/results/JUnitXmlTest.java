@@ -95,7 +95,7 @@ class JUnitXmlTest {
     Document document =
         DocumentBuilderFactory.newDefaultInstance()
             .newDocumentBuilder()
-            .parse(new InputSource(new StringReader(JUnitXml.of(List.of(results)))));
+            .parse(new InputSource(new StringReader(JUnitXml.of(List.of(results), List.of()))));
     return document.getDocumentElement();
   }
 
