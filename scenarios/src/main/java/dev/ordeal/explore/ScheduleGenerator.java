@@ -3,8 +3,6 @@ package dev.ordeal.explore;
 import static dev.ordeal.explore.RandomSteps.group;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.FastFailoverSetting;
-import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.world.RealWorld;
@@ -81,7 +79,7 @@ final class ScheduleGenerator {
     RandomGenerator random = RealWorld.of(seed).random("schedule");
     DraftEnvironment environment = environments.get(random.nextInt(environments.size()));
     EnvironmentPlan plan = environment.plan();
-    if (version > 1 && hasFastFailover(plan)) {
+    if (version > 1 && plan.offers(Capability.FAST_FAILOVER)) {
       environment =
           FastFailoverSchedules.environment(environment, RandomSteps.of(random, plan, version));
       plan = environment.plan();
@@ -117,7 +115,7 @@ final class ScheduleGenerator {
   }
 
   private ScheduleKind chooseKind(RandomGenerator random, EnvironmentPlan plan) {
-    if (hasFastFailover(plan) && random.nextBoolean()) {
+    if (plan.offers(Capability.FAST_FAILOVER) && random.nextBoolean()) {
       return FastFailoverSchedules.aimedAtBallot(random);
     }
     Duration elections = plan.store().electionTimeout().multipliedBy(ELECTIONS);
@@ -134,10 +132,12 @@ final class ScheduleGenerator {
   }
 
   private ScheduleKind chooseLaterKind(RandomGenerator random, EnvironmentPlan plan) {
-    if (version > 2 && keepsWrites(plan) && random.nextInt(BUSY_CHECKPOINTER_ONE_IN) == 0) {
+    if (version > 2
+        && plan.offers(Capability.SYNCHRONOUS_MODE)
+        && random.nextInt(BUSY_CHECKPOINTER_ONE_IN) == 0) {
       return new BusyCheckpointer();
     }
-    if (hasFastFailover(plan)) {
+    if (plan.offers(Capability.FAST_FAILOVER)) {
       return FastFailoverSchedules.kind(random);
     }
     return switch (random.nextInt(LATER_KIND_CASES)) {
@@ -159,21 +159,13 @@ final class ScheduleGenerator {
     };
   }
 
-  private static boolean hasFastFailover(EnvironmentPlan plan) {
-    return FastFailoverSetting.timeout(plan.agent().configuration()).isPresent();
-  }
-
   private static boolean isOn(EnvironmentPlan plan, String setting) {
     return String.valueOf(plan.agent().configuration().get(setting)).equals("true");
   }
 
-  private static boolean keepsWrites(EnvironmentPlan plan) {
-    return plan.replication().mode() != Replication.Mode.ASYNCHRONOUS;
-  }
-
   private static SequencedMap<String, Object> workload(EnvironmentPlan plan) {
     SequencedMap<String, Object> workload = group("writes", "50/s", "reads", "20/s");
-    if (keepsWrites(plan) && !hasFastFailover(plan)) {
+    if (plan.offers(Capability.SYNCHRONOUS_MODE) && !plan.offers(Capability.FAST_FAILOVER)) {
       workload.put("registers", "10/s");
     }
     workload.put("long-sessions", 3);
@@ -191,10 +183,10 @@ final class ScheduleGenerator {
       promises.put(MISROUTED, group("at-most", 0));
       promises.put(SESSIONS_CLOSED, group("within", "10s"));
     }
-    if (keepsWrites(plan)) {
+    if (plan.offers(Capability.SYNCHRONOUS_MODE)) {
       promises.put(LOST, group("exactly", 0));
     }
-    if (keepsWrites(plan) && !hasFastFailover(plan)) {
+    if (plan.offers(Capability.SYNCHRONOUS_MODE) && !plan.offers(Capability.FAST_FAILOVER)) {
       promises.put(LINEARIZABLE, group("limit", "10s", "unacknowledged-reads", "ignored"));
     }
     if (isOn(plan, "check_timeline")) {

@@ -1,10 +1,9 @@
 package dev.ordeal.cli.options;
 
 import dev.ordeal.containers.compose.CopyRequirements;
-import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.language.StepAction;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
@@ -71,12 +70,10 @@ public final class LibraryNames {
   /** Only the container engine knows what storage a Compose environment uses. */
   private static boolean findsItsDisks(Scenario scenario, Problems problems) {
     int before = problems.size();
-    scenario.steps().stream()
-        .filter(step ->
-            step.action() instanceof StepAction.Injection fault
-                && fault.type() == FaultType.FILL_DISK)
+    scenario.needs().stream()
+        .filter(need -> need.capability() == Capability.DISK_SPACE)
         .findFirst()
-        .ifPresent(step -> CopyRequirements.checkDisks(scenario.plan(), step.position(), problems));
+        .ifPresent(need -> CopyRequirements.checkDisks(scenario.plan(), need.place(), problems));
     return problems.size() == before;
   }
 

@@ -18,7 +18,7 @@ final class AccessRevoking {
 
   static AppliedFault apply(FaultContext context, RevokeAccess fault)
       throws IOException, FaultUnavailable {
-    StoreAccount account = context.requireSecrets().cluster();
+    StoreAccount account = context.secrets().orElseThrow().cluster();
     setWritable(context, account, false);
     return InjectedFault.lasting(
         context.world(),

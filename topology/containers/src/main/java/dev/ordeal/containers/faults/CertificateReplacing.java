@@ -38,7 +38,8 @@ record CertificateReplacing(FaultContext context, Secrets secrets, NodeName memb
   static AppliedFault expire(FaultContext context, ExpireCertificate fault)
       throws IOException, FaultUnavailable {
     var replacing =
-        new CertificateReplacing(context, context.requireSecrets(), fault.component().host());
+        new CertificateReplacing(
+            context, context.secrets().orElseThrow(), fault.component().host());
     // A certificate states whole seconds.
     Instant end =
         context.world().wallClock().plus(fault.in()).plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
@@ -60,7 +61,8 @@ record CertificateReplacing(FaultContext context, Secrets secrets, NodeName memb
   static AppliedFault rotate(FaultContext context, RotateCertificate fault)
       throws IOException, FaultUnavailable {
     var replacing =
-        new CertificateReplacing(context, context.requireSecrets(), fault.component().host());
+        new CertificateReplacing(
+            context, context.secrets().orElseThrow(), fault.component().host());
     BigInteger serial = replacing.install(Optional.empty());
     return InjectedFault.momentary(
         context.world(),

@@ -67,12 +67,6 @@ public record FaultContext(
             "the agents' key prefix is unknown; set `compose.keys` in the environment file"));
   }
 
-  Secrets requireSecrets() throws FaultUnavailable {
-    return secrets.orElseThrow(() ->
-        new FaultUnavailable(
-            "the environment has no certificates or accounts of Ordeal's; set `security: on`"));
-  }
-
   /** An action that fails while a member is not ready. */
   interface Attempt {
     void run() throws IOException;
