@@ -29,7 +29,12 @@ public final class UnsyncedWrites {
         && settings.contains(ConfiguredSetting.parameter("synchronous_commit", "remote_write"))) {
       unsafe.add("synchronous_commit=remote_write");
     }
-    return unsafe.stream().distinct().map(UnsyncedWrites::gap).toList();
+    return unsafe.stream()
+        .distinct()
+        .reduce((one, other) -> one + " and " + other)
+        .map(UnsyncedWrites::gap)
+        .stream()
+        .toList();
   }
 
   public static ModelGap gap(String setting) {
