@@ -120,12 +120,12 @@ final class OperationRunner {
       world.sleep(RETRY_INTERVAL);
       answer = operations.perform(operation, LIMIT);
     }
-    String detail = answer.status() + " " + answer.text().strip();
+    String detail = answer.describe();
     if (!answer.accepted() && mustSucceed) {
-      marks.put(id, name, targets, FaultMark.FAILED, "REST API", detail);
+      marks.put(id, name, targets, FaultMark.FAILED, operations.means(), detail);
       return;
     }
-    marks.put(id, name, targets, FaultMark.APPLIED, "REST API", detail);
+    marks.put(id, name, targets, FaultMark.APPLIED, operations.means(), detail);
     if (operation instanceof Operation.Maintenance mode && mode.on()) {
       maintenance = Optional.of(id);
       maintenanceSinceNs = marks.nowNs();
@@ -134,10 +134,10 @@ final class OperationRunner {
     if (operation instanceof Operation.Maintenance) {
       // The operation that switched maintenance on is marked as ended.
       maintenance.ifPresent(
-          on -> marks.put(on, name, targets, FaultMark.HEALED, "REST API", "ended"));
+          on -> marks.put(on, name, targets, FaultMark.HEALED, operations.means(), "ended"));
       maintenance = Optional.empty();
     }
-    marks.put(id, name, targets, FaultMark.HEALED, "REST API", "nothing to heal");
+    marks.put(id, name, targets, FaultMark.HEALED, operations.means(), "nothing to heal");
   }
 
   /** When maintenance mode was switched on; empty if it is off. */

@@ -61,7 +61,7 @@ public final class StandInEnvironment implements Environment {
 
   @Override
   public Operations operations() {
-    return (_, _) -> new Operations.Answer(200, "done");
+    return (_, _) -> new Operations.Answer.Http(200, "done");
   }
 
   @Override

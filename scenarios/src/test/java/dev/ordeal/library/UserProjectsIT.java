@@ -240,6 +240,14 @@ class UserProjectsIT {
 
   @TestFactory
   @Tag("full")
+  Stream<DynamicTest> a_switchover_under_repmgr() {
+    return on("repmgr")
+        .inFolder(SCENARIOS, file -> file.endsWith("switchover.yaml"))
+        .map(UserProjectsIT::notSkipped);
+  }
+
+  @TestFactory
+  @Tag("full")
   Stream<DynamicTest> a_draft_in_junit() {
     return scenarios
         .on(RESOURCES.resolve("adopt/two-networks/draft.yaml"))

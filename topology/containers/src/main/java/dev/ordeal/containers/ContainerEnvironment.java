@@ -415,10 +415,9 @@ public final class ContainerEnvironment
 
   @Override
   protected void writeLogs(Path folder, Instant since) {
-    ContainerEngine engine = ContainerEngine.connect();
     Parallel.forEach(
         created().stream().filter(container -> !container.name().equals(APPLICATION)).toList(),
-        container -> engine.log(container.id(), since, folder.resolve(container.name() + ".log")));
+        container -> container.saveLog(since, folder.resolve(container.name() + ".log")));
   }
 
   @Override

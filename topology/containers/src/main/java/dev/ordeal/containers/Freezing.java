@@ -1,10 +1,10 @@
 package dev.ordeal.containers;
 
 import dev.ordeal.containers.engine.MemberContainer;
-import dev.ordeal.containers.operations.RestOperations;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.running.Operation;
 import dev.ordeal.live.machine.Parallel;
+import dev.ordeal.live.operations.PatroniManager;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,7 +37,7 @@ record Freezing(ContainerEnvironment environment, Wait timeout) {
   }
 
   private void maintenance(boolean on) {
-    RestOperations operations = environment.clients().operations();
+    PatroniManager operations = environment.clients().patroni();
     String failure =
         "timed out waiting for %s to " + (on ? "enter" : "leave") + " maintenance mode";
     timeout.until(

@@ -33,8 +33,8 @@ final class SimulatedOperations extends AgentOperations {
 
   @Override
   protected Answer replace(Operation.ReplaceAgent replacement, Duration limit) {
-    return new Answer(
-        0, "replace-agent is not supported in simulation, which runs only the reference agent");
+    return new Answer.None(
+        "replace-agent is not supported in simulation, which runs only the reference agent");
   }
 
   @Override
@@ -68,11 +68,11 @@ final class SimulatedOperations extends AgentOperations {
     Optional<Optional<RestResponse>> answer = answers.take(limit);
     if (answer.isEmpty()) {
       call.giveUp();
-      return new Answer(0, node + " does not answer");
+      return new Answer.None(node + " does not answer");
     }
     return answer
         .get()
-        .map(each -> new Answer(each.code(), each.body().orElse("")))
-        .orElseGet(() -> new Answer(0, node + " refused the connection"));
+        .<Answer>map(each -> new Answer.Http(each.code(), each.body().orElse("")))
+        .orElseGet(() -> new Answer.None(node + " refused the connection"));
   }
 }

@@ -12,7 +12,9 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.live.machine.Machine;
 import dev.ordeal.names.NodeName;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
@@ -77,7 +79,7 @@ public final class MemberContainer implements Machine {
     return container.getContainerId() != null;
   }
 
-  /** {@code running}, {@code paused}, {@code exited}; {@code gone} when there is none. */
+  @Override
   public String status() {
     try {
       ContainerState state = client().inspectContainerCmd(id()).exec().getState();
@@ -88,7 +90,7 @@ public final class MemberContainer implements Machine {
     }
   }
 
-  /** Sends SIGKILL to all its processes; does nothing when it is not running. */
+  @Override
   public void kill() {
     network.lock().leave(this::killLocked);
   }
@@ -116,7 +118,7 @@ public final class MemberContainer implements Machine {
     };
   }
 
-  /** When it was last started; a restart changes this text. */
+  @Override
   public String startedAt() {
     return String.valueOf(client().inspectContainerCmd(id()).exec().getState().getStartedAt());
   }
@@ -134,7 +136,7 @@ public final class MemberContainer implements Machine {
     }
   }
 
-  /** Starts it again; does nothing when it runs, resumes it when it is paused. */
+  @Override
   public void start() {
     if (status().equals("paused")) {
       resume();
@@ -154,6 +156,7 @@ public final class MemberContainer implements Machine {
    * Sends SIGTERM, and SIGKILL after {@code limit}. Does not hold the network's lock, so that
    * members that are stopped together shut down in parallel, as they would on separate machines.
    */
+  @Override
   public void stop(Duration limit) {
     try {
       client().stopContainerCmd(id()).withTimeout((int) limit.toSeconds()).exec();
@@ -167,6 +170,7 @@ public final class MemberContainer implements Machine {
    * Freezes every process in it. The freezer of cgroup v1 gives up when a process is busy in the
    * kernel, and thaws all again; then this tries again.
    */
+  @Override
   public void pause() {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -181,7 +185,7 @@ public final class MemberContainer implements Machine {
     }
   }
 
-  /** Idempotent. */
+  @Override
   public void resume() {
     try {
       client().unpauseContainerCmd(id()).exec();
@@ -197,7 +201,7 @@ public final class MemberContainer implements Machine {
     write("/var/lib/ordeal/fresh", "fresh\n");
   }
 
-  /** Writes a file into it, whether it runs or not. */
+  @Override
   public void write(String path, String text) {
     container.copyFileToContainer(Transferable.of(text), path);
   }
@@ -219,6 +223,11 @@ public final class MemberContainer implements Machine {
   @Override
   public ExecAnswer exec(String user, Duration limit, String... command) {
     return engine.exec(id(), user, limit, command);
+  }
+
+  @Override
+  public void saveLog(Instant since, Path file) {
+    engine.log(id(), since, file);
   }
 
   public void execDetached(String user, String... command) {

@@ -2,19 +2,18 @@ package dev.ordeal.containers.faults;
 
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.live.operations.PatroniManager;
 import dev.ordeal.live.probes.StoreProbes;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 import java.io.IOException;
 import java.time.Duration;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Replaces one agent by another, as in a migration: a clean stop, which also stops the server
  * except in maintenance mode, and a start on the same data.
  */
-public final class AgentReplacing {
+public final class AgentReplacing implements PatroniManager.Replacement {
   private static final String KIND_FILE = "/run/ordeal/agent-kind";
   private static final Duration STORE_LIMIT = Duration.ofSeconds(2);
 
@@ -27,22 +26,14 @@ public final class AgentReplacing {
   /**
    * Whether the store answers and has maintenance mode on, which agents learn in their next cycle.
    */
+  @Override
   public boolean isMaintenanceConfigured() throws FaultUnavailable {
     return context
         .store()
         .get(context.agentKeys().prefix() + "config", STORE_LIMIT)
         .flatMap(StoreProbes.Entry::value)
-        .filter(AgentReplacing::hasPause)
+        .filter(PatroniManager::hasPause)
         .isPresent();
-  }
-
-  /** Whether {@code text} is a JSON object with {@code pause} set: a configuration or a status. */
-  public static boolean hasPause(String text) {
-    try {
-      return JsonMapper.shared().readTree(text).path("pause").asBoolean(false);
-    } catch (JacksonException _) {
-      return false;
-    }
   }
 
   /**
@@ -51,6 +42,7 @@ public final class AgentReplacing {
    * @throws FaultUnavailable where no agent runs, or the node's image lacks the new one
    * @throws IOException when the old agent does not end
    */
+  @Override
   public void replace(NodeName node, AgentPlan.Kind by) throws IOException, FaultUnavailable {
     var processes = new NodeProcesses(context.container(node));
     String pid = processes.agent();

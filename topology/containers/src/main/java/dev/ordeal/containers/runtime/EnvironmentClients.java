@@ -3,11 +3,15 @@ package dev.ordeal.containers.runtime;
 import dev.ordeal.containers.faults.AgentReplacing;
 import dev.ordeal.containers.faults.ContainerFaults;
 import dev.ordeal.containers.faults.FaultContext;
-import dev.ordeal.containers.operations.RestOperations;
+import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.PortPurposes;
 import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.live.Logins;
 import dev.ordeal.live.network.Addresses;
+import dev.ordeal.live.operations.HaManager;
+import dev.ordeal.live.operations.PatroniManager;
+import dev.ordeal.live.operations.RepmgrManager;
 import dev.ordeal.live.probes.AgentKeys;
 import dev.ordeal.live.probes.AgentNames;
 import dev.ordeal.live.probes.LiveProbes;
@@ -21,7 +25,8 @@ public record EnvironmentClients(
     LiveProbes probes,
     Sessions sessions,
     ContainerFaults faults,
-    RestOperations operations,
+    PatroniManager patroni,
+    HaManager operations,
     Logins logins,
     AgentNames names)
     implements AutoCloseable {
@@ -54,8 +59,8 @@ public record EnvironmentClients(
             environment::volumeFolder,
             logins.superuser(),
             environment.containers().secrets());
-    var operations =
-        new RestOperations(
+    var patroni =
+        new PatroniManager(
             world,
             plan,
             addresses,
@@ -63,14 +68,18 @@ public record EnvironmentClients(
             new AgentReplacing(context),
             names::of,
             logins.restApi());
+    HaManager manager =
+        plan.nodes().stream().anyMatch(node -> PortPurposes.isServed(plan, node, ServicePorts.REST))
+            ? patroni
+            : new RepmgrManager(world, probes, environment.containers()::member);
     Sessions sessions = JdbcSessions.throughLinks(plan, addresses, logins.workload());
     return new EnvironmentClients(
-        probes, sessions, new ContainerFaults(context), operations, logins, names);
+        probes, sessions, new ContainerFaults(context), patroni, manager, logins, names);
   }
 
   @Override
   public void close() {
     probes.close();
-    operations.close();
+    patroni.close();
   }
 }

@@ -66,8 +66,8 @@ public abstract class AgentOperations implements Operations {
     try {
       return patchConfiguration(nested(configuration), limit);
     } catch (JacksonException e) {
-      return new Answer(
-          0, "a value of the configuration is not valid JSON: " + e.getOriginalMessage());
+      return new Answer.None(
+          "a value of the configuration is not valid JSON: " + e.getOriginalMessage());
     }
   }
 
@@ -80,7 +80,7 @@ public abstract class AgentOperations implements Operations {
     Answer answer;
     do {
       answer = send(new Request("PATCH", agents.next(), "/config", body), limit);
-    } while (answer.status() == 0 && agents.hasNext());
+    } while (answer instanceof Answer.None && agents.hasNext());
     return answer;
   }
 

@@ -7,10 +7,40 @@ public interface Operations {
   /** Sends the request and waits for its answer, at most for {@code limit}. */
   Answer perform(Operation operation, Duration limit);
 
-  /** The HTTP status, 0 if there was none, and the text of the response or error. */
-  record Answer(int status, String text) {
-    public boolean accepted() {
-      return status >= 200 && status < 300;
+  /** How operations reach the agents, for the evidence. */
+  default String means() {
+    return "REST API";
+  }
+
+  /** The result of an operation. */
+  sealed interface Answer {
+    String text();
+
+    default boolean accepted() {
+      return false;
     }
+
+    default String describe() {
+      return text().strip();
+    }
+
+    /** The response of a REST API. */
+    record Http(int status, String text) implements Answer {
+      @Override
+      public boolean accepted() {
+        return status >= 200 && status < 300;
+      }
+
+      @Override
+      public String describe() {
+        return status + " " + text.strip();
+      }
+    }
+
+    /** The result of commands on the nodes. */
+    record OfCommand(boolean accepted, String text) implements Answer {}
+
+    /** No agent has answered; the operation may have happened. */
+    record None(String text) implements Answer {}
   }
 }

@@ -26,7 +26,7 @@ class AgentOperationsTest {
   void a_change_of_the_configuration_passes_over_agents_that_do_not_respond() {
     assertThat(reconfigure(Map.of("node1", 200, "node2", 200))).isEqualTo("200 node2");
     assertThat(reconfigure(Map.of("node3", 200))).isEqualTo("200 node3");
-    assertThat(reconfigure(Map.of())).isEqualTo("0 node3");
+    assertThat(reconfigure(Map.of())).isEqualTo("node3");
   }
 
   @Test
@@ -41,7 +41,9 @@ class AgentOperationsTest {
           @Override
           protected Answer send(Request request, Duration limit) {
             String node = request.node().value();
-            return new Answer(statuses.getOrDefault(node, 0), node);
+            return statuses.containsKey(node)
+                ? new Answer.Http(statuses.get(node), node)
+                : new Answer.None(node);
           }
 
           @Override
@@ -65,6 +67,6 @@ class AgentOperationsTest {
           }
         };
     var answer = operations.perform(new Operation.Maintenance(true), Duration.ofSeconds(1));
-    return answer.status() + " " + answer.text();
+    return answer.describe();
   }
 }

@@ -1,7 +1,7 @@
-package dev.ordeal.containers.operations;
+package dev.ordeal.live.operations;
 
-import dev.ordeal.containers.faults.AgentReplacing;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.AgentOperations;
@@ -25,11 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Operations through Patroni's REST API with Basic authentication, at the containers' addresses.
- */
-public final class RestOperations extends AgentOperations implements AutoCloseable {
+/** Operations through Patroni's REST API with Basic authentication, at the nodes' own addresses. */
+public final class PatroniManager extends AgentOperations implements HaManager, AutoCloseable {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -37,7 +37,7 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
   private final EnvironmentPlan plan;
   private final Addresses addresses;
   private final Supplier<Optional<NodeName>> leader;
-  private final AgentReplacing agentReplacing;
+  private final Replacement agentReplacing;
   private final Function<NodeName, String> agentName;
   private final Optional<String> authorization;
 
@@ -50,12 +50,12 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
    * @param agentName the name by which the agent of a node calls itself
    * @param login of the REST API; empty if changes need none
    */
-  public RestOperations(
+  public PatroniManager(
       World world,
       EnvironmentPlan plan,
       Addresses addresses,
       Supplier<Optional<NodeName>> leader,
-      AgentReplacing agentReplacing,
+      Replacement agentReplacing,
       Function<NodeName, String> agentName,
       Optional<ApiLogin> login) {
     this.world = world;
@@ -65,6 +65,22 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
     this.leader = leader;
     this.agentName = agentName;
     this.authorization = login.map(each -> new Credentials(each.user(), each.password()).basic());
+  }
+
+  /** Replaces an agent on its machine. */
+  public interface Replacement {
+    boolean isMaintenanceConfigured() throws FaultUnavailable;
+
+    void replace(NodeName node, AgentPlan.Kind by) throws IOException, FaultUnavailable;
+  }
+
+  /** Whether {@code text} is a JSON object with {@code pause} set: a configuration or a status. */
+  public static boolean hasPause(String text) {
+    try {
+      return JsonMapper.shared().readTree(text).path("pause").asBoolean(false);
+    } catch (JacksonException _) {
+      return false;
+    }
   }
 
   private static HttpClient client(Optional<SSLContext> tls) {
@@ -87,30 +103,33 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
       while (agentReplacing.isMaintenanceConfigured()
           && !isPaused(replacement.node(), PROBE_LIMIT).equals(Optional.of(true))) {
         if (world.monotonic().isAfter(deadline)) {
-          return new Answer(
-              0, "timed out waiting for " + replacement.node() + " to enter maintenance mode");
+          return new Answer.None(
+              "timed out waiting for " + replacement.node() + " to enter maintenance mode");
         }
         world.sleep(POLL_INTERVAL);
       }
       agentReplacing.replace(replacement.node(), replacement.by());
     } catch (IOException | FaultUnavailable e) {
-      return new Answer(0, String.valueOf(e.getMessage()));
+      return new Answer.None(String.valueOf(e.getMessage()));
     }
-    while (true) {
-      Answer answer = send(new Request("GET", replacement.node(), "/liveness", ""), PROBE_LIMIT);
-      if (answer.accepted() || world.monotonic().isAfter(deadline)) {
-        return answer;
+    while (!isReady(replacement.node(), PROBE_LIMIT)) {
+      if (world.monotonic().isAfter(deadline)) {
+        return new Answer.None("timed out waiting for the new agent of " + replacement.node());
       }
       world.sleep(POLL_INTERVAL);
     }
+    return new Answer.OfCommand(true, "the new agent answers");
+  }
+
+  @Override
+  public boolean isReady(NodeName node, Duration limit) {
+    return send(new Request("GET", node, "/liveness", ""), limit).accepted();
   }
 
   /** Whether {@code node} reports maintenance mode; empty when it does not answer. */
   public Optional<Boolean> isPaused(NodeName node, Duration limit) {
     Answer answer = send(new Request("GET", node, "/patroni", ""), limit);
-    return answer.status() == 0
-        ? Optional.empty()
-        : Optional.of(AgentReplacing.hasPause(answer.text()));
+    return answer instanceof Answer.None ? Optional.empty() : Optional.of(hasPause(answer.text()));
   }
 
   @Override
@@ -119,7 +138,7 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
   }
 
   @Override
-  protected Optional<NodeName> leader(Duration limit) {
+  public Optional<NodeName> leader(Duration limit) {
     return leader.get();
   }
 
@@ -135,7 +154,8 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
             .filter(plan.nodes()::contains)
             .flatMap(node -> HttpService.of(plan, addresses, node, ServicePorts.REST));
     if (api.isEmpty()) {
-      return new Answer(0, request.node() + " has no REST API to which the request could be sent");
+      return new Answer.None(
+          request.node() + " has no REST API to which the request could be sent");
     }
     HttpRequest.Builder httpRequest =
         HttpRequest.newBuilder(api.get().uri(request.path()))
@@ -146,14 +166,14 @@ public final class RestOperations extends AgentOperations implements AutoCloseab
     try {
       HttpResponse<String> answer =
           clients
-              .computeIfAbsent(api.get().tls(), RestOperations::client)
+              .computeIfAbsent(api.get().tls(), PatroniManager::client)
               .send(httpRequest.build(), HttpResponse.BodyHandlers.ofString());
-      return new Answer(answer.statusCode(), answer.body());
+      return new Answer.Http(answer.statusCode(), answer.body());
     } catch (IOException e) {
-      return new Answer(0, "no response from the REST API of " + request.node() + ": " + e);
+      return new Answer.None("no response from the REST API of " + request.node() + ": " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Answer(0, "interrupted while waiting for the REST API of " + request.node());
+      return new Answer.None("interrupted while waiting for the REST API of " + request.node());
     }
   }
 
