@@ -19,6 +19,15 @@ class BallotKeysTest {
   }
 
   @Test
+  void the_released_format_of_a_vote_is_read() {
+    var ballot = new Sightings.Sighting(entry("node1", 5), new Moment(0));
+    Entry vote = entry("{\"timeline\":3,\"lsn\":1099511627776,\"priority\":2}", 6);
+
+    assertThat(BallotKeys.decode(ballot, Map.of("votes/node2", vote)).votes())
+        .isEqualTo(Map.of("node2", VOTE));
+  }
+
+  @Test
   void only_valid_votes_written_after_the_ballot_count() {
     Map<String, Entry> entries = new TreeMap<>();
     entries.put("votes/earlier", entry(BallotKeys.encode(VOTE), 4));
