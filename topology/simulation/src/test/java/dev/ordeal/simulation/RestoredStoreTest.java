@@ -107,7 +107,7 @@ final class RestoredStoreTest {
     var request = new Operation.Switchover(leader(environment), Optional.of(to));
     var start = world.monotonic();
     var answer = environment.operations().perform(request, SECOND.multipliedBy(30));
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    assertThat(answer.describe()).startsWith("200 ");
     return world.monotonic().since(start);
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.containers.faults;
 
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.live.faults.Stopping;
 import dev.ordeal.live.operations.PatroniManager;
 import dev.ordeal.live.probes.StoreProbes;
 import dev.ordeal.names.NodeName;
@@ -44,7 +45,7 @@ public final class AgentReplacing implements PatroniManager.Replacement {
    */
   @Override
   public void replace(NodeName node, AgentPlan.Kind by) throws IOException, FaultUnavailable {
-    var processes = new NodeProcesses(context.container(node));
+    var processes = new NodeProcesses(context.machine(node));
     String pid = processes.agent();
     String program = "/opt/ordeal/agents/" + Scalars.word(by) + "/agent";
     if (!processes.run("test", "-x", program).ok()) {

@@ -18,7 +18,7 @@ final class ArchiveFaults {
    */
   static AppliedFault apply(FaultContext context, Fault.OnNode fault, String setting)
       throws IOException, FaultUnavailable {
-    MemberContainer node = context.container(fault.node());
+    MemberContainer node = context.machine(fault.node());
     var control = new FaultControlFile(node, CONTROL);
     control.write(setting);
     return InjectedFault.lasting(

@@ -76,7 +76,7 @@ record CertificateReplacing(FaultContext context, Secrets secrets, NodeName memb
 
   private BigInteger install(Optional<Instant> notAfter) throws IOException {
     CertificateAuthority.Issued issued = secrets.issue(member, context.addresses(), notAfter);
-    MemberContainer container = context.container(member);
+    MemberContainer container = context.machine(member);
     container.replace(
         Secrets.MEMBER_FILE,
         new CertificateFiles(secrets, context.plan().nodes()).file(member, issued));

@@ -6,6 +6,7 @@ import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
+import dev.ordeal.live.faults.SuperuserSession;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class ClockSkewing {
           "cannot skew a clock: the nodes were started without libfaketime; start the environment"
               + " from a plan with `withSkewableClocks()`");
     }
-    var control = new FaultControlFile(context.container(fault.node()), CONTROL);
+    var control = new FaultControlFile(context.machine(fault.node()), CONTROL);
     control.write(offset(fault.offset()));
     return InjectedFault.lasting(
         context.world(),

@@ -45,7 +45,7 @@ final class DiskSlowing {
   static AppliedFault apply(FaultContext context, SlowDisk fault)
       throws IOException, FaultUnavailable {
     NodeName host = fault.component().host();
-    MemberContainer member = context.container(host);
+    MemberContainer member = context.machine(host);
     long millis = fault.fsync().toMillis();
     FaultControlFile control;
     InjectedFault.Check check;

@@ -6,6 +6,9 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.evidence.LeaderSource;
+import dev.ordeal.live.faults.FaultTargets;
+import dev.ordeal.live.faults.MemberNetwork;
+import dev.ordeal.live.faults.Processes;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.probes.AgentKeys;
 import dev.ordeal.live.probes.StoreProbes;
@@ -43,7 +46,8 @@ public record FaultContext(
     Function<NodeName, NetworkPlug> plug,
     Function<NodeName, String> volumeFolder,
     Optional<Login> superuser,
-    Optional<Secrets> secrets) {
+    Optional<Secrets> secrets)
+    implements FaultTargets {
   private static final AtomicInteger FAULTS = new AtomicInteger();
 
   /** A name that no other fault of this process has. */
@@ -51,7 +55,13 @@ public record FaultContext(
     return word + FAULTS.incrementAndGet();
   }
 
-  Processes processes(NodeName node) {
+  @Override
+  public MemberNetwork network() {
+    return new ToxiproxyNetwork(this);
+  }
+
+  @Override
+  public Processes processes(NodeName node) {
     return nodeProcesses.apply(node);
   }
 
@@ -90,7 +100,8 @@ public record FaultContext(
     }
   }
 
-  MemberContainer container(NodeName name) {
+  @Override
+  public MemberContainer machine(NodeName name) {
     return member.apply(name);
   }
 }

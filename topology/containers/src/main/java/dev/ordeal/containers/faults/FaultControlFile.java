@@ -1,17 +1,17 @@
 package dev.ordeal.containers.faults;
 
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.live.machine.Machine;
 import java.io.IOException;
 import java.time.Duration;
 
 /** A one-line file through which a fault controls the processes of a container. */
-record FaultControlFile(MemberContainer container, String user, String path) {
+record FaultControlFile(Machine container, String user, String path) {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String WRITE = "printf '%s\\n' \"$2\" >\"$1.new\" && mv \"$1.new\" \"$1\"";
 
   /** A file of a PostgreSQL node. */
-  FaultControlFile(MemberContainer node, String path) {
+  FaultControlFile(Machine node, String path) {
     this(node, "postgres", path);
   }
 

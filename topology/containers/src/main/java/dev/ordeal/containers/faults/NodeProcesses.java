@@ -2,6 +2,7 @@ package dev.ordeal.containers.faults;
 
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.running.NoFaultTarget;
+import dev.ordeal.live.faults.Processes;
 import dev.ordeal.live.machine.ExecAnswer;
 import java.io.IOException;
 import java.time.Duration;

@@ -12,6 +12,7 @@ import dev.ordeal.environment.fault.Throttle;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
+import dev.ordeal.live.faults.SuperuserSession;
 import dev.ordeal.promises.Capability;
 import java.io.IOException;
 import java.sql.Connection;

@@ -1,11 +1,12 @@
 package dev.ordeal.containers.faults;
 
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.fault.Wipe;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
+import dev.ordeal.live.faults.MemberLifecycle;
 import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.live.machine.Machine;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,7 +50,7 @@ final class Wiping {
         throw new IOException(deleted.describe());
       }
     } else {
-      life.container().markFresh();
+      context.machine(member).markFresh();
       noteWiped(member);
     }
     return InjectedFault.lasting(
@@ -58,18 +59,18 @@ final class Wiping {
         "SIGKILL, then deletion",
         () ->
             InjectedFault.effectIf(
-                life.container().status().equals("exited"),
+                life.machine().status().equals("exited"),
                 "the container has ended, and its data is gone"),
         () -> {
           if (!isNode) {
-            context.repeatUntilDone(LIMIT, () -> readmit(life.container()));
+            context.repeatUntilDone(LIMIT, () -> readmit(life.machine()));
             noteReturned(member);
           }
           return life.start() + " without data";
         });
   }
 
-  private void readmit(MemberContainer member) throws IOException {
+  private void readmit(Machine member) throws IOException {
     boolean joins =
         context.store().readmit(member.name(), isFounder(member.name()), Duration.ofSeconds(5));
     member.write("/var/lib/ordeal/joins", joins ? "existing" : "new");

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.faults;
+package dev.ordeal.live.faults;
 
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.fault.Restart;
@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Stops a component cleanly, and starts it later by a separate task. */
-final class Restarting {
+public final class Restarting {
   private Restarting() {}
 
-  static AppliedFault apply(FaultContext context, Restart fault)
+  public static AppliedFault apply(FaultTargets context, Restart fault)
       throws IOException, FaultUnavailable {
     if (fault.component() instanceof Component.Server) {
       throw new FaultUnavailable(

@@ -1,8 +1,7 @@
-package dev.ordeal.containers.faults;
+package dev.ordeal.live.faults;
 
 import static dev.ordeal.environment.running.InjectedFault.effectIf;
 
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.fault.Pause;
 import dev.ordeal.environment.running.AppliedFault;
@@ -10,16 +9,17 @@ import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
 import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.live.machine.Machine;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Pauses a container by the cgroup freezer; an agent, a guardian, a startup process, or a
- * postmaster with or without its children by SIGSTOP.
+ * Pauses a machine by the cgroup freezer; an agent, a guardian, a startup process, or a postmaster
+ * with or without its children by SIGSTOP.
  */
-final class Pausing {
+public final class Pausing {
   private static final Duration PROBE_LIMIT = Duration.ofMillis(400);
   private static final String GONE = "the process has ended; there is nothing to resume";
 
@@ -30,12 +30,12 @@ final class Pausing {
 
   private Pausing() {}
 
-  static AppliedFault apply(FaultContext context, Pause fault)
+  public static AppliedFault apply(FaultTargets context, Pause fault)
       throws IOException, FaultUnavailable {
     NodeName host = fault.component().host();
     return switch (fault.component()) {
       case Component.Node _, Component.StoreMember _, Component.Proxy _ ->
-          container(context, fault, host);
+          machine(context, fault, host);
       case Component.Agent _ -> {
         Processes processes = context.processes(host);
         String pid = processes.agent();
@@ -93,7 +93,7 @@ final class Pausing {
   }
 
   private static AppliedFault process(
-      FaultContext context, Pause fault, String means, Processes processes, String pid)
+      FaultTargets context, Pause fault, String means, Processes processes, String pid)
       throws IOException {
     processes.signal("STOP", pid);
     return InjectedFault.lasting(
@@ -147,19 +147,19 @@ final class Pausing {
     return "SIGCONT";
   }
 
-  private static AppliedFault container(FaultContext context, Pause fault, NodeName host) {
-    MemberContainer container = context.container(host);
-    container.pause();
+  private static AppliedFault machine(FaultTargets context, Pause fault, NodeName host) {
+    Machine machine = context.machine(host);
+    machine.pause();
     return InjectedFault.lasting(
         context.world(),
         fault,
         "freezer",
         () ->
-            container.status().equals("paused")
+            machine.status().equals("paused")
                 ? Optional.of("every process of " + host + " is frozen")
                 : Optional.empty(),
         () -> {
-          container.resume();
+          machine.resume();
           return "thawed";
         });
   }

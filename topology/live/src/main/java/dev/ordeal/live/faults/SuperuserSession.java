@@ -1,4 +1,4 @@
-package dev.ordeal.containers.faults;
+package dev.ordeal.live.faults;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
@@ -17,37 +17,37 @@ import java.util.Optional;
 import java.util.Properties;
 
 /** Runs single statements as superuser. */
-final class SuperuserSession {
+public final class SuperuserSession {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
   private SuperuserSession() {}
 
   /** The first column of the first row, if there is one. */
-  static Optional<String> query(FaultContext context, NodeName node, String sql)
+  public static Optional<String> query(FaultTargets context, NodeName node, String sql)
       throws IOException {
     return query(context.addresses().of(node, ServicePorts.POSTGRESQL), login(context), sql, LIMIT);
   }
 
   /** The same through a link. */
-  static Optional<String> query(FaultContext context, Link link, String sql, Duration limit)
+  public static Optional<String> query(FaultTargets context, Link link, String sql, Duration limit)
       throws IOException {
     Login login = JdbcSessions.onLink(context.plan(), link, login(context));
-    return query(context.links().listen(link), login, sql, limit);
+    return query(context.addresses().listen(link), login, sql, limit);
   }
 
   /** Logs in through a link; empty if that fails. */
-  static Optional<Connection> open(FaultContext context, Link link, Duration limit) {
+  public static Optional<Connection> open(FaultTargets context, Link link, Duration limit) {
     try {
       Login login = JdbcSessions.onLink(context.plan(), link, login(context));
       return Optional.of(
-          JdbcConnector.open(context.links().listen(link), login, new Properties(), limit));
+          JdbcConnector.open(context.addresses().listen(link), login, new Properties(), limit));
     } catch (IOException | SQLException e) {
       return Optional.empty();
     }
   }
 
   /** Runs a statement in a session of {@link #open}, and closes that. */
-  static void finish(Connection session, String sql, Duration limit) throws IOException {
+  public static void finish(Connection session, String sql, Duration limit) throws IOException {
     try (session;
         Statement statement = session.createStatement()) {
       session.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
@@ -58,7 +58,7 @@ final class SuperuserSession {
   }
 
   /** Closes a session of {@link #open} that is not needed after all. */
-  static void abandon(Connection session) {
+  public static void abandon(Connection session) {
     try {
       session.close();
     } catch (SQLException e) {
@@ -66,7 +66,7 @@ final class SuperuserSession {
     }
   }
 
-  private static Login login(FaultContext context) throws IOException {
+  private static Login login(FaultTargets context) throws IOException {
     return context
         .superuser()
         .orElseThrow(() ->

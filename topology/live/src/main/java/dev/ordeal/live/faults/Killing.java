@@ -1,8 +1,7 @@
-package dev.ordeal.containers.faults;
+package dev.ordeal.live.faults;
 
 import static dev.ordeal.environment.running.InjectedFault.effectIf;
 
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.Kill;
@@ -10,12 +9,13 @@ import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
 import dev.ordeal.environment.running.NoFaultTarget;
+import dev.ordeal.live.machine.Machine;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Sends SIGKILL to a whole container, or to single processes in a node's container. */
-final class Killing {
+/** Sends SIGKILL to a whole machine, or to single processes in a node's machine. */
+public final class Killing {
   private static final String CLIENT_BACKEND =
       "select pid from pg_stat_activity where backend_type = 'client backend'"
           + " and application_name = 'ordeal' and pid <> pg_backend_pid()"
@@ -23,11 +23,12 @@ final class Killing {
 
   private Killing() {}
 
-  static AppliedFault apply(FaultContext context, Kill fault) throws IOException, FaultUnavailable {
+  public static AppliedFault apply(FaultTargets context, Kill fault)
+      throws IOException, FaultUnavailable {
     NodeName host = fault.component().host();
     return switch (fault.component()) {
       case Component.Node _, Component.StoreMember _, Component.Proxy _ ->
-          container(context, fault, host);
+          machine(context, fault, host);
       case Component.Agent _ -> {
         Processes processes = context.processes(host);
         String pid = processes.agent();
@@ -75,25 +76,25 @@ final class Killing {
     };
   }
 
-  private static AppliedFault container(FaultContext context, Fault fault, NodeName host) {
+  private static AppliedFault machine(FaultTargets context, Fault fault, NodeName host) {
     MemberLifecycle life = MemberLifecycle.of(context, host);
     life.kill();
     return InjectedFault.lasting(
-        context.world(), fault, "SIGKILL", () -> exited(life.container()), life::start);
+        context.world(), fault, "SIGKILL", () -> exited(life.machine()), life::start);
   }
 
-  static Optional<String> exited(MemberContainer container) {
+  static Optional<String> exited(Machine machine) {
     return effectIf(
-        container.status().equals("exited"), "the container of " + container.name() + " has ended");
+        machine.status().equals("exited"), "the machine of " + machine.name() + " has ended");
   }
 
-  /** A container that is restarted numbers its processes from 1 again. */
+  /** A machine that is restarted numbers its processes from 1 again. */
   private static InjectedFault.Check goneFromNow(Processes processes, String pid) {
     String startedAt = processes.node().startedAt();
     return () ->
         processes.node().startedAt().equals(startedAt)
             ? gone(processes, pid)
-            : Optional.of("the container of " + processes.node().name() + " was restarted");
+            : Optional.of("the machine of " + processes.node().name() + " was restarted");
   }
 
   static Optional<String> gone(Processes processes, String pid) {

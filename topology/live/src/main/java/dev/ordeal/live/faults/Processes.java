@@ -1,17 +1,17 @@
-package dev.ordeal.containers.faults;
+package dev.ordeal.live.faults;
 
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.NoFaultTarget;
+import dev.ordeal.live.machine.Machine;
 import java.io.IOException;
 
 /**
- * Finds and signals single processes of a node's container, by their process IDs in its own
+ * Finds and signals single processes of a node's machine, by their process IDs in its own
  * namespace.
  */
 public interface Processes {
-  /** The container in which they run. */
-  MemberContainer node();
+  /** The machine in which they run. */
+  Machine node();
 
   /**
    * The process ID of the agent.

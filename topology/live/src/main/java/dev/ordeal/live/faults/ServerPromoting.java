@@ -1,4 +1,4 @@
-package dev.ordeal.containers.faults;
+package dev.ordeal.live.faults;
 
 import dev.ordeal.environment.fault.PromoteServer;
 import dev.ordeal.environment.running.AppliedFault;
@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Promotes a server by {@code pg_promote()}, without its agent. */
-final class ServerPromoting {
+public final class ServerPromoting {
   private static final Duration PROMOTION_LIMIT = Duration.ofSeconds(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private ServerPromoting() {}
 
-  static AppliedFault apply(FaultContext context, PromoteServer fault) throws IOException {
+  public static AppliedFault apply(FaultTargets context, PromoteServer fault) throws IOException {
     // Does not wait: an agent that demotes the server soon would end the waiting session.
     SuperuserSession.query(context, fault.node(), "select pg_promote(false)");
     // Remembered, because the agent may have demoted the server before the check.
@@ -32,7 +32,7 @@ final class ServerPromoting {
         "for the agents to repair");
   }
 
-  private static boolean leavesRecovery(FaultContext context, PromoteServer fault) {
+  private static boolean leavesRecovery(FaultTargets context, PromoteServer fault) {
     Moment end = context.world().monotonic().plus(PROMOTION_LIMIT);
     while (context.world().monotonic().isBefore(end)) {
       if (isPrimary(context, fault)) {
@@ -43,7 +43,7 @@ final class ServerPromoting {
     return false;
   }
 
-  private static boolean isPrimary(FaultContext context, PromoteServer fault) {
+  private static boolean isPrimary(FaultTargets context, PromoteServer fault) {
     return context
         .probes()
         .server(fault.node(), Duration.ofMillis(500))

@@ -1,4 +1,4 @@
-package dev.ordeal.containers.faults;
+package dev.ordeal.live.faults;
 
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.fault.Fault;
@@ -10,19 +10,19 @@ import dev.ordeal.world.Moment;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Stops a component cleanly: a container or an agent by SIGTERM, a server by a fast shutdown. */
-final class Stopping {
+/** Stops a component cleanly: a machine or an agent by SIGTERM, a server by a fast shutdown. */
+public final class Stopping {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
   private Stopping() {}
 
   /** Stops the component; healing starts it again. */
-  static AppliedFault apply(FaultContext context, Fault.OnComponent fault)
+  public static AppliedFault apply(FaultTargets context, Fault.OnComponent fault)
       throws IOException, FaultUnavailable {
     NodeName host = fault.component().host();
     return switch (fault.component()) {
       case Component.Node _, Component.StoreMember _, Component.Proxy _ ->
-          container(context, fault, host);
+          machine(context, fault, host);
       case Component.Agent _ -> {
         Processes processes = context.processes(host);
         String pid = processes.agent();
@@ -59,7 +59,8 @@ final class Stopping {
   }
 
   /** Waits until the process is gone. */
-  static void awaitEnd(FaultContext context, Processes processes, String pid) throws IOException {
+  public static void awaitEnd(FaultTargets context, Processes processes, String pid)
+      throws IOException {
     Moment deadline = context.world().monotonic().plus(STOP_LIMIT);
     while (processes.runs(pid)) {
       if (context.world().monotonic().isAfter(deadline)) {
@@ -70,10 +71,10 @@ final class Stopping {
     }
   }
 
-  private static AppliedFault container(FaultContext context, Fault fault, NodeName host) {
+  private static AppliedFault machine(FaultTargets context, Fault fault, NodeName host) {
     MemberLifecycle life = MemberLifecycle.of(context, host);
     life.stop(STOP_LIMIT);
     return InjectedFault.lasting(
-        context.world(), fault, "SIGTERM", () -> Killing.exited(life.container()), life::start);
+        context.world(), fault, "SIGTERM", () -> Killing.exited(life.machine()), life::start);
   }
 }

@@ -1,0 +1,5 @@
+/** The faults of machines and processes, wherever they run. */
+@NullMarked
+package dev.ordeal.live.faults;
+
+import org.jspecify.annotations.NullMarked;
