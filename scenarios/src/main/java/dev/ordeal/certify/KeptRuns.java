@@ -133,8 +133,8 @@ public final class KeptRuns {
           run,
           place);
     }
-    // Records of earlier releases have no such figure.
-    if (recorded.degradedSeconds().isPresent()
+    // Records of earlier releases have no such figure, or measured it differently.
+    if (recorded.details().isPresent()
         && !recorded.degradedSeconds().equals(evaluated.degradedSeconds())) {
       throw Derivation.contradiction(
           place, "the time of degraded service differs from that in " + run.path());

@@ -142,7 +142,6 @@ public final class TrialsPage {
   private void group(TrialGroup group, double top) {
     html.append("<div>\n").append(Html.element("h3", group.name()));
     html.append(Html.element("p", counts(List.of(group))));
-    html.append(SafetyFinding.html(group.safety()));
     String limit = group.limit().map(each -> "; " + each.text() + " promised").orElse("");
     html.append(
         Html.element(
@@ -152,6 +151,7 @@ public final class TrialsPage {
     if (top > 0) {
       columns(group, top);
     }
+    html.append(SafetyFinding.html(group.safety()));
     html.append("<details><summary>every trial</summary>\n");
     group
         .repeat()
