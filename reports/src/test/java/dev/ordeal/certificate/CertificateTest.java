@@ -211,7 +211,11 @@ class CertificateTest {
             "3/certificate.html",
             "3/certificate.json",
             "4/certificate.html",
-            "4/certificate.json")) {
+            "4/certificate.json",
+            "5/certificate.html",
+            "5/certificate.json",
+            "6/certificate.html",
+            "6/certificate.json")) {
       Path sample =
           Path.of(
               Objects.requireNonNull(getClass().getResource("/formats/certificate-" + form))

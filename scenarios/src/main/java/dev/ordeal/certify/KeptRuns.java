@@ -141,10 +141,7 @@ public final class KeptRuns {
     }
     return trial.with(
         new Safety(
-            recorded.lostWrites(),
-            recorded.leaders(),
-            recorded.degradedSeconds(),
-            shown.details()));
+            recorded.lostWrites(), recorded.leaders(), shown.degradedSeconds(), shown.details()));
   }
 
   /** Releases differ in the figure of an inconclusive verdict. */
