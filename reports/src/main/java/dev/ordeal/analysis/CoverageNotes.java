@@ -3,6 +3,7 @@ package dev.ordeal.analysis;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The texts of the {@link Event.Note}s in which a run records what it cannot show. */
 public final class CoverageNotes {
@@ -25,6 +26,18 @@ public final class CoverageNotes {
    */
   public static String notObservable(SafetyFact fact, String reason) {
     return fact.title() + " cannot be observed: " + reason;
+  }
+
+  /** The evidence with notes that the run itself did not record. */
+  public static Evidence added(Evidence evidence, List<String> notes) {
+    return notes.isEmpty()
+        ? evidence
+        : new Evidence(
+            evidence.run(),
+            Stream.<Event>concat(
+                    notes.stream().map(words -> new Event.Note(0, words)),
+                    evidence.events().stream())
+                .toList());
   }
 
   public static List<String> untestedParts(Evidence evidence) {

@@ -1,14 +1,18 @@
 package dev.ordeal.cli.results;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.language.Applicability;
+import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.trials.KeptEnvironment;
+import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.StoredPage;
 import dev.ordeal.yaml.Located;
@@ -94,7 +98,14 @@ public record JudgedRun(
             objective.map(ObjectiveOfRun::note),
             objective
                 .map(each -> each.safety(folder))
-                .orElseGet(() -> RunSafety.of(evidence, judgement.verdicts()))));
+                .orElseGet(() -> RunSafety.of(withGaps(read, evidence), judgement.verdicts()))));
+  }
+
+  /** Runs of older releases did not record what they could not observe. */
+  private static Evidence withGaps(Scenario scenario, Evidence evidence) {
+    boolean simulated = evidence.run().world().equals(Simulation.WORLD);
+    return CoverageNotes.added(
+        evidence, ModelGap.notes(Applicability.of(scenario, simulated).gaps()));
   }
 
   /** What a scenario expects may depend on the store. */

@@ -96,4 +96,35 @@ class UnpromisedLossTest {
     assertThat(Called.with("judge", trials.toString()).output())
         .contains("| lost writes", "1 " + BUT);
   }
+
+  @Test
+  void a_loss_that_cannot_be_seen_is_not_denied_even_in_an_older_run() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("blackout.yaml"),
+            """
+            scenario: all nodes lose power with fsync off
+            environment:
+              based-on: three-nodes-synchronous
+              agent: { ttl: 15s, retry-timeout: 6s }
+              postgresql: { parameters: { fsync: "off", full_page_writes: "off" } }
+            workload: { writes: 20/s }
+            steps:
+              - power-off: every-node
+              - after: 1s
+                start: [node1, node2, node3]
+            promises:
+              leader-changes: { at-most: 9 }
+            """);
+    String line = "lost writes  not observed: .*fsync";
+    assertThat(call("run", file.toString())).containsPattern(line);
+    Path run = first("runs", "");
+    Path events = run.resolve("events.jsonl");
+    Files.write(
+        events,
+        Files.readAllLines(events).stream().filter(each -> !each.contains("fsync")).toList());
+    Files.delete(run.resolve("SHA256SUMS"));
+    Files.delete(run.resolve("verdict.json"));
+    assertThat(Called.with("judge", run.toString()).output()).containsPattern(line);
+  }
 }

@@ -186,8 +186,8 @@ class VerifyCommandTest {
       assertThat(called.error()).isEmpty();
       assertThat(called.output())
           .startsWith(
-              "Title, in the signer's own words and not checked: \"Crashes\"\n"
-                  + "shown        crash: writes-out at most 20 s, in 50 % of trials")
+              "Title, in the signer's own words and not checked: \"Crashes\"\n" + "writes out   ")
+          .contains("shown        crash: writes-out at most 20 s, in 50 % of trials")
           .contains("1 of 1 kept runs are present and unchanged, and were judged again")
           .contains("not covered  Anything about disks.")
           .endsWith("Genuine and up to date.\n");
