@@ -140,6 +140,11 @@ final class PlantedOutages implements Environment {
   }
 
   @Override
+  public List<String> secrets() {
+    return environment.secrets();
+  }
+
+  @Override
   public void collectLogs(Path folder) {
     environment.collectLogs(folder);
   }

@@ -8,6 +8,7 @@ import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sha256;
+import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Problems;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds files, versions and settings that have changed since certification. */
@@ -84,11 +86,11 @@ public final class CertifiedState {
 
   private static boolean isSame(String sha256, Path now) {
     try {
-      // The certified text is that of the file without its byte order mark, in UTF-8.
+      // The certified text is that of the file without its byte order mark and secrets, in UTF-8.
       return Sha256.matches(sha256, Files.readAllBytes(now))
-          || TextFile.read(now, new Problems())
-              .filter(text -> Sha256.matches(sha256, text.getBytes(StandardCharsets.UTF_8)))
-              .isPresent();
+          || TextFile.read(now, new Problems()).stream()
+              .flatMap(text -> Stream.of(text, ScenarioSecrets.removedFrom(text)))
+              .anyMatch(text -> Sha256.matches(sha256, text.getBytes(StandardCharsets.UTF_8)));
     } catch (IOException error) {
       throw new UncheckedIOException("could not read " + now, error);
     }

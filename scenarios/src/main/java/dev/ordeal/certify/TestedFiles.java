@@ -17,6 +17,7 @@ import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
@@ -100,7 +101,11 @@ final class TestedFiles {
             objective.file().map(TestedFiles::path).orElse(OBJECTIVE),
             objective.text()));
     for (TrialSet set : sets) {
-      files.add(TestedFile.of(FileKind.SCENARIO, path(set.file()), set.scenario().text()));
+      files.add(
+          TestedFile.of(
+              FileKind.SCENARIO,
+              path(set.file()),
+              ScenarioSecrets.removedFrom(set.scenario().text())));
       Stream.of(environment(set), settings(set))
           .flatMap(Optional::stream)
           .filter(file -> !files.contains(file))

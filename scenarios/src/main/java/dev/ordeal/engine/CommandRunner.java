@@ -284,7 +284,7 @@ final class CommandRunner {
 
   /** The beginning of the output, on one line. */
   private String quoted(Command.Result result) {
-    String line = run.environment().masked(result.output()).strip().replaceAll("\\s+", " ");
+    String line = run.masking().of(result.output()).strip().replaceAll("\\s+", " ");
     return line.length() > MOST_QUOTED ? line.substring(0, MOST_QUOTED) + "..." : line;
   }
 }

@@ -16,6 +16,7 @@ record RunContext(
     World world,
     Environment environment,
     Recorder recorder,
+    Masking masking,
     RunInterruption interruption,
     LeaderHistory leaders,
     WriteAcknowledgements acknowledgements,
@@ -27,6 +28,17 @@ record RunContext(
    */
   static RunContext of(
       World world, Environment environment, Recorder evidence, List<Consumer<Event>> listeners) {
+    return of(world, environment, evidence, listeners, List.of());
+  }
+
+  /** The same for a scenario that has {@code secrets} of its own. */
+  static RunContext of(
+      World world,
+      Environment environment,
+      Recorder evidence,
+      List<Consumer<Event>> listeners,
+      List<String> secrets) {
+    var masking = new Masking(environment, secrets);
     var leaders = new LeaderHistory();
     var acknowledgements = new WriteAcknowledgements();
     var sensorReadiness = new SensorReadiness();
@@ -35,7 +47,8 @@ record RunContext(
     return new RunContext(
         world,
         environment,
-        new EventBroadcast(evidence, all),
+        masking.before(new EventBroadcast(evidence, all)),
+        masking,
         new RunInterruption(world),
         leaders,
         acknowledgements,

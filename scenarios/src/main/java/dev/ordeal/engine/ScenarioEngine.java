@@ -6,7 +6,9 @@ import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
+import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
@@ -37,7 +39,7 @@ public final class ScenarioEngine {
       Recorder evidence,
       List<Consumer<Event>> listeners,
       Optional<Path> logs) {
-    this.run = RunContext.of(world, environment, evidence, listeners);
+    this.run = RunContext.of(world, environment, evidence, listeners, ScenarioSecrets.of(scenario));
     this.scenario = scenario;
     this.logs = logs;
   }
@@ -75,6 +77,12 @@ public final class ScenarioEngine {
     RunCaveats.planned(scenario, run.world() instanceof SimulatedWorld).forEach(run::note);
     ScenarioRunner runner;
     try {
+      if (ScenarioSecrets.areMissing(scenario)) {
+        throw new UnsupportedProject(
+            "the application's secrets were removed from this copy of the scenario; run the"
+                + " original file, or replace each "
+                + SecretMask.HIDDEN);
+      }
       if (scenario.workload().application().filter(load -> load.http().isEmpty()).isPresent()
           && !preparation.suppliesApplication()) {
         throw new UnsupportedProject(
@@ -96,7 +104,7 @@ public final class ScenarioEngine {
       keepLogs();
       recorder.record(
           new Event.RunEnded(recorder.nowNs(), false, "not started: " + EvidenceText.of(failure)));
-      throw failure;
+      throw run.masking().of(failure);
     }
     runner.run();
   }
@@ -112,7 +120,7 @@ public final class ScenarioEngine {
   /** The logs of an environment that did not become ready show why. */
   private void keepLogs() {
     try {
-      logs.ifPresent(run.environment()::collectLogs);
+      logs.ifPresent(folder -> run.masking().collect(folder, run.environment()::collectLogs));
     } catch (RuntimeException unreadable) {
       run.note("could not save the logs: " + EvidenceText.of(unreadable));
     }

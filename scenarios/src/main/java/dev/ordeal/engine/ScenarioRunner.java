@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -92,7 +93,7 @@ final class ScenarioRunner {
                       load));
       application.ifPresent(ApplicationWorkload::prepare);
     } catch (RuntimeException failure) {
-      application.ifPresent(started -> started.close(Optional.empty()));
+      application.ifPresent(started -> started.close(_ -> {}));
       steps.close();
       throw failure;
     }
@@ -255,7 +256,7 @@ final class ScenarioRunner {
         new Settling(run, steps.resolver(), writesAreExpected).settle(scenario.settle());
     recorder.record(result.event(recorder.nowNs(), index));
     if (!result.isMet()) {
-      logs.ifPresent(environment::collectStates);
+      keep(environment::collectStates);
     }
     return result.isMet();
   }
@@ -264,12 +265,12 @@ final class ScenarioRunner {
     String reason = abortReason;
     try {
       reason = collect(abortReason);
-      logs.ifPresent(environment::collectLogs);
+      keep(environment::collectLogs);
     } catch (RuntimeException failure) {
       reason = reason.isEmpty() ? reasonOf(failure) : reason;
       throw failure;
     } finally {
-      application.ifPresent(started -> started.close(logs));
+      application.ifPresent(started -> started.close(this::keep));
       steps.close();
       recorder.record(new Event.RunEnded(recorder.nowNs(), reason.isEmpty(), reason));
     }
@@ -308,6 +309,10 @@ final class ScenarioRunner {
     } finally {
       sensors.stop();
     }
+  }
+
+  private void keep(Consumer<Path> collector) {
+    logs.ifPresent(folder -> run.masking().collect(folder, collector));
   }
 
   private static String reasonOf(RuntimeException failure) {

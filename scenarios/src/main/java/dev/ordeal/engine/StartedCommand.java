@@ -84,7 +84,7 @@ final class StartedCommand {
                   member.value(),
                   command.text(),
                   first.status(),
-                  run.environment().masked(first.output())));
+                  first.output()));
     }
     return Objects.requireNonNull(result.get());
   }

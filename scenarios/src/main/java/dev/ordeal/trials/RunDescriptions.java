@@ -13,6 +13,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.names.NodeName;
@@ -49,7 +50,7 @@ final class RunDescriptions {
         Event.SCHEMA,
         scenario.title(),
         String.valueOf(file.getFileName()),
-        Sha256.of(scenario.text().getBytes(StandardCharsets.UTF_8)),
+        Sha256.of(ScenarioSecrets.removedFrom(scenario.text()).getBytes(StandardCharsets.UTF_8)),
         scenario.incident().orElse(""),
         plan.name(),
         simulated ? "reference" : plan.agent().word(),

@@ -14,6 +14,7 @@ import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.RunWriter;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.names.Internal;
 import dev.ordeal.world.World;
@@ -56,7 +57,8 @@ public final class Trial {
     this.environment = environment;
     this.folder = folder;
     description = RunDescriptions.of(scenario, file, seed, world);
-    writer = RunWriter.open(folder, description, scenario.text(), world);
+    writer =
+        RunWriter.open(folder, description, ScenarioSecrets.removedFrom(scenario.text()), world);
     keepEnvironmentFile();
     engine =
         new ScenarioEngine(

@@ -12,7 +12,7 @@ import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Calls the user's application on an open-loop schedule, and records each call once. */
 public final class ApplicationWorkload {
@@ -127,16 +128,16 @@ public final class ApplicationWorkload {
     }
   }
 
-  /** Saves its log, and ends it. */
-  public void close(Optional<Path> logs) {
+  /** Gives {@code logs} the action that saves its log into a folder, and ends it. */
+  public void close(Consumer<Consumer<Path>> logs) {
     try (calls) {
-      logs.filter(Files::isDirectory).ifPresent(calls::collectLogs);
-    } catch (EnvironmentFailed e) {
+      logs.accept(calls::collectLogs);
+    } catch (EnvironmentFailed | UncheckedIOException e) {
       note("could not close the application: ", e);
     }
   }
 
-  private void note(String what, EnvironmentFailed failure) {
+  private void note(String what, RuntimeException failure) {
     recorder.record(
         new Event.Note(recorder.nowNs(), what + shortened(String.valueOf(failure.getMessage()))));
   }

@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,5 +66,30 @@ class TestedFilesTest {
     assertThat(TestedFiles.from(HOME, List.of(tested)))
         .extracting(TestedFile::path)
         .containsExactly(file.getFileName().toString());
+  }
+
+  @Test
+  void the_secrets_of_an_application_are_not_published() {
+    String text =
+        """
+        scenario: orders
+        environment: three-nodes
+        workload:
+          application:
+            { rate: 5/s, image: shop, port: 80, variables: { API_KEY: made-up-key },
+              request: { path: /, headers: { Cookie: made-up-cookie } } }
+        steps: [{ wait: 1s }]
+        promises: { leaders-at-once: { at-most: 1 } }
+        """;
+    Scenario scenario =
+        ScenarioReader.read("orders.yaml", text, EnvironmentLibrary.shipped(), new Problems())
+            .orElseThrow();
+    var objective =
+        new Objective(Optional.empty(), "", "", List.of(), List.of(), 0.95, 0, Duration.ZERO);
+    var set = TrialSet.of(Path.of("orders.yaml"), scenario, Optional.empty());
+
+    assertThat(TestedFiles.of(objective, List.of(set)).toString())
+        .contains("API_KEY")
+        .doesNotContain("made-up");
   }
 }

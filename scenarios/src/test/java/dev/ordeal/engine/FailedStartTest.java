@@ -70,6 +70,9 @@ final class FailedStartTest {
             (_, method, arguments) -> {
               switch (method.getName()) {
                 case "start" -> throw new EnvironmentFailed("node1 did not start");
+                case "secrets" -> {
+                  return List.of();
+                }
                 case "collectLogs" -> {
                   if (!logsCanBeRead) {
                     throw new EnvironmentFailed("no engine");

@@ -2,13 +2,12 @@ package dev.ordeal.pages.run;
 
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.RunLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,7 +65,8 @@ record LogLines(List<Moment> lines, int omitted) {
     double last = 0;
     for (String line : content.lines().toList()) {
       int space = line.indexOf(' ');
-      Optional<Double> time = time(space < 0 ? line : line.substring(0, space), start);
+      Optional<Double> time =
+          RunLogs.time(space < 0 ? line : line.substring(0, space), start).map(Stretch::seconds);
       last = time.orElse(last);
       String text = time.isEmpty() ? line : space < 0 ? "" : line.substring(space + 1);
       if (!text.isBlank()) {
@@ -77,24 +77,6 @@ record LogLines(List<Moment> lines, int omitted) {
 
   private static String shortened(String text) {
     return text.length() <= LONGEST_LINE ? text : text.substring(0, LONGEST_LINE) + "…";
-  }
-
-  /**
-   * The time at the beginning of a line: an instant, as container engines write it, or the seconds
-   * of a simulation. Empty if the line continues the one before.
-   */
-  private static Optional<Double> time(String word, Instant start) {
-    if (word.matches("\\d{1,9}\\.\\d{1,9}")) {
-      return Optional.of(Double.parseDouble(word));
-    }
-    if (word.length() < 20 || word.charAt(10) != 'T') {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(Stretch.seconds(Duration.between(start, Instant.parse(word)).toNanos()));
-    } catch (DateTimeException | ArithmeticException notATime) {
-      return Optional.empty();
-    }
   }
 
   private static LogLines closest(List<Moment> all, double[] turningPoints) {

@@ -3,6 +3,7 @@ package dev.ordeal.cli.results;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioSecrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ public record ReplacementScenario(Path file, String sha256, String original) {
   static Optional<ReplacementScenario> of(Path file, Scenario scenario, RunDescription run)
       throws IOException {
     String original = run.scenarioSha256();
-    byte[] text = scenario.text().getBytes(StandardCharsets.UTF_8);
+    byte[] text = ScenarioSecrets.removedFrom(scenario.text()).getBytes(StandardCharsets.UTF_8);
     return Sha256.matches(original, text) || Sha256.matches(original, Files.readAllBytes(file))
         ? Optional.empty()
         : Optional.of(new ReplacementScenario(file, Sha256.of(text), original));

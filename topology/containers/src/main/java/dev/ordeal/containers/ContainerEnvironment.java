@@ -60,6 +60,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.lifecycle.Startables;
 import tools.jackson.databind.json.JsonMapper;
@@ -86,6 +87,7 @@ public final class ContainerEnvironment
       "timed out waiting for the store to accept writes; see the logs of its members";
 
   private final Supplier<String> prefix;
+  private volatile List<String> passwords = List.of();
 
   /** The first start of the store and the proxies, which overlaps with opening the links. */
   private CompletableFuture<Void> othersStarted = new CompletableFuture<>();
@@ -366,7 +368,14 @@ public final class ContainerEnvironment
 
   @Override
   protected Logins readLogins() {
-    return Passwords.readFrom(nodes().getFirst()).logins(plan.security());
+    Passwords read = Passwords.readFrom(nodes().getFirst());
+    passwords = read.all();
+    return read.logins(plan.security());
+  }
+
+  @Override
+  public List<String> secrets() {
+    return Stream.concat(super.secrets().stream(), passwords.stream()).toList();
   }
 
   @Override

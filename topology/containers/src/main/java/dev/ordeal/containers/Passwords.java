@@ -44,6 +44,10 @@ final class Passwords {
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (_, last) -> last)));
   }
 
+  List<String> all() {
+    return List.copyOf(byName.values());
+  }
+
   Logins logins(ConnectionSecurity security) {
     Login workload = new Login("ordeal", "ordeal", of("ORDEAL"), security.jdbcProperties());
     Login superuser = new Login("ordeal", "postgres", of("POSTGRES"), security.jdbcProperties());

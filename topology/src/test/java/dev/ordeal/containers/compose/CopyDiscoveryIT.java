@@ -15,6 +15,7 @@ import dev.ordeal.environment.running.Operation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.ProxyChecks;
+import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
@@ -182,8 +183,9 @@ class CopyDiscoveryIT {
       assertThat(copy.operations().perform(new Operation.Maintenance(false), LIMIT).status())
           .isEqualTo(200);
       copy.collectLogs(folder.resolve("logs"));
-      assertThat(folder.resolve("logs/east.log"))
-          .content()
+      assertThat(
+              new SecretMask(copy.secrets())
+                  .apply(Files.readString(folder.resolve("logs/east.log"))))
           .contains("starting with ********")
           .doesNotContain("computed");
 

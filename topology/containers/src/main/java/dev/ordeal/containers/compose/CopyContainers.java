@@ -17,8 +17,6 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.names.NodeName;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -182,8 +180,8 @@ final class CopyContainers implements ContainerSet {
   }
 
   @Override
-  public String masked(String text) {
-    return mask().apply(text);
+  public List<String> passwords() {
+    return mask.passwords();
   }
 
   /** The container of a service that runs an application. */
@@ -332,25 +330,11 @@ final class CopyContainers implements ContainerSet {
     removal().removeServices();
   }
 
-  /** Writes the logs of the user's services since {@code since}, without passwords. */
+  /** Writes the logs of the user's services since {@code since}. */
   void collectLogs(Instant since, Path folder) {
     Parallel.forEach(
         all().stream().filter(each -> !each.getLabels().containsKey(CopiedProject.HELPER)).toList(),
-        each -> collectLog(each.getId(), since, folder.resolve(name(each) + ".log")));
-  }
-
-  private void collectLog(String container, Instant since, Path file) {
-    try {
-      Path unmasked = Files.createTempFile("ordeal-", "-" + file.getFileName());
-      try {
-        engine.log(container, since, unmasked);
-        mask.copy(unmasked, file);
-      } finally {
-        Files.delete(unmasked);
-      }
-    } catch (IOException e) {
-      throw new EnvironmentFailed("could not write " + file + ": " + e, e);
-    }
+        each -> engine.log(each.getId(), since, folder.resolve(name(each) + ".log")));
   }
 
   List<String> images() {

@@ -35,6 +35,7 @@ import dev.ordeal.live.faults.Processes;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.probes.ProxyProbe;
 import dev.ordeal.live.probes.StoreProbes;
+import dev.ordeal.live.security.Secrets;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -318,8 +320,14 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   }
 
   @Override
-  public final String masked(String text) {
-    return new UserAccess(plan, containers(), clients()).masked(text);
+  public List<String> secrets() {
+    Running<C> current = running;
+    if (current == null) {
+      return List.of();
+    }
+    List<String> all = new ArrayList<>(current.containers().passwords());
+    current.containers().secrets().map(Secrets::tokens).ifPresent(all::addAll);
+    return all;
   }
 
   @Override

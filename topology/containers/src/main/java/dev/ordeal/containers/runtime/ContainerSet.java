@@ -5,6 +5,7 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.security.Secrets;
 import dev.ordeal.names.NodeName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -42,9 +43,9 @@ public interface ContainerSet {
     return failure;
   }
 
-  /** {@code text} without the passwords of a user's project. */
-  default String masked(String text) {
-    return text;
+  /** The passwords of a user's project. */
+  default List<String> passwords() {
+    return List.of();
   }
 
   /** Removes containers, volumes and networks. */

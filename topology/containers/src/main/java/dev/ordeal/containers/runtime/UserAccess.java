@@ -92,16 +92,6 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
     }
   }
 
-  String masked(String text) {
-    String password = mightiest().password();
-    String masked = password.isEmpty() ? text : text.replace(password, "***");
-    return containers.masked(
-        containers
-            .secrets()
-            .map(secrets -> masked.replace(secrets.administrator().login().password(), "***"))
-            .orElse(masked));
-  }
-
   private Login mightiest() {
     Login login = clients.logins().superuser().orElse(clients.logins().probes());
     // In a copy, Ordeal's own sessions see only its schema; the user's need the usual search path.

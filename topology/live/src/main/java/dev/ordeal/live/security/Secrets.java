@@ -90,6 +90,16 @@ public final class Secrets {
     return authority.certificate();
   }
 
+  /** All passwords, tokens and symmetric keys. */
+  public List<String> tokens() {
+    return List.of(
+        administrator.login().password(),
+        cluster.login().password(),
+        otherCluster.login().password(),
+        agentToken,
+        gossipKey);
+  }
+
   /** The account of the agents. */
   public StoreAccount cluster() {
     return cluster;

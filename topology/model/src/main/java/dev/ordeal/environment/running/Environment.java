@@ -114,9 +114,12 @@ public interface Environment extends AutoCloseable {
   /** How users connect to its parts. */
   Access access();
 
-  /** {@code text} without the environment's passwords. */
-  default String masked(String text) {
-    return text;
+  /**
+   * The passwords, tokens and symmetric keys known so far, which a run must not keep. May be called
+   * before the start.
+   */
+  default List<String> secrets() {
+    return List.of();
   }
 
   /** False once it may hold changes that {@link #recycle} does not undo. */

@@ -1,0 +1,147 @@
+package dev.ordeal.engine;
+
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Recorder;
+import dev.ordeal.evidence.SecretMask;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Hides the secrets of environment and scenario; all events and logs of a run pass through it. */
+final class Masking {
+  private final Environment environment;
+  private final List<String> ofScenario;
+
+  Masking(Environment environment, List<String> ofScenario) {
+    this.environment = environment;
+    this.ofScenario = ofScenario;
+  }
+
+  /** The environment learns its secrets while it starts. */
+  private SecretMask mask() {
+    return new SecretMask(
+        Stream.concat(environment.secrets().stream(), ofScenario.stream()).toList());
+  }
+
+  String of(String text) {
+    return text.isEmpty() ? text : mask().apply(text);
+  }
+
+  /** A failure may quote a log, and its message reaches results and certificates. */
+  RuntimeException of(RuntimeException failure) {
+    String message = of(EvidenceText.of(failure));
+    if (message.equals(EvidenceText.of(failure))) {
+      return failure;
+    }
+    return failure instanceof UnsupportedProject
+        ? new UnsupportedProject(message)
+        : new EnvironmentFailed(message);
+  }
+
+  /** A recorder that passes masked events to {@code next}. */
+  Recorder before(Recorder next) {
+    return new Recorder() {
+      @Override
+      public void record(Event event) {
+        next.record(of(event));
+      }
+
+      @Override
+      public long nowNs() {
+        return next.nowNs();
+      }
+    };
+  }
+
+  /** Without a default, so that a new kind of event has to state whether it has free text. */
+  private Event of(Event event) {
+    return switch (event) {
+      case Event.StepStarted e -> new Event.StepStarted(e.atNs(), e.index(), of(e.text()));
+      case Event.StepEnded e ->
+          new Event.StepEnded(e.atNs(), e.index(), e.done(), of(e.words()), e.unknown());
+      case Event.FaultMarked e ->
+          new Event.FaultMarked(
+              e.atNs(), e.id(), e.fault(), e.targets(), e.mark(), e.means(), of(e.words()));
+      case Event.ConnectionTest e ->
+          new Event.ConnectionTest(
+              e.atNs(),
+              e.purpose(),
+              e.member(),
+              e.attempt(),
+              e.legitimate(),
+              e.result(),
+              of(e.words()));
+      case Event.ApplicationCall e ->
+          new Event.ApplicationCall(e.atNs(), e.number(), e.scheduledNs(), e.error().map(this::of));
+      case Event.CommandEnded e ->
+          new Event.CommandEnded(
+              e.atNs(), e.startedNs(), e.member(), of(e.command()), e.status(), of(e.output()));
+      case Event.SensorStopped e ->
+          new Event.SensorStopped(e.atNs(), e.sensor(), e.target(), of(e.reason()));
+      case Event.Note e -> new Event.Note(e.atNs(), of(e.words()));
+      case Event.RunEnded e -> new Event.RunEnded(e.atNs(), e.completed(), of(e.reason()));
+      case Event.PhaseStarted _,
+          Event.ServerSample _,
+          Event.CommitProbe _,
+          Event.AgentSample _,
+          Event.FastFailoverSample _,
+          Event.LeaderKeyChanged _,
+          Event.StoreProbe _,
+          Event.ProxySample _,
+          Event.ProxySilent _,
+          Event.SensorStarted _,
+          Event.ClientOperation _,
+          Event.SessionOpened _,
+          Event.SessionClosed _,
+          Event.FinalRows _,
+          Event.ProxyProcess _,
+          Event.ProxyTotals _,
+          Event.ClientAddress _,
+          Event.IdleClients _,
+          Event.ClientInterrupted _,
+          Event.ApplicationRows _ ->
+          event;
+    };
+  }
+
+  /**
+   * Lets {@code collector} write into a private folder, and keeps masked copies in {@code logs}.
+   * The run folder thus has no secret even if Ordeal is killed.
+   */
+  void collect(Path logs, Consumer<Path> collector) {
+    try {
+      Path unmasked = Files.createTempDirectory("ordeal-logs-");
+      try {
+        collector.accept(unmasked);
+      } finally {
+        move(unmasked, logs);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("could not write the logs to " + logs, e);
+    }
+  }
+
+  private void move(Path unmasked, Path logs) throws IOException {
+    List<Path> files;
+    try (Stream<Path> found = Files.list(unmasked)) {
+      files = found.toList();
+    }
+    try {
+      for (Path file : files) {
+        mask().copy(file, Files.createDirectories(logs).resolve(file.getFileName()));
+      }
+    } finally {
+      for (Path file : files) {
+        Files.delete(file);
+      }
+      Files.delete(unmasked);
+    }
+  }
+}

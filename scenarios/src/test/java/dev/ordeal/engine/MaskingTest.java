@@ -1,0 +1,131 @@
+package dev.ordeal.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.cli.results.JudgedRun;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioSecrets;
+import dev.ordeal.trials.Trial;
+import dev.ordeal.world.RealWorld;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MaskingTest {
+  private static final String TEXT =
+      """
+      scenario: secrets # such as made-up-licence
+      environment: three-nodes
+      workload:
+        application:
+          rate: 5/s
+          image: shop
+          port: 8080
+          command: [shop, --licence=made-up-licence]
+          variables:
+            LICENCE: made-up-licence
+            PIN_PASSWORD: x9z
+            URL: "${JDBC_URL}&password=made-up-login"
+            DB_PASSWORD: ${PGPASSWORD}
+            PROFILE: production
+          request:
+            path: /orders?token=made-up-query&number=${NUMBER}
+            headers: { Authorization: Bearer made-up-bearer, Content-Type: application/json }
+      steps:
+        - exec:
+            on: leader
+            run: >-
+              echo a: b # c
+        - exec: { on: leader, run: echo made-up-bearer }
+      promises: { leaders-at-once: { at-most: 1 } }
+      """;
+
+  private static final String OUTPUT = "saw made-up-licence, made-up-bearer and made-up-account";
+
+  @TempDir Path folder;
+
+  @Test
+  void the_kept_scenario_is_valid_and_has_settings_but_no_secrets() {
+    String kept = ScenarioSecrets.removedFrom(TEXT);
+
+    assertThat(kept)
+        .doesNotContain("made-up", "x9z")
+        .contains(
+            "production", "application/json", "${PGPASSWORD}", "${JDBC_URL}", "number=${NUMBER}");
+    assertThat(SimulatedRun.written(kept).steps().getFirst().text())
+        .isEqualTo(SimulatedRun.written(TEXT).steps().getFirst().text());
+    assertThat(ScenarioSecrets.removedFrom(kept)).isEqualTo(kept);
+  }
+
+  @Test
+  void a_scenario_without_secrets_is_kept_as_it_is() {
+    String text = SimulatedRun.shipped("commands/application-retries-its-commits").text();
+
+    assertThat(ScenarioSecrets.removedFrom(text)).isEqualTo(text);
+  }
+
+  @Test
+  void no_secret_reaches_the_run_folder_a_listener_or_an_error() throws IOException {
+    List<Event> heard = new ArrayList<>();
+
+    assertThatThrownBy(() -> start(TEXT, heard))
+        .isInstanceOf(UnsupportedProject.class)
+        .hasMessage("saw ********, ******** and ********");
+
+    assertThat(heard.toString()).contains("saw ****").doesNotContain("made-up");
+    assertThat(folder.resolve("logs/node1.log")).content().contains("saw ****");
+    try (Stream<Path> files = Files.walk(folder)) {
+      files
+          .filter(Files::isRegularFile)
+          .forEach(file -> assertThat(file).content().doesNotContain("made-up"));
+    }
+    List<String> errors = new ArrayList<>();
+    assertThat(JudgedRun.of(folder, Optional.empty(), errors)).as("%s", errors).isPresent();
+  }
+
+  @Test
+  void a_kept_scenario_is_not_run_with_asterisks() {
+    assertThatThrownBy(() -> start(ScenarioSecrets.removedFrom(TEXT), new ArrayList<>()))
+        .hasMessageContaining("run the original file");
+  }
+
+  /** On an environment that logs the secrets, and quotes them when its start fails. */
+  private void start(String text, List<Event> heard) {
+    Scenario scenario = SimulatedRun.written(text);
+    var environment =
+        (Environment)
+            Proxy.newProxyInstance(
+                Environment.class.getClassLoader(),
+                new Class<?>[] {Environment.class},
+                (proxy, method, arguments) ->
+                    switch (method.getName()) {
+                      case "plan" -> scenario.plan();
+                      case "secrets" -> List.of("made-up-account");
+                      case "start" -> throw new UnsupportedProject(OUTPUT);
+                      case "collectLogs" ->
+                          Files.writeString(((Path) arguments[0]).resolve("node1.log"), OUTPUT);
+                      default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+                    });
+    new Trial(
+            scenario,
+            Path.of("secrets.yaml"),
+            1,
+            RealWorld.of(1),
+            environment,
+            folder,
+            List.of(heard::add))
+        .run(Environment::start);
+  }
+}
