@@ -83,7 +83,7 @@ final class FailoverTest {
                   .operations()
                   .perform(
                       new Operation.Switchover(leader, Optional.of(next)), Duration.ofSeconds(30));
-          assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+          assertThat(answer.describe()).startsWith("200 ");
           Duration outage =
               SimulationTestSupport.until(
                   world,
@@ -120,7 +120,7 @@ final class FailoverTest {
                   .operations()
                   .perform(
                       new Operation.Switchover(leader, Optional.empty()), Duration.ofSeconds(30));
-          assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+          assertThat(answer.describe()).startsWith("200 ");
           observer.kill();
           assertThat(SimulationTestSupport.leader(environment)).isNotEqualTo(leader);
           assertThat(races(environment)).isEqualTo(racesBefore);
@@ -141,7 +141,7 @@ final class FailoverTest {
           environment.faults().apply(new Pause(new Component.Node(others.getLast())));
           var switchover = new Operation.Switchover(leader, Optional.of(others.getFirst()));
           var answer = environment.operations().perform(switchover, Duration.ofSeconds(30));
-          assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+          assertThat(answer.describe()).startsWith("200 ");
           Duration back =
               SimulationTestSupport.until(
                   world,

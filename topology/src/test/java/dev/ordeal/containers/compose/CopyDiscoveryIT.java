@@ -180,8 +180,8 @@ class CopyDiscoveryIT {
           .contains(
               new AgentTimes(Duration.ofSeconds(20), Duration.ofSeconds(1), Duration.ofSeconds(9)));
       assertThat(copy.settings().proxy()).contains(new ProxyChecks(0.5, 0.5, 0.5, 1, 3, false));
-      assertThat(copy.operations().perform(new Operation.Maintenance(false), LIMIT).status())
-          .isEqualTo(200);
+      assertThat(copy.operations().perform(new Operation.Maintenance(false), LIMIT).describe())
+          .startsWith("200 ");
       copy.collectLogs(folder.resolve("logs"));
       assertThat(
               new SecretMask(copy.secrets())
