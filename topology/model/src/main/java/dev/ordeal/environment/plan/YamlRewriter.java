@@ -19,6 +19,8 @@ public final class YamlRewriter {
   }
 
   /**
+   * The text of {@code root} in block style.
+   *
    * @param comment the first line
    * @param values the new text of a scalar, given the keys that lead to it
    */
