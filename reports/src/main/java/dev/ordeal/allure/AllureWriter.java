@@ -8,6 +8,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.pages.Markup;
+import dev.ordeal.world.AtomicFile;
 import io.qameta.allure.AllureLifecycle;
 import io.qameta.allure.FileSystemResultsWriter;
 import io.qameta.allure.model.Label;
@@ -83,7 +84,7 @@ public final class AllureWriter {
       lifecycle.writeTestCase(result.getUuid());
       Optional<String> trend = OutageTrend.json(result.getUuid(), evidence.run(), verdicts, clock);
       if (trend.isPresent()) {
-        Files.writeString(results.resolve(result.getUuid() + "-perf.json"), trend.get());
+        AtomicFile.save(results.resolve(result.getUuid() + "-perf.json"), trend.get());
       }
     } catch (IOException error) {
       throw new UncheckedIOException("could not write the Allure results to " + results, error);

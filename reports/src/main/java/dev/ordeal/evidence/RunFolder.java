@@ -1,5 +1,6 @@
 package dev.ordeal.evidence;
 
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +90,7 @@ public record RunFolder(Path path) {
   public void add(String name, String text) {
     Path file = path.resolve(name);
     try {
-      Files.writeString(file, text);
+      AtomicFile.save(file, text);
       Checksums.add(path, file);
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + file, error);

@@ -28,6 +28,7 @@ import dev.ordeal.pages.trials.TrialsResult;
 import dev.ordeal.pages.trials.TrialsResult.Finding;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.StoredPage;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ public final class CertificationPage {
     page.writePagesOfRuns();
     Path file = folder.resolve(RunFolder.PAGE);
     try {
-      Files.writeString(file, TrialsPage.of(page.result(), page.groups()));
+      AtomicFile.save(file, TrialsPage.of(page.result(), page.groups()));
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + file, error);
     }

@@ -5,6 +5,7 @@ import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -127,7 +128,7 @@ public final class Soak implements AutoCloseable {
   private static Path write(Path file, String text) {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
-      return Files.writeString(file, text);
+      return AtomicFile.save(file, text);
     } catch (IOException e) {
       throw new UncheckedIOException("could not write " + file, e);
     }

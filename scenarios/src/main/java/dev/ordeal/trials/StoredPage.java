@@ -11,9 +11,9 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
 import dev.ordeal.pages.run.RunPage;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -56,7 +56,7 @@ public final class StoredPage {
       RunPage.Details details) {
     Path page = folder.path().resolve(RunFolder.PAGE);
     try {
-      Files.writeString(page, html(folder, scenario, evidence, judgement, details));
+      AtomicFile.save(page, html(folder, scenario, evidence, judgement, details));
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + page, error);
     }

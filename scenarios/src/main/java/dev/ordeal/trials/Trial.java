@@ -17,6 +17,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.names.Internal;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,7 +83,7 @@ public final class Trial {
           Path kept = KeptEnvironment.file(folder, description);
           try {
             Files.createDirectories(kept.getParent());
-            Files.writeString(kept, text);
+            AtomicFile.save(kept, text);
           } catch (IOException e) {
             throw new UncheckedIOException("could not write " + kept, e);
           }

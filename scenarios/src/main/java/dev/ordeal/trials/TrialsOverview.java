@@ -9,6 +9,7 @@ import dev.ordeal.pages.PageFrame;
 import dev.ordeal.pages.trials.ShownTrial;
 import dev.ordeal.pages.trials.TrialGroup;
 import dev.ordeal.pages.trials.TrialsPage;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.DurationText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +33,7 @@ public final class TrialsOverview {
     Path page = folder.resolve(RunFolder.PAGE);
     try {
       Files.createDirectories(folder);
-      Files.writeString(
+      AtomicFile.save(
           page,
           TrialsPage.of(
               TrialSetSummary.bySet(all).map(set -> group(set, set.size() < all.size())).toList(),

@@ -8,6 +8,7 @@ import dev.ordeal.cli.results.JudgedRun;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.RepeatCommand;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,11 +105,11 @@ public final class ReportCommand extends Subcommand {
 
   private void generate(AllureTool allure, List<Path> results, Path work) throws IOException {
     Path configuration = work.resolve(ReportConfiguration.FILE);
-    Files.writeString(configuration, ReportConfiguration.text(history.toAbsolutePath()));
+    AtomicFile.save(configuration, ReportConfiguration.text(history.toAbsolutePath()));
     err().println(allure.progress());
     err().flush();
     Path page = allure.generate(results, configuration, work);
-    Files.writeString(page, ReportPage.adjusted(Files.readString(page)));
+    AtomicFile.save(page, ReportPage.adjusted(Files.readString(page)));
     Path target = output.toAbsolutePath();
     Files.createDirectories(target.getParent());
     Files.move(page, target, StandardCopyOption.REPLACE_EXISTING);
