@@ -288,4 +288,26 @@ class ObservedEnvironmentTest {
 
     assertThat(readBack(ONE_PROXY).compose().orElseThrow().untested()).isEqualTo(untested);
   }
+
+  @Test
+  void a_file_that_an_earlier_release_has_observed_is_still_read() {
+    Path file = Path.of("src/test/resources/formats/observed-environment-1/environment.yaml");
+    var problems = new Problems();
+
+    EnvironmentPlan plan = EnvironmentReader.read(file, problems).orElseThrow();
+
+    ComposePlan compose = plan.compose().orElseThrow();
+    assertThat(problems.inOrder()).isEmpty();
+    assertThat(compose.members().values())
+        .containsExactly(
+            planned(member("door", Map.of(5000, 6001, 5001, 6002, 7000, 6090))),
+            planned(member("east", Map.of(5432, 5432, 8008, 8008))),
+            planned(member("store", Map.of(2379, 2379, 2380, 2380))),
+            planned(member("west", Map.of(5432, 5432, 8008, 8008))));
+    assertThat(compose.keyPrefix()).contains("/service/shop/");
+    assertThat(compose.untested()).isEmpty();
+    assertThat(plan.replication())
+        .isEqualTo(new Replication(Replication.Mode.ASYNCHRONOUS, 0, 1 << 20));
+    assertThat(plan.agent().loopWait()).hasSeconds(2);
+  }
 }

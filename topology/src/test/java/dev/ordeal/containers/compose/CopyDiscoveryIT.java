@@ -169,9 +169,10 @@ class CopyDiscoveryIT {
   @Test
   void a_run_needs_no_login_no_prefix_and_no_statistics_page() throws IOException {
     String name;
-    try (Environment copy = copy("")) {
+    try (Environment copy = copy("not-tested: the virtual address")) {
       copy.start();
       name = copy.access().name();
+      assertThat(copy.notes()).contains("not tested: the virtual address");
 
       assertThat(copy.probes().leaderSource()).isEqualTo(LeaderSource.STORE);
       NodeName leader = copy.probes().cluster(LIMIT).leader().orElseThrow();

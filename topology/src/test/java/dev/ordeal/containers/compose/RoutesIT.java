@@ -73,6 +73,9 @@ class RoutesIT {
 
       applied(copy, new Kill(new Component.Proxy(new NodeName("pooler"))));
       everyOperationIsServedBy(leader, copy, "through Pgpool-II");
+
+      copy.recycle();
+      everyOperationIsServedBy(leader(copy), copy, "in a new cluster");
     }
   }
 
