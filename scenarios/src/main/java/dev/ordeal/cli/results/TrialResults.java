@@ -9,6 +9,7 @@ import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.SkippedScenario;
+import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -160,7 +161,7 @@ public final class TrialResults {
     try {
       Files.createDirectories(folder);
       String json = json(all.stream().map(RunResult::of).toList(), skipped, planned);
-      Files.writeString(folder.resolve(FILE), json + "\n");
+      AtomicFile.save(folder.resolve(FILE), json + "\n");
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + folder.resolve(FILE), error);
     }
