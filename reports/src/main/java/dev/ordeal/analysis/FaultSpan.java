@@ -3,6 +3,7 @@ package dev.ordeal.analysis;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -76,6 +77,7 @@ public record FaultSpan(
    * When it began to act. A command does so while it runs, and is marked as applied only
    * afterwards.
    */
+  @Internal
   public long firstEffectNs() {
     return fault.equals("exec") || fault.equals("sql") ? askedNs : startNs();
   }

@@ -3,6 +3,7 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.LostWrites;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.names.Internal;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Set;
  */
 public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements Check {
   /** Begins the note that gives the cause. */
-  public static final String READ_BACK_FAILED = "the application's read-back failed: ";
+  @Internal public static final String READ_BACK_FAILED = "the application's read-back failed: ";
 
   private static final int LEAST_CALLS = 100;
 

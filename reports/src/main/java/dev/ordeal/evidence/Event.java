@@ -1,6 +1,7 @@
 package dev.ordeal.evidence;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -123,6 +124,7 @@ public sealed interface Event {
    * @param obstacle why it is not available; empty if it is
    * @param timeout {@code fast_failover_timeout} in seconds, if the agent reports it
    */
+  @Internal
   record FastFailoverSample(
       long atNs, String node, Optional<String> obstacle, Optional<Double> timeout)
       implements Event {}

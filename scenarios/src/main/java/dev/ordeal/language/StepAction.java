@@ -9,6 +9,7 @@ import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 import java.time.Duration;
@@ -35,7 +36,9 @@ public sealed interface StepAction {
     POSTMASTER,
     BACKEND,
     /** The startup process of a standby. */
+    @Internal
     REPLAY,
+    @Internal
     CHECKPOINTER
   }
 

@@ -22,7 +22,11 @@ import java.util.TreeMap;
  * @param types by binary name, without {@code dev.ordeal.}
  */
 record PublicApi(SortedMap<String, Entry> types) {
-  record Entry(String kind, List<String> lines) {}
+  record Entry(String kind, List<String> lines) {
+    List<String> expanded() {
+      return lines.stream().flatMap(line -> Signatures.expand(line).stream()).toList();
+    }
+  }
 
   /** Describes the accessible ones of {@code roots} and every type of Ordeal that they reach. */
   static PublicApi reachableFrom(Collection<Class<?>> roots) {
@@ -85,6 +89,23 @@ record PublicApi(SortedMap<String, Entry> types) {
     } catch (ClassNotFoundException e) {
       return Optional.empty();
     }
+  }
+
+  /** The types and members that {@code released} lacks. */
+  List<String> additionsTo(PublicApi released) {
+    List<String> added = new ArrayList<>();
+    types.forEach((name, entry) -> {
+      Entry known = released.types.get(name);
+      if (known == null) {
+        added.add(name);
+      } else {
+        List<String> lines = known.expanded();
+        entry.expanded().stream()
+            .filter(line -> !lines.contains(line))
+            .forEach(line -> added.add(name + ": " + line));
+      }
+    });
+    return added;
   }
 
   /** One message for each incompatible change in the classes of {@code loader}. */

@@ -27,8 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compiles two versions of small APIs, and checks which changes {@link PublicApi} reports. */
 class PublicApiRulesTest {
   /**
-   * One change per line: the source before, the source after, and part of the expected message or
-   * "ok". {@code A} is the root; a semicolon after a closing brace separates files.
+   * One change per line: the source before, the source after, and part of the expected message,
+   * "ok", "adds" with an addition, or "same" if there is none. {@code A} is the root; a semicolon
+   * after a closing brace separates files.
    */
   private static final String CHANGES =
       """
@@ -66,6 +67,12 @@ class PublicApiRulesTest {
       public class A extends B {}; public class B { public int f; } | public class A extends B {}; public class B {} | B: "int f" was
       public class A extends B {}; class B { public void m() {} } | public class A extends B {}; class B {} | void m()" was
       public class A { public static class B {} } | public class A { public class B {} } | A$B: "new()" was
+      public class A { public int f; } | public class A { @Internal public int f; } | "int f" was
+      public class A {} | public class A { public int f; } | adds int f
+      public record A() {} | public record A(int x) { public A() { this(0); } } | adds int x()
+      public class A {} | public class A { @Internal public B b; }; public class B {} | same
+      public class A {} | public class A { @Internal public class B { public class C {} } } | same
+      public record A() {} | public record A(@Internal int x) { public A() { this(0); } } | same
       public class A {} | public class A implements Cloneable { public int f; public void m() {} } | ok
       public class A { void m() {} private B b; }; public class B {} | public class A {} | ok
       public class A { public void m() {} } | public class A extends B {}; class B { public void m() {} } | ok
@@ -123,19 +130,34 @@ class PublicApiRulesTest {
     String expected = ALL.get(index).expected();
     if (expected.equals("ok")) {
       assertThat(released.breaksIn(after)).isEmpty();
+    } else if (expected.equals("same")) {
+      assertThat(released.breaksIn(after)).isEmpty();
+      assertThat(additions(index, released)).isEmpty();
+    } else if (expected.startsWith("adds ")) {
+      assertThat(additions(index, released)).anyMatch(text -> text.endsWith(expected.substring(5)));
     } else {
       assertThat(released.breaksIn(after)).anyMatch(text -> text.contains(expected), expected);
     }
   }
 
+  private static List<String> additions(int index, PublicApi released) {
+    Class<?> root = PublicApi.load("sample" + index + ".A", after).orElseThrow();
+    return PublicApi.reachableFrom(List.of(root)).additionsTo(released);
+  }
+
   private static URLClassLoader compile(Path folder, Function<Change, String> version)
       throws IOException {
-    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", folder.toString()));
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
     for (int i = 0; i < ALL.size(); i++) {
       Path sources = Files.createDirectories(folder.resolve("dev/ordeal/sample" + i));
       for (String source : version.apply(ALL.get(i)).split("(?<=});", -1)) {
         String name = source.replaceFirst(".*?(?:class|interface|enum|record) (\\w+).*", "$1");
-        String text = "package dev.ordeal.sample" + i + "; import java.util.*; " + source;
+        String text =
+            "package dev.ordeal.sample"
+                + i
+                + "; import java.util.*; import dev.ordeal.names.*; "
+                + source;
         arguments.add(Files.writeString(sources.resolve(name + ".java"), text).toString());
       }
     }
@@ -144,7 +166,6 @@ class PublicApiRulesTest {
         ToolProvider.getSystemJavaCompiler()
             .run(null, output, output, arguments.toArray(String[]::new));
     assertThat(status).as(output.toString(StandardCharsets.UTF_8)).isZero();
-    return new URLClassLoader(
-        new URL[] {folder.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+    return new URLClassLoader(new URL[] {folder.toUri().toURL()}, PublicApi.class.getClassLoader());
   }
 }

@@ -37,7 +37,7 @@ class PublicApiTest {
       """;
 
   @Test
-  void every_released_signature_is_still_there() throws IOException {
+  void no_signature_is_removed_or_added_by_accident() throws IOException {
     String jars = System.getProperty("api.jars");
     if (jars == null) {
       check(getClass().getClassLoader());
@@ -73,6 +73,13 @@ class PublicApiTest {
       released = PublicApi.reachableFrom(roots);
       Files.writeString(FILE, HEADER + released.text());
     }
+    List<String> added = PublicApi.reachableFrom(roots(loader)).additionsTo(released);
+    assertThat(added)
+        .withFailMessage(
+            "Mark these @Internal or, if the manual offers them, list them with"
+                + " -Dapi.apply=true:%n%s",
+            String.join(System.lineSeparator(), added))
+        .isEmpty();
     assertThat(released.types()).containsKeys("junit.ScenarioTests", AGENT_MAIN_CLASS);
   }
 

@@ -2,6 +2,8 @@ package dev.ordeal.architecture;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.names.Internal;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -10,6 +12,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
@@ -46,8 +49,10 @@ final class Signatures {
     this.type = type;
   }
 
+  /** Whether it is offered to other programs. */
   static boolean isAccessible(Class<?> type) {
     return isAccessible(type.getModifiers())
+        && !type.isAnnotationPresent(Internal.class)
         && (type.getEnclosingClass() == null || isAccessible(type.getEnclosingClass()));
   }
 
@@ -149,7 +154,10 @@ final class Signatures {
     if (!type.isRecord()) {
       return List.of();
     }
-    var components = type.getRecordComponents();
+    var components =
+        Stream.of(type.getRecordComponents())
+            .filter(each -> !isInternal(each.getAccessor()))
+            .toArray(RecordComponent[]::new);
     Class<?>[] erased = Stream.of(components).map(each -> each.getType()).toArray(Class[]::new);
     boolean varargs =
         Stream.of(type.getDeclaredConstructors())
@@ -186,7 +194,7 @@ final class Signatures {
       mentioned.addAll(List.of(type.getDeclaredClasses()));
       mentioned.removeIf(other -> !isAccessible(other));
     }
-    if (type.isSealed()) {
+    if (type.isSealed() && !type.isAnnotationPresent(Internal.class)) {
       mentioned.addAll(List.of(type.getPermittedSubclasses()));
     }
     return mentioned;
@@ -246,8 +254,18 @@ final class Signatures {
         }
       }
     }
-    members.removeIf(member -> member.isSynthetic() || !isAccessible(member.getModifiers()));
+    members.removeIf(member ->
+        member.isSynthetic() || !isAccessible(member.getModifiers()) || isInternal(member));
     return members;
+  }
+
+  /** The canonical constructor of a record is internal if one of its components is. */
+  private boolean isInternal(Member member) {
+    return ((AnnotatedElement) member).isAnnotationPresent(Internal.class)
+        || (member instanceof Constructor<?> constructor
+            && type.isRecord()
+            && constructor.getParameterCount() == type.getRecordComponents().length
+            && constructor.getParameterCount() > components().size());
   }
 
   private String line(Member member) {

@@ -1,5 +1,6 @@
 package dev.ordeal.environment;
 
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 
 /** A part of an environment that can be killed, stopped or paused on its own. */
@@ -43,6 +44,7 @@ public sealed interface Component {
   }
 
   /** The startup process of a standby, which replays WAL and carries out a promotion. */
+  @Internal
   record Replay(NodeName host) implements Component {
     @Override
     public String toString() {
@@ -51,6 +53,7 @@ public sealed interface Component {
   }
 
   /** The process that writes checkpoints, and that turns the wait for standbys on and off. */
+  @Internal
   record Checkpointer(NodeName host) implements Component {
     @Override
     public String toString() {

@@ -1,5 +1,6 @@
 package dev.ordeal.environment.fault;
 
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 
 /**
@@ -8,6 +9,7 @@ import dev.ordeal.names.NodeName;
  *
  * @param share of the calls of each affected kind, from 0 to 1
  */
+@Internal
 public record DisturbCalls(NodeName node, double share) implements Fault.OnNode {
   @Override
   public FaultType type() {

@@ -54,9 +54,12 @@ public enum FaultType {
   SLOW_ARCHIVE("slow-archive", "The WAL archive answers a node late.", "", End.HEAL),
   SQL("sql", "Runs statements on a node's server, as the superuser.", "", End.HEAL),
   EXEC("exec", "Runs a shell script in a member's container.", "", End.HEAL),
+  @Internal
   DISTURB_CALLS(
       "disturb-calls", "In simulation, calls of a node's agent fail or take long.", "", End.HEAL),
+  @Internal
   WRITE_KEY("write-key", "A key of the cluster is written from outside.", "", End.AGENTS),
+  @Internal
   STORE_SNAPSHOT(
       "store-snapshot",
       "In simulation, a snapshot of the store is taken or restored.",

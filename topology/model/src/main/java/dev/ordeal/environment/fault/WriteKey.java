@@ -1,5 +1,6 @@
 package dev.ordeal.environment.fault;
 
+import dev.ordeal.names.Internal;
 import java.util.List;
 
 /**
@@ -8,6 +9,7 @@ import java.util.List;
  *
  * @param key relative to the cluster's path
  */
+@Internal
 public record WriteKey(String key, String value) implements Fault.OnKeys {
   @Override
   public FaultType type() {

@@ -1,5 +1,6 @@
 package dev.ordeal.environment.plan;
 
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 import java.time.Duration;
@@ -90,6 +91,7 @@ public record AgentPlan(
   }
 
   /** Whether a failover may choose {@code node}. */
+  @Internal
   public boolean canBePromoted(NodeName node) {
     return isEligible(node, "nofailover", "failover_priority");
   }

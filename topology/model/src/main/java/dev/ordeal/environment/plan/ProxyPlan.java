@@ -1,6 +1,7 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.configuration.ImportedProxy;
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.Optional;
@@ -201,6 +202,7 @@ public record ProxyPlan(
    * handshake of every check, whatever the timeout of checks, so a short one marks a busy node
    * down.
    */
+  @Internal
   public Duration checkIntervalWhileUp(ConnectionSecurity security) {
     return security.tls().isPresent() && checkInterval.compareTo(LEAST_INTERVAL_WITH_TLS) < 0
         ? LEAST_INTERVAL_WITH_TLS
