@@ -53,7 +53,7 @@ public final class CertificationPage {
     this.content = content;
     this.certification = certification;
     this.folder = folder;
-    hasEnded = new Progress(content.plan(), content.trials()).hasEnded();
+    hasEnded = new CertificationProgress(content.plan(), content.trials()).hasEnded();
   }
 
   /** Writes the page of a certification that may still go on, and returns the file. */

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 public final class CertificationReport {
   private final CertificationPlan plan;
   private final List<StoredTrial> trials;
-  private final Progress progress;
+  private final CertificationProgress progress;
 
   private CertificationReport(CertificationState.Content content) {
     plan = content.plan();
     trials = content.trials();
-    progress = new Progress(plan, trials);
+    progress = new CertificationProgress(plan, trials);
   }
 
   /**

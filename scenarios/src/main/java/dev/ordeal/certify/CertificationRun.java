@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 public final class CertificationRun {
   private final CertificationState state;
-  private final Progress progress;
+  private final CertificationProgress progress;
   private final TrialRecorder recorder;
   private final World world;
   private Optional<TestMachine> lastMachine;
@@ -36,7 +36,7 @@ public final class CertificationRun {
   public CertificationRun(CertificationState state, List<TrialSet> sets, World world) {
     this.state = state;
     this.world = world;
-    progress = new Progress(state.plan(), state.trials());
+    progress = new CertificationProgress(state.plan(), state.trials());
     recorder = new TrialRecorder(state.plan(), state.folder());
     lastMachine = lastMachine(state.trials());
     if (!state.trials().isEmpty()) {
@@ -58,7 +58,7 @@ public final class CertificationRun {
     FinishedTrial run(TrialSet set, long seed);
   }
 
-  public Progress progress() {
+  public CertificationProgress progress() {
     return progress;
   }
 

@@ -77,7 +77,7 @@ public final class CertificationState implements AutoCloseable {
      * Ordeal may write the certificate again.
      */
     public Optional<String> refusalOf(CertificationPlan now) {
-      return new Progress(plan, trials).hasEnded()
+      return new CertificationProgress(plan, trials).hasEnded()
           ? now.differenceBesideOrdeal(plan)
           : now.differenceFrom(plan);
     }

@@ -53,7 +53,7 @@ public record Derivation(
         throw contradiction(placeOfTrial.apply(i + 1), what.get());
       }
     }
-    var progress = new Progress(plan, content.trials());
+    var progress = new CertificationProgress(plan, content.trials());
     List<TrialRecord> trials = content.trials().stream().map(StoredTrial::trial).toList();
     List<Certification.Objective> objectives = new ArrayList<>();
     List<InEveryTrial> inEveryTrial = new ArrayList<>();

@@ -2,7 +2,7 @@ package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
-import dev.ordeal.environment.configuration.ConfigurationFiles;
+import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
@@ -66,7 +66,7 @@ public final class TakenOverFiles {
     Optional<LocatedNode> root =
         LocatedYaml.read(environment.path(), environment.text(), new Problems());
     for (String group : List.of("agent", "proxy")) {
-      if (root.flatMap(node -> node.at(group + "." + ConfigurationFiles.KEY)).orElse(null)
+      if (root.flatMap(node -> node.at(group + "." + ImportedFiles.KEY)).orElse(null)
           instanceof LocatedNode.Scalar written) {
         String path = written.text().strip();
         hashes.stream()

@@ -62,7 +62,7 @@ class CompositionTest {
           "PatroniSettings",
           // A survey recognizes it in the running copy.
           "ServiceObserver",
-          "StoreChoice",
+          "DiscoveredStore",
           // The name of jetcd's logger.
           "AgentLogging");
 

@@ -4,6 +4,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -208,6 +210,13 @@ class WallsTest {
   @ArchTest
   static final ArchRule no_packages_form_a_cycle =
       slices().matching("dev.ordeal.(**)").should().beFreeOfCycles();
+
+  @ArchTest
+  static void no_two_types_have_one_name(JavaClasses classes) {
+    assertThat(classes.stream().filter(JavaClass::isTopLevelClass).map(JavaClass::getSimpleName))
+        .filteredOn(name -> !name.equals("package-info"))
+        .doesNotHaveDuplicates();
+  }
 
   @Test
   void the_foundation_is_a_closed_list_of_three_packages() throws IOException {

@@ -19,9 +19,10 @@ final class ClientLanes {
   /**
    * @param limit the longest promised outage; empty if none was promised
    */
-  static List<Lane> of(Run run, Optional<Timeline.OutageTimes> outage, Optional<Duration> limit) {
+  static List<Lane> of(
+      Run run, Optional<TimelineData.OutageTimes> outage, Optional<Duration> limit) {
     double end = Math.max(1e-3, Stretch.seconds(run.endNs()));
-    double[] edges = Intervals.edges(end, 0, 0, Timeline.writesPerSecond(run));
+    double[] edges = Intervals.edges(end, 0, 0, TimelineData.writesPerSecond(run));
     List<Lane> lanes = new ArrayList<>();
     lanes.add(lane("writes", ClientRates.of(run, Run::isPrimaryWrite, edges)));
     outage.ifPresent(times -> lanes.add(outage(times, limit)));
@@ -42,7 +43,7 @@ final class ClientLanes {
     return new Lane(name, rows);
   }
 
-  private static Lane outage(Timeline.OutageTimes outage, Optional<Duration> limit) {
+  private static Lane outage(TimelineData.OutageTimes outage, Optional<Duration> limit) {
     String text =
         outage.length()
             + " without writes"
@@ -52,7 +53,7 @@ final class ClientLanes {
     if (!outage.phases().isEmpty()) {
       rows.add(
           outage.phases().stream()
-              .filter(Timeline.Phase::known)
+              .filter(TimelineData.Phase::known)
               .map(phase -> new Stretch(phase.from(), phase.to(), Kind.PHASE, phase.name()))
               .toList());
     }

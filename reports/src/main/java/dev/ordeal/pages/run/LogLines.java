@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param omitted how many lines were omitted
  */
-record LogLines(List<Moment> lines, int omitted) {
+record LogLines(List<TimelineEntry> lines, int omitted) {
   /** The logs of Ordeal's own containers, which are not part of the environment under test. */
   static final List<String> OF_THE_HARNESS = List.of("ordeal-toxiproxy", "toxiproxy");
 
@@ -46,7 +46,7 @@ record LogLines(List<Moment> lines, int omitted) {
     if (!Files.isDirectory(folder.logs())) {
       return new LogLines(List.of(), 0);
     }
-    List<Moment> all = new ArrayList<>();
+    List<TimelineEntry> all = new ArrayList<>();
     try (Stream<Path> files = Files.walk(folder.logs())) {
       for (Path log : files.filter(file -> file.toString().endsWith(".log")).sorted().toList()) {
         read(folder.logs(), log, Instant.parse(run.startedAt()), all);
@@ -57,7 +57,7 @@ record LogLines(List<Moment> lines, int omitted) {
     return closest(all, turningPoints.stream().mapToDouble(at -> at).sorted().toArray());
   }
 
-  private static void read(Path logs, Path log, Instant start, List<Moment> all)
+  private static void read(Path logs, Path log, Instant start, List<TimelineEntry> all)
       throws IOException {
     String source = logs.relativize(log).toString().replaceFirst("\\.log$", "");
     // Logs may contain any bytes; invalid UTF-8 is replaced.
@@ -70,7 +70,7 @@ record LogLines(List<Moment> lines, int omitted) {
       last = time.orElse(last);
       String text = time.isEmpty() ? line : space < 0 ? "" : line.substring(space + 1);
       if (!text.isBlank()) {
-        all.add(new Moment(last, source, true, shortened(text)));
+        all.add(new TimelineEntry(last, source, true, shortened(text)));
       }
     }
   }
@@ -79,14 +79,14 @@ record LogLines(List<Moment> lines, int omitted) {
     return text.length() <= LONGEST_LINE ? text : text.substring(0, LONGEST_LINE) + "…";
   }
 
-  private static LogLines closest(List<Moment> all, double[] turningPoints) {
-    List<Moment> byDistance = new ArrayList<>(all);
+  private static LogLines closest(List<TimelineEntry> all, double[] turningPoints) {
+    List<TimelineEntry> byDistance = new ArrayList<>(all);
     byDistance.sort(
-        Comparator.comparing((Moment line) -> OF_THE_HARNESS.contains(line.source()))
+        Comparator.comparing((TimelineEntry line) -> OF_THE_HARNESS.contains(line.source()))
             .thenComparingDouble(line -> distance(line.at(), turningPoints)));
     int kept = 0;
     int characters = 0;
-    for (Moment line : byDistance) {
+    for (TimelineEntry line : byDistance) {
       characters += line.text().length() + OVERHEAD;
       if (characters > MOST_CHARACTERS) {
         break;

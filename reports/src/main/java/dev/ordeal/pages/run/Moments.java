@@ -29,8 +29,8 @@ final class Moments {
   /**
    * @param lanes the states whose changes are events too
    */
-  static List<Moment> of(Run run, List<Lane> lanes) {
-    List<Moment> moments = new ArrayList<>();
+  static List<TimelineEntry> of(Run run, List<Lane> lanes) {
+    List<TimelineEntry> moments = new ArrayList<>();
     for (Event event : run.evidence().events()) {
       moment(event).ifPresent(moments::add);
     }
@@ -38,7 +38,7 @@ final class Moments {
       for (List<Stretch> row : lane.rows()) {
         for (Stretch state : row) {
           if (state.kind() != Stretch.Kind.FAULT && state.kind() != Stretch.Kind.LEADER) {
-            moments.add(new Moment(state.from(), lane.name(), false, state.text()));
+            moments.add(new TimelineEntry(state.from(), lane.name(), false, state.text()));
           }
         }
       }
@@ -49,7 +49,7 @@ final class Moments {
   }
 
   /** The first call with each error. */
-  private static List<Moment> applicationErrors(Run run) {
+  private static List<TimelineEntry> applicationErrors(Run run) {
     Set<String> seen = new HashSet<>();
     return run.evidence()
         .of(Event.ApplicationCall.class)
@@ -61,7 +61,7 @@ final class Moments {
         .toList();
   }
 
-  private static Optional<Moment> moment(Event event) {
+  private static Optional<TimelineEntry> moment(Event event) {
     return switch (event) {
       case Event.PhaseStarted started -> {
         String phase = started.phase().name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -103,8 +103,8 @@ final class Moments {
     };
   }
 
-  private static Optional<Moment> of(Event event, String source, String text) {
-    return Optional.of(new Moment(Stretch.seconds(event.atNs()), source, false, text));
+  private static Optional<TimelineEntry> of(Event event, String source, String text) {
+    return Optional.of(new TimelineEntry(Stretch.seconds(event.atNs()), source, false, text));
   }
 
   private static String describe(Event.FaultMarked fault) {
@@ -113,7 +113,7 @@ final class Moments {
     return fault.fault() + targets + " " + FaultMarkText.of(fault) + details;
   }
 
-  private static List<Moment> failures(Run run) {
+  private static List<TimelineEntry> failures(Run run) {
     Map<String, Failures> current = new TreeMap<>();
     List<Failures> all = new ArrayList<>();
     for (Event.ClientOperation operation : run.operations()) {
@@ -159,8 +159,8 @@ final class Moments {
       this.what = what;
     }
 
-    Moment moment() {
-      return new Moment(Stretch.seconds(sinceNs), "clients", false, count + " × " + what);
+    TimelineEntry moment() {
+      return new TimelineEntry(Stretch.seconds(sinceNs), "clients", false, count + " × " + what);
     }
   }
 }

@@ -102,7 +102,7 @@ public final class RunPage {
         html.toString(),
         PageFrame.resource(RunPage.class, "logs.js")
             + PageFrame.resource(RunPage.class, "timeline.js"),
-        Timeline.of(folder, run, verdicts, why, outage, limit));
+        TimelineData.of(folder, run, verdicts, why, outage, limit));
   }
 
   private String headline(Explanation why) {

@@ -60,7 +60,7 @@ public final class TimelinePicture {
 
   private final Evidence evidence;
   private final Run run;
-  private final Optional<Timeline.OutageTimes> outage;
+  private final Optional<TimelineData.OutageTimes> outage;
   private final List<Lane> lanes = new ArrayList<>();
 
   private TimelinePicture(Evidence evidence, List<Check> promises) {
@@ -70,7 +70,7 @@ public final class TimelinePicture {
     outage =
         WritesOut.outage(promises, run)
             .filter(found -> found.lengthNs() > 0)
-            .map(found -> Timeline.OutageTimes.of(found, limit));
+            .map(found -> TimelineData.OutageTimes.of(found, limit));
     lanes.addAll(ClientLanes.of(run, outage, limit));
     lanes.addAll(Lanes.of(run, Stretch.seconds(run.endNs()) * NAME_SHARE));
   }
@@ -103,7 +103,7 @@ public final class TimelinePicture {
     shadeFaults(plot);
     markConflicts(plot);
     outage
-        .flatMap(Timeline.OutageTimes::limit)
+        .flatMap(TimelineData.OutageTimes::limit)
         .ifPresent(at -> plot.addDomainMarker(limit(at), Layer.FOREGROUND));
     for (int lane = 0; lane < lanes.size(); lane++) {
       List<List<Stretch>> rows = lanes.get(lane).rows();

@@ -70,7 +70,7 @@ class LanesTest {
   @Test
   void clients_show_writes_failures_and_the_outage_with_its_phases() {
     var outage =
-        Timeline.OutageTimes.of(
+        TimelineData.OutageTimes.of(
             Outage.longest(POWER_LOSS).orElseThrow(), Optional.of(Duration.ofSeconds(5)));
     List<List<Stretch>> rows =
         ClientLanes.of(POWER_LOSS, Optional.of(outage), Optional.of(Duration.ofSeconds(5))).stream()

@@ -2,11 +2,11 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certify.CertificationPage;
+import dev.ordeal.certify.CertificationProgress;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.JoinedShards;
 import dev.ordeal.certify.KeptRuns;
-import dev.ordeal.certify.Progress;
 import dev.ordeal.certify.StoredTrial;
 import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.output.CertificateOutput;
@@ -115,7 +115,7 @@ public final class MergeCommand extends Subcommand {
     PrintWriter out = out();
     var printer = new CertificationPrinter(out, content.plan());
     printer.printPlan();
-    var progress = new Progress(content.plan(), content.trials());
+    var progress = new CertificationProgress(content.plan(), content.trials());
     if (!progress.hasEnded()) {
       into.ifPresent(joined::write);
       printer.printProgress(progress, Instant.EPOCH, Duration.ZERO);

@@ -3,8 +3,8 @@ package dev.ordeal.cli.output;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certify.CertificationPlan;
+import dev.ordeal.certify.CertificationProgress;
 import dev.ordeal.certify.PlannedPromise;
-import dev.ordeal.certify.Progress;
 import dev.ordeal.certify.SamplingPlan;
 import dev.ordeal.certify.StoredTrial;
 import dev.ordeal.certify.TrialCount;
@@ -64,7 +64,7 @@ public final class CertificationPrinter {
    *
    * @param left how long all remaining trials would take; zero if unknown
    */
-  public void printProgress(Progress progress, Instant now, Duration left) {
+  public void printProgress(CertificationProgress progress, Instant now, Duration left) {
     for (String scenario : plan.scenarios()) {
       for (PlannedPromise promise : plan.promises()) {
         TrialCount count = progress.count(scenario, promise);

@@ -1,7 +1,7 @@
 package dev.ordeal.containers.runtime;
 
 import com.github.dockerjava.api.exception.DockerException;
-import dev.ordeal.containers.application.ShellCommand;
+import dev.ordeal.containers.application.ContainerScript;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
 import dev.ordeal.environment.EnvironmentFailed;
@@ -81,7 +81,7 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
       all.putAll(containers.storeClientVariables());
     }
     try {
-      return new ShellCommand(containers.member(member), command, all);
+      return new ContainerScript(containers.member(member), command, all);
     } catch (DockerException e) {
       throw new EnvironmentFailed(
           "could not run the command in "

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.configuration.ConfigurationFiles;
+import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.names.NodeName;
@@ -217,7 +217,7 @@ class ImportedHaproxyConfigurationTest {
   @Test
   void the_copy_in_a_run_folder_cannot_run_in_containers() throws IOException {
     Files.writeString(folder.resolve("haproxy.cfg"), WRITES);
-    String kept = ConfigurationFiles.expanded(folder.resolve("mine.yaml"), FILE);
+    String kept = ImportedFiles.expanded(folder.resolve("mine.yaml"), FILE);
 
     assertThatThrownBy(() -> of(WRITES, kept))
         .isInstanceOf(UnsupportedProject.class)

@@ -28,7 +28,8 @@ final class Assessment {
   /**
    * @param healthySince the time of the first look that found the cluster as it is now
    */
-  record Complete(Findings findings, List<String> notes, Duration healthySince) implements Outcome {
+  record Complete(ProjectDescription findings, List<String> notes, Duration healthySince)
+      implements Outcome {
     /** The result, if the survey ends at {@code now}. */
     ObservedProject project(Duration now) {
       return findings.project(
@@ -81,7 +82,9 @@ final class Assessment {
         all.and(routing.judge(all.isClear() ? route.refusal().stream().toList() : List.of(), now));
     return all.isClear()
         ? new Complete(
-            new Findings(services, cluster.get(), route), all.notes(), healthySince.orElseThrow())
+            new ProjectDescription(services, cluster.get(), route),
+            all.notes(),
+            healthySince.orElseThrow())
         : unfinished(all);
   }
 

@@ -29,7 +29,7 @@ final class ConsulObserver {
 
   private final BiFunction<RunningService, Listener, Optional<JsonNode>> peers;
   private Optional<Listener> api = Optional.empty();
-  private List<Target> servers = List.of();
+  private List<TargetPort> servers = List.of();
 
   ConsulObserver() {
     this(ConsulObserver::peers);
@@ -68,7 +68,7 @@ final class ConsulObserver {
     List<Integer> open = listeners.stream().map(Listener::port).toList();
     String own = resolver.book().owner(service.name());
     Stream<Integer> asPeer =
-        servers.stream().filter(server -> server.service().equals(own)).map(Target::port);
+        servers.stream().filter(server -> server.service().equals(own)).map(TargetPort::port);
     SortedMap<Integer, Integer> ports = new TreeMap<>();
     put(ports, KIND.clientPort(), api.map(Listener::port).stream(), USUAL_HTTP, open);
     put(ports, RPC, asPeer, List.of(RPC), open);

@@ -94,7 +94,7 @@ final class CopyObserver {
   }
 
   /** Where the program that listens on {@code port} is connected to now. */
-  List<Target> connections(ProxyPort port) {
+  List<TargetPort> connections(ProxyPort port) {
     return copy.inspect(name -> book.owner(name).equals(port.service())).values().stream()
         .flatMap(service ->
             service.listeners().stream()

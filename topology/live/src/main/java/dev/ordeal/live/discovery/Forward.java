@@ -17,7 +17,7 @@ import java.util.Optional;
 record Forward(
     int port,
     Optional<String> database,
-    List<Target> targets,
+    List<TargetPort> targets,
     boolean floating,
     Selection selection,
     Duration settling,
@@ -34,7 +34,7 @@ record Forward(
 
   /** That of a pooler, which checks nothing. */
   static Forward ofPooler(
-      int port, Optional<String> database, List<Target> targets, boolean floating) {
+      int port, Optional<String> database, List<TargetPort> targets, boolean floating) {
     return new Forward(
         port, database, targets, floating, Selection.UNKNOWN, Duration.ZERO, Optional.empty());
   }

@@ -16,24 +16,24 @@ record Resolver(RunningService service, AddressBook book, Map<String, List<Strin
       Pattern.compile("(?:\\w+://)?(?:[^@]*@)?(?<host>[^:/]*)(?::(?<port>\\d{1,5}))?.*");
 
   /** For {@code host}, {@code host:port} or a URL. */
-  List<Target> targets(String address) {
+  List<TargetPort> targets(String address) {
     Matcher parts = HOST.matcher(address);
     if (!parts.matches()) {
       return List.of();
     }
     String port = parts.group("port");
-    return targets(parts.group("host"), port == null ? Target.UNKNOWN : Integer.parseInt(port));
+    return targets(parts.group("host"), port == null ? TargetPort.UNKNOWN : Integer.parseInt(port));
   }
 
   /** None if {@code host} is no service of the project. */
-  List<Target> targets(String host, int port) {
+  List<TargetPort> targets(String host, int port) {
     if (book.isOmitted(host)) {
-      return List.of(new Target(host, port));
+      return List.of(new TargetPort(host, port));
     }
     return addresses(host).stream()
         .flatMap(address -> book.service(address, service.name()).stream())
         .distinct()
-        .map(name -> new Target(name, port))
+        .map(name -> new TargetPort(name, port))
         .toList();
   }
 

@@ -108,7 +108,7 @@ final class RouteGraph {
     return Optional.ofNullable(samples.get(port));
   }
 
-  private List<Target> targets(ProxyPort port) {
+  private List<TargetPort> targets(ProxyPort port) {
     return forward(port)
         .map(Forward::targets)
         .or(() -> sample(port).map(Sample::connections))
@@ -117,10 +117,10 @@ final class RouteGraph {
 
   /** The ports of the next proxies. */
   List<ProxyPort> next(ProxyPort port) {
-    List<Target> targets = targets(port);
+    List<TargetPort> targets = targets(port);
     return ports.keySet().stream()
         .filter(each -> !each.equals(port))
-        .filter(each -> targets.contains(new Target(each.service(), each.port())))
+        .filter(each -> targets.contains(new TargetPort(each.service(), each.port())))
         .toList();
   }
 
@@ -159,7 +159,7 @@ final class RouteGraph {
     return nodes;
   }
 
-  private boolean isServerOfNode(Target target) {
+  private boolean isServerOfNode(TargetPort target) {
     return cluster.nodes().stream()
         .filter(node -> node.name().equals(target.service()))
         .anyMatch(
@@ -187,7 +187,7 @@ final class RouteGraph {
   List<String> nextServices(ProxyPort port) {
     return Stream.concat(
             next(port).stream().map(ProxyPort::service),
-            targets(port).stream().filter(this::isServerOfNode).map(Target::service))
+            targets(port).stream().filter(this::isServerOfNode).map(TargetPort::service))
         .toList();
   }
 
@@ -233,7 +233,7 @@ final class RouteGraph {
             .anyMatch(each -> reportsLeader(each.target()));
   }
 
-  private boolean reportsLeader(Target target) {
+  private boolean reportsLeader(TargetPort target) {
     return Stream.ofNullable(services.get(target.service()))
         .flatMap(service -> service.ports().stream())
         .filter(port -> port.number() == target.port())

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param connections where the proxy was connected to meanwhile; only known for a proxy without a
  *     {@link Forward}
  */
-record Sample(List<Session> sessions, Optional<Failure> failure, List<Target> connections) {
+record Sample(List<Session> sessions, Optional<Failure> failure, List<TargetPort> connections) {
   /**
    * @param requested the database that the client asked for
    * @param database its name on the server

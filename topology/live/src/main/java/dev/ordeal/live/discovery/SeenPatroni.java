@@ -27,7 +27,7 @@ record SeenPatroni(
    * @param hosts as written, without credentials
    * @param targets those of the hosts that are services of the project
    */
-  record Store(String section, List<String> hosts, List<Target> targets) {}
+  record Store(String section, List<String> hosts, List<TargetPort> targets) {}
 
   /**
    * @param state that of the server, as {@code /patroni} reports it

@@ -37,7 +37,7 @@ record SeenService(
   record Port(int number, String program, Protocol protocol) {}
 
   /** An established TCP connection. */
-  record Connection(String program, Target target) {}
+  record Connection(String program, TargetPort target) {}
 
   String name() {
     return state.service();
@@ -92,7 +92,7 @@ record SeenService(
   }
 
   /** Where the processes of {@code program} have connected to. */
-  Stream<Target> targetsOf(String program) {
+  Stream<TargetPort> targetsOf(String program) {
     return connections.stream()
         .filter(each -> each.program().equals(program))
         .map(Connection::target);

@@ -14,7 +14,7 @@ import java.util.SortedMap;
  * @param servers those of its cluster, as far as they are known
  */
 record SeenStore(
-    StoreKind kind, boolean isServer, SortedMap<Integer, Integer> ports, List<Target> servers) {
+    StoreKind kind, boolean isServer, SortedMap<Integer, Integer> ports, List<TargetPort> servers) {
   Optional<Integer> clientPort() {
     return Optional.ofNullable(ports.get(kind.clientPort()));
   }

@@ -212,7 +212,7 @@ final class ServiceObserver {
             book.service(each.remote().address(), service.name()).stream()
                 .map(name ->
                     new Connection(
-                        program(each.process()), new Target(name, each.remote().port()))))
+                        program(each.process()), new TargetPort(name, each.remote().port()))))
         .distinct()
         .toList();
   }

@@ -151,7 +151,7 @@ final class Startup {
             target -> target.service().equals(service.name()) && !service.listensOn(target.port()));
   }
 
-  private boolean isServer(Target target) {
+  private boolean isServer(TargetPort target) {
     return services.stream()
         .filter(each -> each.name().equals(target.service()))
         .anyMatch(

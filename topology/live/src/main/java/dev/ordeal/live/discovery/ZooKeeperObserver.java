@@ -70,7 +70,7 @@ final class ZooKeeperObserver {
 
   private SeenStore seen(Resolver resolver) {
     SortedMap<Integer, Integer> ports = new TreeMap<>();
-    List<Target> servers = new ArrayList<>();
+    List<TargetPort> servers = new ArrayList<>();
     boolean votes = true;
     for (Map.Entry<String, String> entry : settings.entrySet()) {
       Matcher server = SERVER.matcher(entry.getValue());

@@ -63,10 +63,10 @@ final class Service {
     command = "run-" + name;
   }
 
-  static List<Target> targets(String... texts) {
+  static List<TargetPort> targets(String... texts) {
     return Stream.of(texts)
         .map(text -> text.split(":", -1))
-        .map(parts -> new Target(parts[0], Integer.parseInt(parts[1])))
+        .map(parts -> new TargetPort(parts[0], Integer.parseInt(parts[1])))
         .toList();
   }
 

@@ -1,11 +1,11 @@
 package dev.ordeal.environment.compose;
 
-import static dev.ordeal.environment.compose.Rule.IGNORE;
-import static dev.ordeal.environment.compose.Rule.KEEP;
-import static dev.ordeal.environment.compose.Rule.each;
-import static dev.ordeal.environment.compose.Rule.keys;
-import static dev.ordeal.environment.compose.Rule.omit;
-import static dev.ordeal.environment.compose.Rule.only;
+import static dev.ordeal.environment.compose.AllowRule.IGNORE;
+import static dev.ordeal.environment.compose.AllowRule.KEEP;
+import static dev.ordeal.environment.compose.AllowRule.each;
+import static dev.ordeal.environment.compose.AllowRule.keys;
+import static dev.ordeal.environment.compose.AllowRule.omit;
+import static dev.ordeal.environment.compose.AllowRule.only;
 
 import java.util.Locale;
 import java.util.Set;
@@ -45,14 +45,14 @@ final class AllowList {
           "SYS_PTRACE",
           "SYS_RESOURCE");
 
-  private static final Rule LABELS =
+  private static final AllowRule LABELS =
       omit("programs on this machine act on labels, such as Traefik and autoheal");
 
   /** {@link Replicas} then makes services of them. */
-  private static final Rule REPLICAS =
+  private static final AllowRule REPLICAS =
       only("1?\\d", "the copy runs one container of a service with so many");
 
-  private static final Rule BUILD =
+  private static final AllowRule BUILD =
       keys("context", "dockerfile", "dockerfile_inline", "target", "args", "additional_contexts")
           .with(KEEP, "secrets", "ssh", "extra_hosts", "platforms", "shm_size", "ulimits")
           .with(KEEP, "cache_from", "no_cache")
@@ -61,21 +61,21 @@ final class AllowList {
           .with(omit(MACHINE), "privileged", "entitlements")
           .with(LABELS, "labels");
 
-  private static final Rule DEPLOY =
+  private static final AllowRule DEPLOY =
       keys()
           .with(keys("condition", "delay", "max_attempts", "window"), "restart_policy")
           .with(keys().with(keys("cpus", "memory", "pids"), "limits", "reservations"), "resources")
           .with(REPLICAS, "replicas")
           .with(LABELS, "labels");
 
-  private static final Rule HOOK =
+  private static final AllowRule HOOK =
       keys("command", "user", "working_dir", "environment").with(omit(MACHINE), "privileged");
 
-  private static final Rule HEALTH_CHECK =
+  private static final AllowRule HEALTH_CHECK =
       keys("test", "interval", "timeout", "retries", "start_period", "start_interval", "disable");
 
   /** {@link MountSources} then checks what is mounted. */
-  private static final Rule MOUNT =
+  private static final AllowRule MOUNT =
       keys("type", "source", "target", "read_only")
           .with(
               keys()
@@ -91,7 +91,7 @@ final class AllowList {
           .with(keys("subpath"), "image")
           .with(IGNORE, "consistency");
 
-  private static final Rule SERVICE =
+  private static final AllowRule SERVICE =
       keys("image", "platform", "entrypoint", "command", "environment", "env_file", "working_dir")
           .with(KEEP, "user", "group_add", "init", "tty", "stdin_open", "read_only", "tmpfs")
           .with(KEEP, "restart", "stop_signal", "stop_grace_period", "cap_drop")
@@ -143,7 +143,7 @@ final class AllowList {
           .with(LABELS, "labels", "label_file", "annotations");
 
   /** Only read for names and subnets: the copy creates its networks itself. */
-  private static final Rule NETWORK =
+  private static final AllowRule NETWORK =
       keys("name")
           .with(
               keys()
@@ -155,10 +155,10 @@ final class AllowList {
           .with(IGNORE, "internal", "attachable")
           .otherwise(OWN_NETWORKS);
 
-  private static final Rule VOLUME =
+  private static final AllowRule VOLUME =
       keys("name").with(only("local", OWN_VOLUMES), "driver").otherwise(OWN_VOLUMES);
 
-  static final Rule PROJECT =
+  static final AllowRule PROJECT =
       keys("name")
           .with(IGNORE, "version")
           .with(each(SERVICE), "services")

@@ -1,6 +1,6 @@
 package dev.ordeal.environment.compose;
 
-import dev.ordeal.environment.compose.Rule.Place;
+import dev.ordeal.environment.compose.AllowRule.Place;
 import dev.ordeal.yaml.Position;
 import java.util.ArrayList;
 import java.util.Collection;

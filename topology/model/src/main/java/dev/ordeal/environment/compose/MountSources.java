@@ -1,6 +1,6 @@
 package dev.ordeal.environment.compose;
 
-import dev.ordeal.environment.compose.Rule.Place;
+import dev.ordeal.environment.compose.AllowRule.Place;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,11 +22,11 @@ final class MountSources {
    */
   static void restrict(ObjectNode service, JsonNode model, Place place) {
     ArrayNode mounts = JsonNodeFactory.instance.arrayNode();
-    Rule.each(MountSources::allowed)
+    AllowRule.each(MountSources::allowed)
         .apply(service.withArrayProperty("volumes"), place.below("volumes"))
         .ifPresent(kept -> kept.forEach(mounts::add));
     for (String kind : List.of("configs", "secrets")) {
-      Rule withoutFile =
+      AllowRule withoutFile =
           (used, at) -> {
             String file = model.path(kind).path(text(used, "source")).path("file").asString("");
             if (file.isEmpty()) {
@@ -36,7 +36,7 @@ final class MountSources {
             return Optional.empty();
           };
       if (service.has(kind)) {
-        Rule.each(withoutFile)
+        AllowRule.each(withoutFile)
             .apply(service.path(kind), place.below(kind))
             .ifPresent(kept -> service.set(kind, kept));
       }

@@ -49,7 +49,7 @@ public record ImportedProxy(
     return problems.none(
         node.position(),
         "the imported settings of the proxy are damaged",
-        "replace them by `" + ConfigurationFiles.KEY + "`");
+        "replace them by `" + ImportedFiles.KEY + "`");
   }
 
   /** The hash and the model, for a run folder. */

@@ -1,6 +1,6 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.environment.configuration.ConfigurationFiles;
+import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
@@ -242,7 +242,7 @@ final class EnvironmentForm {
   /** The key is replaced by the file's settings before an environment is read. */
   private static Field<String> configurationFile(String what) {
     return Field.optional(
-        ConfigurationFiles.KEY,
+        ImportedFiles.KEY,
         Scalars.TEXT,
         "Your " + what + ", whose settings are imported; the keys next to this one override them.");
   }

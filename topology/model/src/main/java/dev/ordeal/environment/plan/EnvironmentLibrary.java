@@ -1,6 +1,6 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.environment.configuration.ConfigurationFiles;
+import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
@@ -113,7 +113,7 @@ public final class EnvironmentLibrary {
     return file(name)
         .flatMap(Drafts::observedText)
         .or(() -> source(name))
-        .map(text -> ConfigurationFiles.expanded(file(name).orElse(Path.of(name)), text));
+        .map(text -> ImportedFiles.expanded(file(name).orElse(Path.of(name)), text));
   }
 
   /** The file of the environment with this name or path; empty if it has none. */

@@ -3,7 +3,7 @@ package dev.ordeal.environment.plan;
 import static dev.ordeal.environment.plan.ComposeForm.COMPOSE;
 import static dev.ordeal.environment.plan.EnvironmentForm.*;
 
-import dev.ordeal.environment.configuration.ConfigurationFiles;
+import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.MistakenFile;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
@@ -93,7 +93,7 @@ public final class EnvironmentReader {
     }
     Optional<EnvironmentPlan> plan =
         root.map(node ->
-                ConfigurationFiles.merged(
+                ImportedFiles.merged(
                     node, Stream.of(StoreKind.values()).map(StoreKind::product).toList(), problems))
             .flatMap(merged ->
                 FILE.readPartly(merged.root(), problems)

@@ -14,7 +14,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class ProgressTest {
+class CertificationProgressTest {
   private static final int TRIALS = 59;
   private static final PlannedPromise WRITES =
       new PlannedPromise(
@@ -49,7 +49,7 @@ class ProgressTest {
           Optional.empty(),
           Optional.empty());
 
-  private final Progress progress = new Progress(PLAN, List.of());
+  private final CertificationProgress progress = new CertificationProgress(PLAN, List.of());
   private long seed = 1;
 
   private void run(int count, Outcome writes, Outcome leaders, boolean storyHeld) {

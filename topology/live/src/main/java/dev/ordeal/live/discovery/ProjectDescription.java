@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes a project whose cluster is healthy and whose route is chosen. */
-record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) {
+record ProjectDescription(List<SeenService> services, Cluster cluster, RouteChoice route) {
   private static final Map<String, String> PRODUCTS =
       Map.of("haproxy", "HAProxy", "pgbouncer", "PgBouncer", "pgpool", "Pgpool");
 
@@ -38,7 +38,7 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
     List<SeenService> hops = hops();
     List<String> taken =
         Stream.concat(cluster.nodes().stream(), hops.stream()).map(SeenService::name).toList();
-    var store = new StoreChoice(services, cluster, taken);
+    var store = new DiscoveredStore(services, cluster, taken);
     var settings = new AgentSettings(cluster);
     List<SeenService> others =
         services.stream()
@@ -56,13 +56,14 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
         clients(),
         others.stream()
             .collect(
-                Collectors.toMap(SeenService::name, Findings::describe, (a, _) -> a, TreeMap::new)),
+                Collectors.toMap(
+                    SeenService::name, ProjectDescription::describe, (a, _) -> a, TreeMap::new)),
         notes,
         untested(others),
         elapsed);
   }
 
-  private static ObservedProject.Store store(StoreChoice store) {
+  private static ObservedProject.Store store(DiscoveredStore store) {
     String product = store.kind().title();
     return new ObservedProject.Store(
         store.kind(),
@@ -109,7 +110,7 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
         .orElse(new Clients(primary.user(), primary.database()));
   }
 
-  private Member node(SeenService node, StoreChoice store) {
+  private Member node(SeenService node, DiscoveredStore store) {
     SortedMap<Integer, Integer> ports = proxyPorts(node);
     ports.putAll(store.portsOfClientAgent(node));
     node.server()
@@ -229,7 +230,7 @@ record Findings(List<SeenService> services, Cluster cluster, RouteChoice route) 
   /** What the user's clients may pass, but those of a run do not. */
   private List<String> untested(List<SeenService> others) {
     List<String> parts = new ArrayList<>();
-    if (services.stream().anyMatch(Findings::hasVirtualAddress)) {
+    if (services.stream().anyMatch(ProjectDescription::hasVirtualAddress)) {
       parts.add("client connections to the virtual address");
     }
     for (SeenService service : services) {

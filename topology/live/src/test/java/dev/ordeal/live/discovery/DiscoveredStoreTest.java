@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class StoreChoiceTest {
+class DiscoveredStoreTest {
   private static Project using(String section, String... hosts) {
     Project project = Project.ofTwoNodes();
     for (String node : List.of("east", "west")) {

@@ -9,12 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The results of a certification's trials so far. */
-public final class Progress {
+public final class CertificationProgress {
   private final CertificationPlan plan;
   private final SortedMap<String, TrialCount> counts = new TreeMap<>();
   private final Set<String> recorded = new HashSet<>();
 
-  public Progress(CertificationPlan plan, List<StoredTrial> trials) {
+  public CertificationProgress(CertificationPlan plan, List<StoredTrial> trials) {
     this.plan = plan;
     trials.forEach(this::add);
   }

@@ -12,4 +12,4 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  */
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
 @JsonPropertyOrder({"at", "source", "logged", "text"})
-record Moment(double at, String source, boolean logged, String text) {}
+record TimelineEntry(double at, String source, boolean logged, String text) {}

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
  * through a gateway, and the peers of those. A gateway is a client agent of Consul, an observer of
  * ZooKeeper or any proxy, in a service of its own.
  */
-final class StoreChoice {
+final class DiscoveredStore {
   private static final StoreKind ETCD = StoreKind.ETCD;
 
   private final List<SeenService> services;
   private final Cluster cluster;
   private final List<String> taken;
-  private final Set<Target> reached = new LinkedHashSet<>();
+  private final Set<TargetPort> reached = new LinkedHashSet<>();
 
   /** The services to which the agents themselves connect. */
   private final SortedSet<String> contacted = new TreeSet<>();
@@ -38,18 +38,18 @@ final class StoreChoice {
   /**
    * @param taken the services that are members already
    */
-  StoreChoice(List<SeenService> services, Cluster cluster, List<String> taken) {
+  DiscoveredStore(List<SeenService> services, Cluster cluster, List<String> taken) {
     this.services = services;
     this.cluster = cluster;
     this.taken = taken;
-    Deque<Target> next = new ArrayDeque<>();
+    Deque<TargetPort> next = new ArrayDeque<>();
     for (SeenService node : cluster.nodes()) {
       configured(node).ifPresent(store -> next.addAll(store.targets()));
       node.agent().ifPresent(agent -> node.targetsOf(agent).forEach(next::add));
     }
     next.forEach(target -> contacted.add(target.service()));
     while (!next.isEmpty()) {
-      Target target = next.remove();
+      TargetPort target = next.remove();
       if (reached.add(target)) {
         services.stream()
             .filter(service -> service.name().equals(target.service()))
@@ -83,7 +83,7 @@ final class StoreChoice {
   }
 
   /** Where the program at {@code port} passes requests on to, or has its peers. */
-  private static Stream<Target> behind(SeenService service, int port) {
+  private static Stream<TargetPort> behind(SeenService service, int port) {
     List<Forward> forwards =
         service.forwards().stream().filter(each -> each.port() == port).toList();
     if (!forwards.isEmpty()) {
@@ -92,17 +92,17 @@ final class StoreChoice {
     return Stream.concat(
         service.store().stream().flatMap(store -> leadsTo(service, store)),
         service.ports().stream()
-            .filter(each -> port == Target.UNKNOWN || each.number() == port)
+            .filter(each -> port == TargetPort.UNKNOWN || each.number() == port)
             .filter(each -> each.protocol() != Protocol.SERVER)
             .flatMap(each -> service.targetsOf(each.program())));
   }
 
   /** Also for a process that listens only on the loopback interface. */
-  private static Stream<Target> leadsTo(SeenService service, SeenStore store) {
+  private static Stream<TargetPort> leadsTo(SeenService service, SeenStore store) {
     return Stream.concat(store.servers().stream(), service.targetsOf(store.kind().product()));
   }
 
-  private Stream<Target> reached(SeenService service) {
+  private Stream<TargetPort> reached(SeenService service) {
     return reached.stream().filter(target -> target.service().equals(service.name()));
   }
 
@@ -137,7 +137,7 @@ final class StoreChoice {
     if (servers.contains(service) || cluster.contains(service.name())) {
       return false;
     }
-    Stream<Target> next =
+    Stream<TargetPort> next =
         contacted.contains(service.name())
             ? reached(service).flatMap(target -> behind(service, target.port()))
             : process(service).stream()
@@ -192,7 +192,7 @@ final class StoreChoice {
 
   /** A port that requires a client certificate does not answer, but its users show what it is. */
   private Optional<Integer> clientPort(SeenService member) {
-    Stream<Target> used =
+    Stream<TargetPort> used =
         kind == ETCD
             ? reached(member)
                 .filter(target -> !etcdPeerPort(member).equals(Optional.of(target.port())))
@@ -200,7 +200,7 @@ final class StoreChoice {
                 .flatMap(node -> configured(node).stream())
                 .flatMap(store -> store.targets().stream())
                 .filter(target -> target.service().equals(member.name()));
-    return used.map(Target::port)
+    return used.map(TargetPort::port)
         .filter(port -> servers.contains(member) ? isOfStore(member, port) : member.listensOn(port))
         .findFirst()
         .or(() -> process(member).flatMap(SeenStore::clientPort))
@@ -215,7 +215,7 @@ final class StoreChoice {
                 .filter(peer -> !peer.equals(member) && connects(member, peer))
                 .flatMap(peer -> peer.targetsOf(ETCD.product()))
                 .filter(target -> target.service().equals(member.name()))
-                .map(Target::port)
+                .map(TargetPort::port)
                 .findFirst());
   }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ConfigurationFilesTest {
+class ImportedFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"autobase", "pigsty", "percona"})
   void the_expanded_text_gives_the_same_plan_and_no_password(String source, @TempDir Path empty) {
@@ -21,7 +21,7 @@ class ConfigurationFilesTest {
         """
             .formatted(source);
 
-    String expanded = ConfigurationFiles.expanded(ConfiguredPlan.FILES.resolve("mine.yaml"), text);
+    String expanded = ImportedFiles.expanded(ConfiguredPlan.FILES.resolve("mine.yaml"), text);
 
     assertThat(ConfiguredPlan.of(empty, expanded).plan()).isEqualTo(ConfiguredPlan.of(text).plan());
     assertThat(expanded)
@@ -61,7 +61,7 @@ class ConfigurationFilesTest {
   @Test
   void a_text_without_configuration_files_stays_as_it_is() {
     String text = "nodes: 3 # three\nagent: { ttl: 5s }\n";
-    assertThat(ConfigurationFiles.expanded(Path.of("mine.yaml"), text)).isEqualTo(text);
+    assertThat(ImportedFiles.expanded(Path.of("mine.yaml"), text)).isEqualTo(text);
   }
 
   @Test

@@ -13,12 +13,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Decides what a copy gets of one value in Compose's model. */
 @FunctionalInterface
-interface Rule {
+interface AllowRule {
   /** Takes the value with everything in it. */
-  Rule KEEP = (value, _) -> Optional.of(value.deepCopy());
+  AllowRule KEEP = (value, _) -> Optional.of(value.deepCopy());
 
   /** For a value that has no effect on containers, so that its absence needs no report. */
-  Rule IGNORE = (_, _) -> Optional.empty();
+  AllowRule IGNORE = (_, _) -> Optional.empty();
 
   /** The copy's value; empty if it has none. Reports at {@code place} what it omits. */
   Optional<JsonNode> apply(JsonNode value, Place place);
@@ -44,12 +44,12 @@ interface Rule {
   }
 
   /** Omits the value, with a report unless it is empty or false. */
-  static Rule omit(String reason) {
+  static AllowRule omit(String reason) {
     return (value, place) -> isUnset(value) ? Optional.empty() : place.omit("", reason);
   }
 
   /** Takes a scalar only if its text is {@code allowed}. */
-  static Rule only(Predicate<String> allowed, String reason) {
+  static AllowRule only(Predicate<String> allowed, String reason) {
     return (value, place) -> {
       if (isUnset(value)) {
         return Optional.empty();
@@ -60,12 +60,12 @@ interface Rule {
   }
 
   /** Takes a scalar only if its text matches the regular expression {@code allowed}. */
-  static Rule only(String allowed, String reason) {
+  static AllowRule only(String allowed, String reason) {
     return only(text -> text.matches(allowed), reason);
   }
 
   /** Applies {@code rule} to each element of a list, or to each value of a mapping. */
-  static Rule each(Rule rule) {
+  static AllowRule each(AllowRule rule) {
     return (value, place) -> {
       if (value.isArray()) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
@@ -95,9 +95,9 @@ interface Rule {
    *
    * @param others for keys without a rule
    */
-  record Keys(Map<String, Rule> rules, Rule others) implements Rule {
-    Keys with(Rule rule, String... names) {
-      Map<String, Rule> more = new HashMap<>(rules);
+  record Keys(Map<String, AllowRule> rules, AllowRule others) implements AllowRule {
+    Keys with(AllowRule rule, String... names) {
+      Map<String, AllowRule> more = new HashMap<>(rules);
       for (String name : names) {
         more.put(name, rule);
       }

@@ -5,6 +5,6 @@ package dev.ordeal.live.discovery;
  *
  * @param port {@link #UNKNOWN} if a configuration names only the host
  */
-record Target(String service, int port) {
+record TargetPort(String service, int port) {
   static final int UNKNOWN = 0;
 }

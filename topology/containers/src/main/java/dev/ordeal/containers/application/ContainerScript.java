@@ -17,7 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** A script that runs under {@code sh -e} in a container. */
-public final class ShellCommand implements Command.Running {
+public final class ContainerScript implements Command.Running {
   /**
    * The engine makes it the leader of a process group, whose ID is the first line of the output.
    */
@@ -54,7 +54,8 @@ public final class ShellCommand implements Command.Running {
       };
 
   /** Starts it. */
-  public ShellCommand(MemberContainer container, Command command, Map<String, String> variables) {
+  public ContainerScript(
+      MemberContainer container, Command command, Map<String, String> variables) {
     this.engine = ContainerEngine.connect();
     this.container = container;
     this.user = command.user().orElse("");

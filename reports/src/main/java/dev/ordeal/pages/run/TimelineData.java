@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param hiddenLogs the logs that readers see only on request
  * @param omittedLines how many log lines the page lacks
  */
-record Timeline(
+record TimelineData(
     double end,
     View view,
     double pointed,
@@ -45,7 +45,7 @@ record Timeline(
     List<Violation> violations,
     List<Violation> gaps,
     List<Lane> lanes,
-    List<Moment> moments,
+    List<TimelineEntry> moments,
     List<String> hiddenLogs,
     int omittedLines) {
 
@@ -99,7 +99,7 @@ record Timeline(
 
   private static final double LEAST_MARGIN = 0.25;
 
-  static Timeline of(
+  static TimelineData of(
       RunFolder folder,
       Run run,
       List<Verdict> verdicts,
@@ -120,7 +120,7 @@ record Timeline(
     List<Double> turningPoints = turningPoints(run, outage, violations);
     LogLines logs = LogLines.of(folder, run.evidence().run(), turningPoints);
     double[] edges = Intervals.edges(end, view.from(), view.to(), writesPerSecond(run));
-    return new Timeline(
+    return new TimelineData(
         end,
         view,
         causes.stream()
@@ -135,7 +135,7 @@ record Timeline(
         witnesses(verdicts, Outcome.INCONCLUSIVE),
         lanes,
         Stream.concat(Moments.of(run, lanes).stream(), logs.lines().stream())
-            .sorted(Comparator.comparingDouble(Moment::at))
+            .sorted(Comparator.comparingDouble(TimelineEntry::at))
             .toList(),
         LogLines.OF_THE_HARNESS,
         logs.omitted());

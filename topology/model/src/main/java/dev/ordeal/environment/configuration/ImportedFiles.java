@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * Puts the settings of the configuration files that an environment file names in their place. The
  * environment file's own keys win.
  */
-public final class ConfigurationFiles {
+public final class ImportedFiles {
   /** The key beside the settings of the agent and the proxy. */
   public static final String KEY = "configuration-file";
 
@@ -33,7 +33,7 @@ public final class ConfigurationFiles {
   /** Stands for the proxy's file in the copy of an environment that a run folder keeps. */
   private static final String KEPT = "imported";
 
-  private ConfigurationFiles() {}
+  private ImportedFiles() {}
 
   /**
    * An environment file with what its configuration files add.
