@@ -124,8 +124,8 @@ class NodeFaultsIT {
                 .environment
                 .operations()
                 .perform(new Operation.Reconfigure(configuration), Started.LIMIT)
-                .status())
-        .isEqualTo(200);
+                .describe())
+        .startsWith("200 ");
     var answer =
         started
             .environment
