@@ -1,9 +1,11 @@
 package dev.ordeal.certify;
 
+import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.SafetyDetails;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The run folders that a certificate names, judged again by its promises.
@@ -66,7 +69,14 @@ public record CertifiedEvidence(
         if (!trial.promises().isEmpty()) {
           contradictions.addAll(contradictions(trial, scenario, run));
         }
-        trials.set(i, KeptRuns.completed(trial, run.path()));
+        Safety evaluated = KeptRuns.safety(run.path());
+        trials.set(i, trial.with(trial.safety().orElse(evaluated).withViolationsOf(evaluated)));
+        trial.safety().stream()
+            .flatMap(stated -> unfounded(stated, evaluated))
+            .forEach(fact ->
+                contradictions.add(
+                    "%s: the evidence does not show what the certificate states about %s"
+                        .formatted(run.path(), fact.title())));
         Safety shown = trials.get(i).safety().orElseThrow();
         if (trial.safety().filter(stated -> understates(stated, shown)).isPresent()) {
           contradictions.add(
@@ -87,6 +97,20 @@ public record CertifiedEvidence(
    */
   public List<Path> deleted() {
     return isExpectedHere ? missing : List.of();
+  }
+
+  /** The facts that are stated although they were not observed, or with another time. */
+  private static Stream<SafetyFact> unfounded(Safety stated, Safety evaluated) {
+    if (stated.details().isEmpty() || evaluated.details().isEmpty()) {
+      return Stream.empty();
+    }
+    SafetyDetails claimed = stated.details().get();
+    SafetyDetails shown = evaluated.details().get();
+    return Stream.of(SafetyFact.values())
+        .filter(fact ->
+            (shown.notObserved().containsKey(fact) && !claimed.notObserved().containsKey(fact))
+                || (fact == SafetyFact.TIME_WITHOUT_WRITES
+                    && !agree(claimed.outage(), shown.outage())));
   }
 
   /** Certificates before version 3 state nothing about the application. */

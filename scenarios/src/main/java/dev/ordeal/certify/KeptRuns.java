@@ -162,13 +162,6 @@ public final class KeptRuns {
         : "%s (%s)".formatted(Math.round(found.value().getAsDouble()), found.outcome().text());
   }
 
-  /** The trial with the lost writes and split brain that its run shows and its record lacks. */
-  public static TrialRecord completed(TrialRecord trial, Path run) {
-    Safety evaluated = safety(run);
-    return trial.with(
-        trial.safety().map(recorded -> recorded.withViolationsOf(evaluated)).orElse(evaluated));
-  }
-
   /** The verdicts that a run got at its end; none if it has no {@code verdict.json}. */
   public static List<Verdict> recordedVerdicts(RunFolder run) {
     Path file = run.path().resolve(RunFolder.VERDICT);

@@ -1,5 +1,7 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.checks.AcknowledgedWritesLost;
+import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Diagnosis;
 import dev.ordeal.checks.Expected;
@@ -8,7 +10,6 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.evidence.Evidence;
-import dev.ordeal.language.Applicability;
 import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
@@ -28,14 +29,13 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
   public static Judgement of(Scenario scenario, Evidence evidence) {
     List<Check> checks = new ArrayList<>(List.of(new StepsCompleted()));
     checks.addAll(scenario.promises());
-    var gaps = Applicability.of(scenario, evidence.run().world().equals("simulated")).gaps();
     List<ModelGap> reached =
-        Stream.concat(gaps.stream(), ModelGap.recordedIn(evidence))
-            .filter(gap -> gap.isReachedIn(evidence))
+        Stream.concat(
+                ModelGap.recordedIn(evidence), ModelGap.unrecordedIn(evidence, scenario).stream())
             .toList();
     return new Judgement(
         Diagnosis.addTo(Judge.judge(checks, evidence), evidence, applicationLog(scenario)).stream()
-            .map(verdict -> limit(verdict, reached))
+            .map(verdict -> limit(verdict, isExceeded(verdict, checks, evidence), reached))
             .toList(),
         scenario.expectedOf(evidence.run().agent()));
   }
@@ -52,11 +52,30 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
         : "application";
   }
 
-  private static Verdict limit(Verdict verdict, List<ModelGap> gaps) {
+  /** Whether it is broken by more than the absence of an expected loss. */
+  private static boolean isExceeded(Verdict verdict, List<Check> checks, Evidence evidence) {
+    return verdict.outcome() == Outcome.FAIL
+        && checks.stream()
+            .flatMap(Judgement::withoutMinimum)
+            .filter(check -> check.promise().equals(verdict.promise()))
+            .allMatch(check -> Judge.judge(check, evidence).outcome() == Outcome.FAIL);
+  }
+
+  private static Stream<Check> withoutMinimum(Check check) {
+    return switch (check) {
+      case AcknowledgedWritesLost(long least, long most) when least > 0 ->
+          Stream.of(new AcknowledgedWritesLost(0, most));
+      case ApplicationWrites(var kind, long least, long most) when least > 0 ->
+          Stream.of(new ApplicationWrites(kind, 0, most));
+      default -> Stream.empty();
+    };
+  }
+
+  private static Verdict limit(Verdict verdict, boolean isExceeded, List<ModelGap> gaps) {
     String promise = verdict.promise();
     var settings =
         gaps.stream()
-            .filter(gap -> gap.invalidates(verdict))
+            .filter(gap -> gap.invalidates(verdict, isExceeded))
             .map(ModelGap::setting)
             .distinct()
             .toList();

@@ -1,5 +1,7 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.analysis.ArchiveFedStandbys;
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.running.Environment;
@@ -12,10 +14,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Hides the secrets of environment and scenario; all events and logs of a run pass through it. */
 final class Masking {
+  /** The fixed words by which verdicts and safety facts recognize a note. */
+  private static final Pattern NOTE_MARK =
+      Pattern.compile(
+          String.join(
+              "|",
+              "not modeled \\([a-z-]+\\): ",
+              "[a-z ]+ cannot be observed: ",
+              "skipped `",
+              CoverageNotes.notTested(""),
+              ArchiveFedStandbys.note("\\S+")));
+
   private final Environment environment;
   private final List<String> ofScenario;
 
@@ -32,6 +47,12 @@ final class Masking {
 
   String of(String text) {
     return text.isEmpty() ? text : mask().apply(text);
+  }
+
+  /** A secret that is an ordinary word must not hide what a run cannot show. */
+  private String ofNote(String text) {
+    Matcher mark = NOTE_MARK.matcher(text);
+    return mark.lookingAt() ? mark.group() + of(text.substring(mark.end())) : of(text);
   }
 
   /** A failure may quote a log, and its message reaches results and certificates. */
@@ -85,7 +106,7 @@ final class Masking {
               e.atNs(), e.startedNs(), e.member(), of(e.command()), e.status(), of(e.output()));
       case Event.SensorStopped e ->
           new Event.SensorStopped(e.atNs(), e.sensor(), e.target(), of(e.reason()));
-      case Event.Note e -> new Event.Note(e.atNs(), of(e.words()));
+      case Event.Note e -> new Event.Note(e.atNs(), ofNote(e.words()));
       case Event.RunEnded e -> new Event.RunEnded(e.atNs(), e.completed(), of(e.reason()));
       case Event.PhaseStarted _,
           Event.ServerSample _,

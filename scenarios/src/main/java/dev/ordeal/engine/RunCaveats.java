@@ -10,6 +10,8 @@ import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Environment;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Applicability;
 import dev.ordeal.language.ConfiguredSetting;
 import dev.ordeal.language.ModelGap;
@@ -27,8 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** The notes with which a run says, before its first step, what it cannot show. */
+/** The notes with which a run says what it cannot show. */
 public final class RunCaveats {
   private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
 
@@ -53,6 +56,18 @@ public final class RunCaveats {
                     + need.word()
                     + " on a node whose local file sets it"));
     return notes;
+  }
+
+  /** A listener that notes each limit that is not modeled, when the run reaches it. */
+  static Consumer<Event> limits(Scenario scenario, boolean simulated, Consumer<String> note) {
+    return ModelGap.watch(
+        Applicability.of(scenario, simulated).gaps(),
+        gap -> ModelGap.notes(List.of(gap)).forEach(note));
+  }
+
+  /** The events with the notes that a run of an older release, or of another scenario, lacks. */
+  public static Evidence addedTo(Evidence evidence, Scenario scenario) {
+    return CoverageNotes.added(evidence, ModelGap.notes(ModelGap.unrecordedIn(evidence, scenario)));
   }
 
   /** What only the running environment tells. */

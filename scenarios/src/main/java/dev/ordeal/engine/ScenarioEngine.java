@@ -14,6 +14,7 @@ import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -39,7 +40,9 @@ public final class ScenarioEngine {
       Recorder evidence,
       List<Consumer<Event>> listeners,
       Optional<Path> logs) {
-    this.run = RunContext.of(world, environment, evidence, listeners, ScenarioSecrets.of(scenario));
+    var all = new ArrayList<>(listeners);
+    all.add(RunCaveats.limits(scenario, world instanceof SimulatedWorld, this::note));
+    this.run = RunContext.of(world, environment, evidence, all, ScenarioSecrets.of(scenario));
     this.scenario = scenario;
     this.logs = logs;
   }
@@ -115,6 +118,10 @@ public final class ScenarioEngine {
    */
   public static Duration offset(Scenario scenario, World world) {
     return ScenarioRunner.randomDuration(Duration.ZERO, scenario.offset(), world.random("offset"));
+  }
+
+  private void note(String text) {
+    run.note(text);
   }
 
   /** The logs of an environment that did not become ready show why. */

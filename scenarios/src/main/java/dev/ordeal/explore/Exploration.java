@@ -6,6 +6,7 @@ import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Applicability;
+import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Need;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
@@ -178,9 +179,21 @@ public final class Exploration {
         plan.offers(Capability.MANAGED_SETTINGS)
             ? DraftEnvironment.simulated(name.value(), Optional.empty()).plan()
             : plan;
-    return Applicability.decide(
+    if (!Applicability.decide(
             name.position(), needs, explored, EnvironmentKind.SIMULATED, List.of())
-        .permits(problems);
+        .permits(problems)) {
+      return false;
+    }
+    List<String> settings = ModelGap.hidingViolations(explored);
+    if (!settings.isEmpty()) {
+      problems.add(
+          name.position(),
+          "the simulation does not model "
+              + String.join(", ", settings)
+              + ", so broken promises would go unreported",
+          "explore a copy of this environment without that");
+    }
+    return settings.isEmpty();
   }
 
   /** The environments that a version of the generator uses unless it is given others. */

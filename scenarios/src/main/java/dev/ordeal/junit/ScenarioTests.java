@@ -255,7 +255,9 @@ public final class ScenarioTests implements AutoCloseable {
                 .flatMap(read -> AgentChoice.under(agent, read, problems))
                 .flatMap(read -> StoreChoice.on(store, read, problems));
     if (scenario.isEmpty()
-        && environment.isPresent()
+        && chosenPlan().isPresent()
+        && agent.stream().allMatch(text -> AgentChoice.read(text, new Problems()).isPresent())
+        && store.stream().allMatch(text -> StoreChoice.read(text, new Problems()).isPresent())
         && ScenarioReader.read(file, new Problems()).isPresent()) {
       // Some scenarios need features that a Compose environment lacks.
       Assumptions.abort(problems.inOrder().getFirst().toString());

@@ -17,8 +17,15 @@ import java.util.stream.Stream;
  */
 public record ConfiguredSetting(String path, String value) {
   private static final String PARAMETERS = "postgresql.parameters.";
+
+  /**
+   * In SQL, in an option, or in a line of a file. Other parameters matter only in simulations,
+   * which run no commands.
+   */
   private static final Pattern SET =
-      Pattern.compile("(?i)\\bset\\s+(\\w+)(?:\\s*=|\\s+to)\\s*'?(\\w+)");
+      Pattern.compile(
+          "(?i)\\b(%s)[\\\\\"]*(?:\\s*[=:]|\\s+to)[\\s\\\\'\"]*(\\w+)"
+              .formatted(String.join("|", UnsyncedWrites.PARAMETERS)));
 
   /** The agent's own code applies these in the simulation. */
   private static final Pattern MODELED =
@@ -52,9 +59,12 @@ public record ConfiguredSetting(String path, String value) {
   /** Those of the environment, and each that a step sets. */
   static List<ConfiguredSetting> of(Scenario scenario) {
     return Stream.concat(
-            flat("", DynamicConfiguration.of(scenario.plan(), Map.of())),
-            scenario.steps().stream().flatMap(step -> of(step.action())))
+            of(scenario.plan()), scenario.steps().stream().flatMap(step -> of(step.action())))
         .toList();
+  }
+
+  static Stream<ConfiguredSetting> of(EnvironmentPlan plan) {
+    return flat("", DynamicConfiguration.of(plan, Map.of()));
   }
 
   static Stream<ConfiguredSetting> of(StepAction action) {

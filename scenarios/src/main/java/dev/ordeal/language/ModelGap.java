@@ -14,11 +14,15 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Scalars;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,9 +41,25 @@ public record ModelGap(Capability component, String setting, int sessions) {
     if (UnsyncedWrites.survive(scenario, kind)) {
       gaps.addAll(UnsyncedWrites.gaps(scenario, settings));
     }
-    if (kind.supports(Capability.REAL_PROGRAMS)) {
-      return gaps;
+    if (!kind.supports(Capability.REAL_PROGRAMS)) {
+      gaps.addAll(
+          ofSimulation(scenario.plan(), settings, scenario.workload().readsPerSecond() > 0));
     }
+    return gaps;
+  }
+
+  /** The settings with which a violation does not count in any simulation of {@code plan}. */
+  public static List<String> hidingViolations(EnvironmentPlan plan) {
+    return ofSimulation(plan, ConfiguredSetting.of(plan).toList(), false).stream()
+        .filter(gap -> gap.sessions == 0 && gap.component != Capability.STORAGE)
+        .map(ModelGap::setting)
+        .distinct()
+        .toList();
+  }
+
+  private static List<ModelGap> ofSimulation(
+      EnvironmentPlan plan, List<ConfiguredSetting> settings, boolean hasReads) {
+    List<ModelGap> gaps = new ArrayList<>();
     for (ConfiguredSetting setting : settings) {
       if (setting.turnsOff("synchronous_commit")) {
         gaps.add(UnsyncedWrites.gap("synchronous_commit=off"));
@@ -47,8 +67,7 @@ public record ModelGap(Capability component, String setting, int sessions) {
         gaps.add(new ModelGap(Capability.SERVERS, setting.name(), 0));
       }
     }
-    boolean hasReads = scenario.workload().readsPerSecond() > 0;
-    scenario.plan().route().proxies().stream()
+    plan.route().proxies().stream()
         .flatMap(ModelGap::of)
         .filter(gap -> hasReads || gap.component == Capability.WRITE_ROUTE)
         .forEach(gaps::add);
@@ -131,23 +150,50 @@ public record ModelGap(Capability component, String setting, int sessions) {
     return needs.contains(component) || (component == Capability.SERVERS && !needs.isEmpty());
   }
 
-  /** Real storage could only have lost more, so a loss that was seen stands. */
-  public boolean invalidates(Verdict verdict) {
+  /**
+   * Real storage could only have lost more, so a loss that was seen stands.
+   *
+   * @param isExceeded whether the run showed more than the promise allows
+   */
+  public boolean invalidates(Verdict verdict, boolean isExceeded) {
     return affects(verdict.promise())
-        && (component != Capability.STORAGE || verdict.outcome() == Outcome.PASS);
+        && (component != Capability.STORAGE
+            || !(isExceeded || verdict.outcome() == Outcome.INCONCLUSIVE));
   }
 
-  /** Whether the proxy reported enough concurrent sessions for it to have an effect. */
-  public boolean isReachedIn(Evidence evidence) {
+  /**
+   * A listener that reports each limit among {@code gaps} as certain, once the proxy has that many
+   * sessions.
+   */
+  public static Consumer<Event> watch(List<ModelGap> gaps, Consumer<ModelGap> onReached) {
+    Deque<ModelGap> limits =
+        new ArrayDeque<>(
+            gaps.stream()
+                .filter(gap -> gap.sessions > 0)
+                .distinct()
+                .sorted(Comparator.comparingInt(ModelGap::sessions))
+                .toList());
+    // Only simulations have limits, and their tasks run one at a time.
     Map<List<String>, Integer> ofServers = new HashMap<>();
-    int now = 0;
-    for (var all = evidence.of(Event.ProxySample.class).iterator();
-        now < sessions && all.hasNext(); ) {
-      Event.ProxySample sample = all.next();
-      List<String> server = List.of(sample.proxy(), sample.backend(), sample.node());
-      now += sample.sessions() - ofServers.getOrDefault(server, 0);
-      ofServers.put(server, sample.sessions());
-    }
-    return now >= sessions;
+    return event -> {
+      if (!limits.isEmpty() && event instanceof Event.ProxySample sample) {
+        ofServers.put(List.of(sample.proxy(), sample.backend(), sample.node()), sample.sessions());
+        int now = ofServers.values().stream().mapToInt(each -> each).sum();
+        while (!limits.isEmpty() && limits.getFirst().sessions <= now) {
+          ModelGap limit = limits.removeFirst();
+          onReached.accept(new ModelGap(limit.component, limit.setting, 0));
+        }
+      }
+    };
+  }
+
+  /** Those of {@code scenario} that had an effect, and that the run has not recorded. */
+  public static List<ModelGap> unrecordedIn(Evidence evidence, Scenario scenario) {
+    var gaps = Applicability.of(scenario, evidence.run().world().equals("simulated")).gaps();
+    List<ModelGap> reached = new ArrayList<>(gaps);
+    reached.removeIf(gap -> gap.sessions > 0);
+    evidence.of(Event.ProxySample.class).forEach(watch(gaps, reached::add));
+    reached.removeAll(recordedIn(evidence).toList());
+    return reached;
   }
 }

@@ -103,6 +103,8 @@ class NeedsTest {
           fsync: on | sql: {on: leader, run: alter system set fsync to off}, power-off: leader | INCONCLUSIVE | NOT_APPLICABLE
           fsync: on | reconfigure: {postgresql.parameters.synchronous_standby_names: "*"} | RUN | INCONCLUSIVE
           fsync: on | reconfigure: {postgresql.pg_hba: [host all all all reject]} | NOT_APPLICABLE | INCONCLUSIVE
+          fsync: on | exec: {on: leader, run: patronictl edit-config -p fsync=off}, power-off: leader | INCONCLUSIVE | NOT_APPLICABLE
+          fsync: on | sql: {on: leader, run: alter system set "fsync" = "off"}, power-off: leader | INCONCLUSIVE | NOT_APPLICABLE
           fsync: on | wipe: leader                             | RUN            | RUN
           fsync: on | wipe: dcs-follower                       | RUN            | NOT_APPLICABLE
           fsync: on | remember: {it: dcs-leader}, wipe: $it    | RUN            | NOT_APPLICABLE
@@ -147,6 +149,46 @@ class NeedsTest {
 
     assertThat(run.exitCode()).as(run.output()).isEqualTo(code);
     assertThat(obstacles(SafetyFact.LOST_WRITES)).isNotEmpty();
+  }
+
+  @Test
+  void an_expected_loss_is_not_refuted_where_unsynced_writes_survive() throws IOException {
+    Called run =
+        simulate(
+            scenario(
+                "replication: { mode: synchronous }, postgresql: { parameters: { fsync: off } }",
+                BLACKOUT,
+                "acknowledged-writes-lost: { at-least: 1 }"));
+
+    assertThat(run.output()).contains("acknowledged-writes-lost: inconclusive");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "1000, 0"})
+  void a_limit_hides_the_time_without_writes_once_it_is_reached(int limit, int obstacles)
+      throws IOException {
+    write("haproxy.cfg", HAPROXY + "  maxconn " + limit + "\n");
+
+    simulate(scenario(IMPORTING, "wait: 1s", NO_LOSS));
+
+    assertThat(obstacles(SafetyFact.TIME_WITHOUT_WRITES)).hasSize(obstacles);
+  }
+
+  @Test
+  void an_environment_whose_violations_would_not_count_is_not_explored() throws IOException {
+    String own = write("own.yaml", "postgresql: { parameters: { wal_sender_timeout: 1s } }");
+
+    Called explored =
+        Called.with(
+            "explore",
+            "--environment=" + own,
+            "--runs=1",
+            "--jobs=1",
+            "--seed=1",
+            "--folder=" + folder.resolve("e"));
+
+    assertThat(explored.exitCode()).as(explored.output()).isEqualTo(2);
+    assertThat(explored.error()).contains("wal_sender_timeout").hasLineCount(1);
   }
 
   @Test
@@ -281,6 +323,20 @@ class NeedsTest {
       assertThatThrownBy(() -> tests.inSimulation().run(file))
           .isInstanceOf(TestAbortedException.class)
           .hasMessageContaining("cannot be simulated");
+    }
+  }
+
+  @Test
+  void junit_does_not_skip_for_a_mistake_in_the_test() throws IOException {
+    Path file = Path.of(scenario("nodes: 3", "wait: 1s", NO_LOSS));
+
+    try (var tests = new ScenarioTests(folder.resolve("runs"))) {
+      ScenarioTests own = tests.inSimulation().on(folder.resolve("own.yaml"));
+      for (ScenarioTests wrong :
+          List.of(
+              own.under("patorni"), own.onStore("ectd"), own.on(folder.resolve("missing.yaml")))) {
+        assertThatThrownBy(() -> wrong.run(file)).isInstanceOf(AssertionError.class);
+      }
     }
   }
 

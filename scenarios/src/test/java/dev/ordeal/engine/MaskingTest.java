@@ -3,10 +3,14 @@ package dev.ordeal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.cli.results.JudgedRun;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.trials.Trial;
@@ -99,6 +103,26 @@ class MaskingTest {
   void a_kept_scenario_is_not_run_with_asterisks() {
     assertThatThrownBy(() -> start(ScenarioSecrets.removedFrom(TEXT), new ArrayList<>()))
         .hasMessageContaining("run the original file");
+  }
+
+  @Test
+  void a_secret_that_is_an_ordinary_word_hides_no_gap() {
+    String text =
+        TEXT.replace("x9z", "storage")
+            .replace("made-up-query", "writes")
+            .replace(
+                "three-nodes",
+                "{ based-on: three-nodes, postgresql: { parameters: { fsync: off } } }")
+            .replace("promises:", "  - power-off: leader\npromises:");
+
+    assertThatThrownBy(() -> start(text, new ArrayList<>())).isInstanceOf(UnsupportedProject.class);
+
+    var evidence = new RunFolder(folder).read();
+    assertThat(ModelGap.recordedIn(evidence)).hasSize(1);
+    assertThat(CoverageNotes.obstacles(SafetyFact.LOST_WRITES, evidence))
+        .singleElement()
+        .asString()
+        .contains("unsynced ****");
   }
 
   /** On an environment that logs the secrets, and quotes them when its start fails. */

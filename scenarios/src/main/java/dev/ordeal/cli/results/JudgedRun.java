@@ -1,18 +1,15 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.engine.RunCaveats;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
-import dev.ordeal.language.Applicability;
-import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.trials.KeptEnvironment;
-import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.StoredPage;
 import dev.ordeal.yaml.Located;
@@ -98,14 +95,8 @@ public record JudgedRun(
             objective.map(ObjectiveOfRun::note),
             objective
                 .map(each -> each.safety(folder))
-                .orElseGet(() -> RunSafety.of(withGaps(read, evidence), judgement.verdicts()))));
-  }
-
-  /** Runs of older releases did not record what they could not observe. */
-  private static Evidence withGaps(Scenario scenario, Evidence evidence) {
-    boolean simulated = evidence.run().world().equals(Simulation.WORLD);
-    return CoverageNotes.added(
-        evidence, ModelGap.notes(Applicability.of(scenario, simulated).gaps()));
+                .orElseGet(
+                    () -> RunSafety.of(RunCaveats.addedTo(evidence, read), judgement.verdicts()))));
   }
 
   /** What a scenario expects may depend on the store. */

@@ -11,9 +11,11 @@ import dev.ordeal.certificate.Certification.KeptEvidence;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
+import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.certificate.Certification.Tested;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.SafetyDetails;
 import dev.ordeal.certificate.SignedCertificate;
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.checks.Outcome;
@@ -31,6 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -338,6 +341,42 @@ class VerifyCommandTest {
     TrialRecord trial = good.trials().getFirst();
     var found = new TreeMap<>(trial.promises());
     found.put("leaders-at-once", new Found(Outcome.PASS, OptionalDouble.of(0)));
+    Called called = verifyWith(good, found, trial.safety());
+    assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(called.output())
+        .contains(
+            "contradicts  "
+                + run
+                + ": leaders-at-once is held with 1.0, but the certificate states held with 0.0")
+        .endsWith("Genuine, but its evidence now contradicts it.\n");
+  }
+
+  @Test
+  void a_time_without_writes_is_compared_with_the_evidence() {
+    Certification good = certification(Result.SHOWN, LATER);
+    var found = new TreeMap<>(good.trials().getFirst().promises());
+    Safety real = Safety.of(evidence);
+    var shorter =
+        new SafetyDetails(
+            new Found(Outcome.PASS, OptionalDouble.of(0.001)),
+            Optional.empty(),
+            0,
+            new TreeMap<>(),
+            List.of(),
+            Optional.empty());
+    var forged =
+        new Safety(real.lostWrites(), real.leaders(), Optional.empty(), Optional.of(shorter));
+
+    assertThat(verifyWith(good, found, Optional.of(real)).exitCode()).isZero();
+    Called called = verifyWith(good, found, Optional.of(forged));
+
+    assertThat(called.output()).contains("what the certificate states about time without writes");
+    assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+  }
+
+  private Called verifyWith(
+      Certification good, SortedMap<String, Found> found, Optional<Safety> safety) {
+    TrialRecord trial = good.trials().getFirst();
     var certification =
         new Certification(
             good.schema(),
@@ -349,19 +388,12 @@ class VerifyCommandTest {
             good.inEveryTrial(),
             List.of(
                 new TrialRecord(
-                    trial.scenario(), 7, 0, Outcome.PASS, found, "", trial.kept(), trial.safety())),
+                    trial.scenario(), 7, 0, Outcome.PASS, found, "", trial.kept(), safety)),
             good.tested(),
             good.machine(),
             good.instrument(),
             good.notShown(),
             good.plan());
-    Called called = verify(SignedCertificate.of(certification, key).write(folder, "other"));
-    assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
-    assertThat(called.output())
-        .contains(
-            "contradicts  "
-                + run
-                + ": leaders-at-once is held with 1.0, but the certificate states held with 0.0")
-        .endsWith("Genuine, but its evidence now contradicts it.\n");
+    return verify(SignedCertificate.of(certification, key).write(folder, "other"));
   }
 }
