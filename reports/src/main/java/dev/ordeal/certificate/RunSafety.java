@@ -1,6 +1,5 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.certificate.Certification.Found;
@@ -42,24 +41,7 @@ public record RunSafety(
             .filter(each -> each.outcome() != Outcome.PASS)
             .map(Verdict::promise)
             .toList();
-    // Whether a limit of the proxy mattered is decided only with the verdicts.
-    List<String> notes =
-        verdicts.stream()
-            .filter(each ->
-                each.promise().equals("writes-out")
-                    && each.outcome() == Outcome.INCONCLUSIVE
-                    && each.figures().isEmpty())
-            .filter(
-                _ -> CoverageNotes.obstacles(SafetyFact.TIME_WITHOUT_WRITES, evidence).isEmpty())
-            .map(each ->
-                CoverageNotes.notObservable(
-                    SafetyFact.TIME_WITHOUT_WRITES, SafetyDetails.reason(each)))
-            .toList();
-    return of(
-        Safety.of(CoverageNotes.added(evidence, notes)),
-        !notHeld.contains("story"),
-        notHeld,
-        false);
+    return of(Safety.of(evidence), !notHeld.contains("story"), notHeld, false);
   }
 
   /**

@@ -134,14 +134,9 @@ public record SafetyDetails(
 
   private static void addGap(SafetyFact fact, Verdict verdict, Map<SafetyFact, String> reasons) {
     if (verdict.outcome() == Outcome.INCONCLUSIVE) {
-      reasons.putIfAbsent(fact, reason(verdict));
+      String first = verdict.words().replaceFirst("(?s)\\.( .*)?$", "");
+      reasons.putIfAbsent(fact, Character.toLowerCase(first.charAt(0)) + first.substring(1));
     }
-  }
-
-  /** The first sentence of the explanation, as a clause. */
-  static String reason(Verdict verdict) {
-    String first = verdict.words().replaceFirst("(?s)\\.( .*)?$", "");
-    return Character.toLowerCase(first.charAt(0)) + first.substring(1);
   }
 
   /** The same with what happened in another attempt of the trial. */

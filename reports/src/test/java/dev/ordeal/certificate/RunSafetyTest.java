@@ -7,9 +7,7 @@ import dev.ordeal.analysis.OverloadTest;
 import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.checks.ApplicationRuns;
-import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Runs;
-import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
@@ -135,14 +133,5 @@ class RunSafetyTest {
         Safety.of(Runs.failover().build())
             .withViolationsOf(Safety.of(ApplicationRuns.losing().build()));
     assertThat(RunSafety.ofTrial(both, true, List.of()).lostWrites().value()).hasValue(81);
-  }
-
-  @Test
-  void no_time_is_stated_that_its_verdict_has_withdrawn() {
-    var withdrawn =
-        new Verdict("writes-out", "", Outcome.INCONCLUSIVE, "Not modeled.", List.of(), List.of());
-    assertThat(
-            RunSafety.of(Runs.failover().build(), List.of(withdrawn)).findings().getFirst().text())
-        .isEqualTo("not observed: not modeled");
   }
 }

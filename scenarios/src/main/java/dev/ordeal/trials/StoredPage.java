@@ -3,6 +3,7 @@ package dev.ordeal.trials;
 import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.engine.RunCaveats;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
@@ -38,7 +39,9 @@ public final class StoredPage {
         scenario,
         evidence,
         judgement,
-        details(scenario, RunSafety.of(evidence, judgement.verdicts()).findings()));
+        details(
+            scenario,
+            RunSafety.of(RunCaveats.addedTo(evidence, scenario), judgement.verdicts()).findings()));
   }
 
   /** The details of a run of {@code scenario}, in its environment. */
