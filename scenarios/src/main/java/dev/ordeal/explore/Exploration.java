@@ -12,6 +12,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.trials.ShellCommand;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.Task;
@@ -215,7 +216,7 @@ public final class Exploration {
   private static void write(Path file, String text) {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
-      Files.writeString(file, text);
+      AtomicFile.save(file, text);
     } catch (IOException e) {
       throw new UncheckedIOException("could not write " + file, e);
     }
