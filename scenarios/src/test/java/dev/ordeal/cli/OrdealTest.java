@@ -74,7 +74,8 @@ class OrdealTest {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx8m",
+                // Enough to open the jars of the class path, and too little for a run.
+                "-Xmx14m",
                 "-XX:+UseSerialGC",
                 "-Dordeal.home=" + System.getProperty("ordeal.home"),
                 "-cp",
