@@ -138,8 +138,11 @@ final class MistakenPorts {
         interceptors.put(
             call,
             (_, invocation) -> {
+              // A server whose promotion hangs is still a standby.
+              primary = false;
+              Object result = invocation.proceed();
               primary = !call.equals("startAsReplica");
-              return invocation.proceed();
+              return result;
             });
       }
       interceptors.put(
