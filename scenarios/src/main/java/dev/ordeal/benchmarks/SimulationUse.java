@@ -13,7 +13,7 @@ import java.util.function.Function;
  * @param after bytes in use after the last block
  */
 record SimulationUse(List<Block> blocks, long bytesPerRun, long before, long after) {
-  /** Minimum number of simulated seconds per second of one core. */
+  /** Minimum number of simulated seconds per CPU second. */
   static final double SPEED_LIMIT = 1000;
 
   /** The number of last blocks that count for the speed, when the JVM has compiled everything. */
@@ -30,9 +30,9 @@ record SimulationUse(List<Block> blocks, long bytesPerRun, long before, long aft
    * @param cpu the CPU time of the whole process, including compilation and garbage collection
    */
   record Block(int runs, Duration simulated, Duration wall, Duration cpu) {
-    /** Simulated seconds per second; a run uses one core. */
+    /** Simulated seconds per CPU second. */
     double speed() {
-      return (double) simulated.toNanos() / wall.toNanos();
+      return (double) simulated.toNanos() / cpu.toNanos();
     }
   }
 
@@ -43,7 +43,7 @@ record SimulationUse(List<Block> blocks, long bytesPerRun, long before, long aft
   /** The speed of the last blocks, when the JVM has compiled everything. */
   double speed() {
     List<Block> settled = blocks.subList(Math.max(0, blocks.size() - SETTLED), blocks.size());
-    return (double) nanos(settled, Block::simulated) / nanos(settled, Block::wall);
+    return (double) nanos(settled, Block::simulated) / nanos(settled, Block::cpu);
   }
 
   private static long nanos(List<Block> blocks, Function<Block, Duration> time) {

@@ -11,7 +11,7 @@ class SimulationUseTest {
 
   private static SimulationUse.Block block(long simulatedSeconds) {
     return new SimulationUse.Block(
-        20, Duration.ofSeconds(simulatedSeconds), Duration.ofSeconds(2), Duration.ofSeconds(3));
+        20, Duration.ofSeconds(simulatedSeconds), Duration.ofSeconds(1), Duration.ofSeconds(2));
   }
 
   private static SimulationUse use(long bytesPerRun, long before, long after) {
@@ -23,7 +23,7 @@ class SimulationUseTest {
   }
 
   @Test
-  void the_speed_is_that_of_the_last_four_blocks_and_counts_their_wall_time() {
+  void the_speed_is_that_of_the_last_four_blocks_and_counts_their_cpu_time() {
     assertThat(use(MIB, 0, 0).speed()).isEqualTo(1200);
   }
 
