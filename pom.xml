@@ -100,7 +100,9 @@
     <skipTests>false</skipTests>
     <!-- The container tests that this tier omits; see the profile full. -->
     <test.omitted>full</test.omitted>
+    <test.alone>alone</test.alone>
     <ordeal.library>gate</ordeal.library>
+    <ordeal.whole-library>false</ordeal.whole-library>
     <!-- For the compiler and the tests, where the optimizing compiler would cost more CPU time than it saves. -->
     <quick.jit>-XX:TieredStopAtLevel=1</quick.jit>
   </properties>
@@ -294,12 +296,23 @@
   </build>
 
   <profiles>
-    <!-- The full tier: the tests tagged `full` too, and the whole library under both agents. -->
+    <!-- The full tier: the tests tagged `full` too, the library in containers, and all of it in simulation. -->
     <profile>
       <id>full</id>
       <properties>
         <test.omitted>nothing</test.omitted>
-        <ordeal.library>all</ordeal.library>
+        <ordeal.library>cover</ordeal.library>
+        <ordeal.whole-library>true</ordeal.whole-library>
+      </properties>
+    </profile>
+    <!-- For .ci/full-tier: the named classes run one at a time, each of them whole. -->
+    <profile>
+      <id>shard</id>
+      <properties>
+        <test.processes>1</test.processes>
+        <test.alone>nothing</test.alone>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <!-- Error Prone with NullAway, and the rules on the dependency graph; `-Dfast` skips both. -->
@@ -359,8 +372,7 @@
     </profile>
     <!-- Source and Javadoc jars, in their own folder because the launcher loads every jar in target. -->
     <profile>
-      <id>documentation</id>
-      <activation><property><name>!fast</name></property></activation>
+      <id>release</id>
       <build>
         <plugins>
           <plugin>

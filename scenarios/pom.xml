@@ -39,6 +39,8 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.kiwiproject</groupId><artifactId>consul-client</artifactId><scope>test</scope></dependency>
     <!-- For src/it/connection-pool, which is built from this build's repository. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.0.2</version><scope>test</scope></dependency>
   </dependencies>
@@ -66,14 +68,28 @@
         <executions>
           <execution>
             <id>default</id>
-            <configuration><excludedGroups>alone | ${test.omitted}</excludedGroups></configuration>
+            <configuration><excludedGroups>${test.alone} | ${test.omitted}</excludedGroups></configuration>
+          </execution>
+          <execution>
+            <!-- Here, in the last module, so that no compilation and no quick test waits for containers. -->
+            <id>topology</id>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <workingDirectory>${project.basedir}/../topology</workingDirectory>
+              <testClassesDirectory>${project.basedir}/../topology/target/test-classes</testClassesDirectory>
+              <additionalClasspathElements>
+                <element>${project.basedir}/../topology/model/target/test-classes</element>
+                <element>${project.basedir}/../topology/live/target/test-classes</element>
+                <element>${project.build.testOutputDirectory}</element>
+              </additionalClasspathElements>
+            </configuration>
           </execution>
           <execution>
             <!-- Tests that fail when another one takes the CPUs. The goal verify above covers their results too. -->
             <id>alone</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <groups>alone</groups>
+              <groups>${test.alone}</groups>
               <forkCount>1</forkCount>
               <reportNameSuffix>alone</reportNameSuffix>
             </configuration>
@@ -103,6 +119,7 @@
         <configuration>
           <!-- Starts the longest test, ExplorationTest, early. -->
           <runOrder>reversealphabetical</runOrder>
+          <systemPropertyVariables><ordeal.whole-library>${ordeal.whole-library}</ordeal.whole-library></systemPropertyVariables>
           <!-- A simulation is fastest on one carrier thread. The formatter needs javac's internal packages. -->
           <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -XX:+UseSerialGC -Xmn256m -Djdk.virtualThreadScheduler.parallelism=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
         </configuration>

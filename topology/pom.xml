@@ -61,9 +61,5 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
-    </plugins>
-  </build>
+  <!-- The module scenarios runs the container tests of this one. -->
 </project>

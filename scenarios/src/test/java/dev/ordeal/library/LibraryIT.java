@@ -1,19 +1,20 @@
 package dev.ordeal.library;
 
+import static dev.ordeal.fulltier.LibraryRun.ETCD;
+import static dev.ordeal.fulltier.LibraryRun.PATRONI;
+import static dev.ordeal.fulltier.LibraryRun.REFERENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checks.VerdictTable;
-import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.fulltier.LibraryRun;
 import dev.ordeal.junit.AllureReports;
 import dev.ordeal.junit.ScenarioTests;
 import dev.ordeal.trials.Trial;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,10 +29,10 @@ import org.junit.jupiter.api.TestInstance;
  * Runs the library through the same JUnit support that users have in their builds. The scenarios
  * promise times, so no other test runs beside them.
  *
- * <p>{@code ordeal.library} selects them: {@code gate}, the default; {@code all}, as in the full
- * tier; or a regular expression to find in their paths. {@code ordeal.stores} lists the stores on
- * which they run, separated by commas (default: all). With {@code ordeal.security=true}, every
- * environment has {@code security: on}.
+ * <p>{@code ordeal.library} selects them: {@code gate}, the default; {@code cover}, as in the full
+ * tier; {@code all}; or a regular expression to find in the names of their tests. {@code
+ * ordeal.stores} lists the stores on which they run, separated by commas (default: all). With
+ * {@code ordeal.security=true}, every environment has {@code security: on}.
  *
  * <p>The gate must pass on a slow machine, so it has its own versions of a few scenarios, which
  * promise behavior and no speed.
@@ -51,105 +52,77 @@ class LibraryIT {
       Boolean.getBoolean("ordeal.security") ? SecuredLibrary.copy(SOURCE, HOME) : SOURCE;
 
   /**
-   * Switchover, secured and fast failover, guardian and a mixed cluster; {@code OwnProjectIT} runs
-   * a crash.
+   * Switchover, secured and fast failover, guardian and a mixed cluster; a canary that does not
+   * wait for Patroni's lease; a failover on each other store. {@code OwnProjectIT} runs a crash.
    */
-  private static final Set<String> GATE =
-      Set.of(
-          "switchover-under-load.yaml",
-          "secured-primary-loses-power.yaml",
-          "power-loss-with-fast-failover.yaml",
-          "agent-freezes.yaml",
-          "mixed-synchronous-then-quorum.yaml");
-
-  /** A canary, which must break a promise. It does not wait for Patroni's lease of 20 s. */
-  private static final Set<String> GATE_UNDER_PATRONI = Set.of("two-writers.yaml");
+  private static final List<LibraryRun> GATE =
+      List.of(
+          new LibraryRun("switchover-under-load.yaml", ETCD, REFERENCE),
+          new LibraryRun("secured-primary-loses-power.yaml", ETCD, REFERENCE),
+          new LibraryRun("power-loss-with-fast-failover.yaml", ETCD, REFERENCE),
+          new LibraryRun("agent-freezes.yaml", ETCD, REFERENCE),
+          new LibraryRun("mixed-synchronous-then-quorum.yaml", ETCD, REFERENCE),
+          new LibraryRun("two-writers.yaml", ETCD, PATRONI),
+          new LibraryRun("primary-loses-power.yaml", "zookeeper", REFERENCE),
+          new LibraryRun("primary-loses-power.yaml", "consul", REFERENCE));
 
   private static final List<String> STORES =
       List.of(System.getProperty("ordeal.stores", "etcd,zookeeper,consul").split(",", -1));
 
-  /** One short failover on each of the other stores. */
-  private static final Set<String> GATE_ON_OTHER_STORES = Set.of("primary-loses-power.yaml");
+  /** The evidence of a shard stays with its results, since later builds clean {@code runs}. */
+  private static final Path RUNS =
+      Optional.ofNullable(System.getProperty("ordeal.job-results"))
+          .map(folder -> Path.of(folder).resolveSibling("runs"))
+          .orElseGet(() -> RunsOfBuilds.in(HOME.resolve("target/runs")).next(Instant.now()));
 
   private final ScenarioTests scenarios =
       new ScenarioTests(
-          RunsOfBuilds.in(HOME.resolve("target/runs")).next(Instant.now()),
+          RUNS,
           SEED,
           AllureReports.into(Path.of(System.getProperty("allure.results.directory")))
               .andThen(LibraryIT::printFigures));
 
   @Test
   void all_selected_scenarios_exist() throws IOException {
-    try (var files = Files.walk(LIBRARY)) {
-      assertThat(files.map(file -> String.valueOf(file.getFileName())))
-          .containsAll(GATE)
-          .containsAll(GATE_ON_OTHER_STORES)
-          .containsAll(GATE_UNDER_PATRONI);
-    }
+    assertThat(selected())
+        .isNotEmpty()
+        .allSatisfy(run -> assertThat(LIBRARY.resolve(run.file())).exists());
   }
 
   @TestFactory
-  Stream<DynamicTest> library() {
-    return onEachStore(scenarios, _ -> true, GATE, GATE_ON_OTHER_STORES);
+  Stream<DynamicTest> library() throws IOException {
+    return onEachStore(scenarios, REFERENCE);
   }
 
   @TestFactory
-  Stream<DynamicTest> library_under_patroni() {
-    return onEachStore(
-        scenarios.under("patroni"), LibraryIT::isForEachAgent, GATE_UNDER_PATRONI, Set.of());
+  Stream<DynamicTest> library_under_patroni() throws IOException {
+    return onEachStore(scenarios.under(PATRONI), PATRONI);
   }
 
   /** The library is written for the default store. */
-  private static Stream<DynamicTest> onEachStore(
-      ScenarioTests tests, Predicate<Path> suits, Set<String> gate, Set<String> gateOnOthers) {
+  private static Stream<DynamicTest> onEachStore(ScenarioTests tests, String agent)
+      throws IOException {
+    List<LibraryRun> selected = selected();
     return STORES.stream()
         .flatMap(store ->
-            store.equals(StoreKind.DEFAULT.product())
-                ? tests.inFolder(LIBRARY, suits.and(file -> isSelected(file, gate)))
-                : tests
-                    .onStore(store)
-                    .inFolder(
-                        LIBRARY,
-                        suits
-                            .and(LibraryIT::isForEachStore)
-                            .and(file -> isSelected(file, gateOnOthers))));
+            (store.equals(ETCD) ? tests : tests.onStore(store))
+                .inFolder(
+                    LIBRARY,
+                    file ->
+                        selected.contains(
+                            new LibraryRun(LIBRARY.relativize(file).toString(), store, agent))));
   }
 
-  private static boolean isSelected(Path file, Set<String> gate) {
+  private static List<LibraryRun> selected() throws IOException {
     return switch (SELECTION) {
-      case "gate" -> gate.contains(name(file));
-      case "all" -> true;
-      default -> Pattern.compile(SELECTION).matcher(LIBRARY.relativize(file).toString()).find();
+      case "gate" -> GATE;
+      case "cover" -> LibraryRun.cover(SOURCE, SEED);
+      case "all" -> LibraryRun.matrix(SOURCE);
+      default ->
+          LibraryRun.matrix(SOURCE).stream()
+              .filter(run -> Pattern.compile(SELECTION).matcher(run.name()).find())
+              .toList();
     };
-  }
-
-  /**
-   * The other folders contain scenarios for a specific agent; in a mixed cluster, {@code patroni}
-   * means one more node under Patroni.
-   */
-  private static boolean isForEachAgent(Path file) {
-    return file.getParent().equals(LIBRARY)
-        || isOfProduction(file)
-        || name(file).startsWith("mixed-")
-        || name(file).endsWith("-checkpoint.yaml")
-        || name(file).equals("two-writers.yaml");
-  }
-
-  /**
-   * Proxies, poolers, clients, health checks and most commands do not depend on the store. Fast
-   * failover needs etcd.
-   */
-  private static boolean isForEachStore(Path file) {
-    if (file.getParent().endsWith("fast-failover") || file.getParent().endsWith("health")) {
-      return false;
-    }
-    return file.getParent().endsWith("commands")
-        ? name(file).contains("volume")
-        : !isOfProduction(file) || name(file).matches("(secured|account|certificate).*");
-  }
-
-  private static boolean isOfProduction(Path file) {
-    return file.getParent().endsWith("production");
   }
 
   /** Prints the figures of each run on one line of the build's output. */
@@ -159,10 +132,6 @@ class LibraryIT {
             .map(VerdictTable.Row::measured)
             .filter(found -> !found.isEmpty())
             .collect(Collectors.joining(", ", result.folder().getFileName() + ": ", "")));
-  }
-
-  private static String name(Path file) {
-    return file.getFileName().toString();
   }
 
   @AfterAll

@@ -1,0 +1,114 @@
+package dev.ordeal.fulltier;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A scenario of the library under one agent on one store.
+ *
+ * @param file its path in the library
+ */
+public record LibraryRun(String file, String store, String agent) {
+  public static final String ETCD = "etcd";
+  public static final String REFERENCE = "reference";
+  public static final String PATRONI = "patroni";
+
+  /** So many consecutive seeds together cover the whole matrix. */
+  static final int ROTATION = 20;
+
+  /** Loss of the primary, of its store and of both, a planned change, and TLS with accounts. */
+  private static final Set<String> ON_EVERY_PAIR =
+      Set.of(
+          "primary-loses-power.yaml",
+          "store-silent-for-primary.yaml",
+          "store-leader-and-primary-die.yaml",
+          "switchover-under-load.yaml",
+          "production/secured-primary-loses-power.yaml");
+
+  /** A canary, a known loss and a crash. */
+  private static final Set<String> UNDER_PATRONI_ON_ETCD =
+      Set.of(
+          "canaries/two-writers.yaml",
+          "commands/standbys-return-during-a-checkpoint.yaml",
+          "server-crashes.yaml");
+
+  /** Their lease is shorter than Consul's elections; the folder {@code consul} has its versions. */
+  public static final Set<String> NOT_ON_CONSUL =
+      Set.of("store-leader-flaps.yaml", "store-restarted-member-by-member.yaml");
+
+  /** Every run that tests something of its own. */
+  public static List<LibraryRun> matrix(Path library) throws IOException {
+    List<String> files;
+    try (var all = Files.walk(library)) {
+      files =
+          all.map(file -> library.relativize(file).toString())
+              .filter(file -> file.endsWith(".yaml"))
+              .sorted()
+              .toList();
+    }
+    List<LibraryRun> runs = new ArrayList<>();
+    for (String store : List.of(ETCD, "zookeeper", "consul")) {
+      for (String agent : List.of(REFERENCE, PATRONI)) {
+        files.forEach(file -> runs.add(new LibraryRun(file, store, agent)));
+      }
+    }
+    return runs.stream().filter(run -> run.suitsAgent() && run.suitsStore()).toList();
+  }
+
+  /** The runs of the full tier: a fixed part of the matrix, and a part that the seed selects. */
+  public static List<LibraryRun> cover(Path library, long seed) throws IOException {
+    List<LibraryRun> cover = new ArrayList<>();
+    int rotating = 0;
+    for (LibraryRun run : matrix(library)) {
+      if (run.isAlwaysCovered() || rotating++ % ROTATION == Math.floorMod(seed, ROTATION)) {
+        cover.add(run);
+      }
+    }
+    return cover;
+  }
+
+  /** The display name of its test. */
+  public String name() {
+    return file
+        + (store.equals(ETCD) ? "" : " on " + store)
+        + (agent.equals(REFERENCE) ? "" : " under " + agent);
+  }
+
+  private boolean isAlwaysCovered() {
+    return ON_EVERY_PAIR.contains(file)
+        || (folder().equals("consul") && agent.equals(REFERENCE))
+        || (store.equals(ETCD)
+            && (agent.equals(REFERENCE) || UNDER_PATRONI_ON_ETCD.contains(file)));
+  }
+
+  /** In a mixed cluster, {@code patroni} means one more node under Patroni. */
+  private boolean suitsAgent() {
+    return agent.equals(REFERENCE)
+        || Set.of("", "production", "consul").contains(folder())
+        || file.startsWith("mixed/mixed-")
+        || file.endsWith("-checkpoint.yaml")
+        || UNDER_PATRONI_ON_ETCD.contains(file);
+  }
+
+  /**
+   * Proxies, poolers, clients, health checks and most commands do not depend on the store. Fast
+   * failover needs etcd.
+   */
+  private boolean suitsStore() {
+    return switch (folder()) {
+      case "consul" -> store.equals("consul");
+      case "fast-failover", "health" -> store.equals(ETCD);
+      case "commands" -> store.equals(ETCD) || file.contains("volume");
+      case "production" -> store.equals(ETCD) || file.matches(".*/(secured|account|certificate).*");
+      default -> !(store.equals("consul") && NOT_ON_CONSUL.contains(file));
+    };
+  }
+
+  private String folder() {
+    return file.substring(0, Math.max(0, file.indexOf('/')));
+  }
+}
