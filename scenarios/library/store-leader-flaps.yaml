@@ -21,9 +21,3 @@ promises:
   leaders-at-once: { at-most: 1 }
   writes-misrouted: { at-most: 0 }
   leader-changes: { at-most: 0 }
-expected:
-  reference-on-consul:
-    may-break: [writes-out, leader-changes]
-    because: >-
-      Consul needs about 3 s for an election, in which a primary with a ttl of 5 s may have to
-      demote itself.

@@ -19,12 +19,3 @@ promises:
   availability: { at-least: 90% }
   acknowledged-writes-lost: { exactly: 0 }
   false-failovers: { at-most: 0 }
-expected:
-  reference-on-consul:
-    may-break: [writes-out, false-failovers]
-    because: >-
-      Consul can take longer to elect a leader than a ttl of 5 s leaves for renewing the lease.
-  patroni-on-consul:
-    may-break: [writes-out, availability]
-    because: >-
-      Consul can take longer to elect a leader than Patroni's retry_timeout of 3 s.

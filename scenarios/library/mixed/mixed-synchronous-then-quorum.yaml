@@ -31,8 +31,14 @@ steps:
   - expect: { streaming: 2 }
     within: 30s
   - reconfigure: { synchronous_mode: quorum }
-  # The whole node stops: a crashed server may be back, and lead again, before Patroni has published
-  # the position that confirms its vote.
+  # A crashed server may be back, and lead again, before Patroni has published the position that
+  # confirms its vote. Either leader must have every write.
+  - after: 6s
+    kill: { server: leader }
+  - after: 3s
+    expect: { streaming: 2 }
+    within: 30s
+  # With the whole node stopped, another one must take over.
   - after: 6s
     stop: leader
   - expect: { leader: another-node }

@@ -3,6 +3,7 @@ package dev.ordeal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.fulltier.LibraryRun;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.StoreChoice;
@@ -49,7 +50,11 @@ final class SimulatedLibraryTest {
 
   @TestFactory
   List<DynamicTest> on_consul() throws IOException {
-    return tests(filesForOtherStores(), StoreKind.CONSUL);
+    return tests(
+        filesForOtherStores().stream()
+            .filter(file -> !LibraryRun.NOT_ON_CONSUL.contains(name(file) + ".yaml"))
+            .toList(),
+        StoreKind.CONSUL);
   }
 
   private static List<Path> filesForOtherStores() throws IOException {
@@ -58,6 +63,7 @@ final class SimulatedLibraryTest {
         files().stream()
             .filter(file -> all || name(file).contains("store"))
             .filter(file -> !file.startsWith("library/fast-failover"))
+            .filter(file -> !file.startsWith("library/consul"))
             .toList();
     assertThat(files).hasSizeGreaterThan(10);
     return files;
