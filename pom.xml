@@ -200,7 +200,12 @@
         <plugin><artifactId>maven-clean-plugin</artifactId><version>${clean-plugin.version}</version></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>${resources-plugin.version}</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>${install-plugin.version}</version></plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>${jar-plugin.version}</version></plugin>
+        <plugin>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>${jar-plugin.version}</version>
+          <!-- Maven resolves test jars even with maven.test.skip, so they must exist. -->
+          <configuration><skip>false</skip></configuration>
+        </plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>${dependency-plugin.version}</version></plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
