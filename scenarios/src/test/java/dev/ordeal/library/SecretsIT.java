@@ -37,7 +37,6 @@ class SecretsIT {
         security: on
         agent: { ttl: 20s, retry-timeout: 6s }
       warm-up: 1s
-      offset: none
       workload:
         writes: 5/s
         application:
