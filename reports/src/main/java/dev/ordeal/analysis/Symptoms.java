@@ -128,7 +128,10 @@ public final class Symptoms {
                 && (nodes.contains(node) || (nodes.isEmpty() && fail(Run.REPLICAS, at))))
         .flatMap(node -> ofReplica(node, at).stream())
         .min(Comparator.comparing(Symptom::part))
-        .or(() -> nodes.isEmpty() ? ofApplication(leader, at) : Optional.empty());
+        .or(() ->
+            nodes.isEmpty()
+                ? ofApplication(leader, at).or(() -> ofOtherRoutes(Run.PRIMARY, leader, at))
+                : Optional.empty());
   }
 
   private Optional<Symptom> ofStore(long at) {
@@ -211,19 +214,29 @@ public final class Symptoms {
         if (agents.show(node, at, s -> !status(s, backend).equals(HEALTHY))) {
           return found(Part.AGENT, node, "it failed its health check, although its server worked");
         }
+        boolean getsReads =
+            routes.show(route(proxy, Run.REPLICAS, node), at, Event.ProxySample::up);
         return found(
-            Part.PROXY, proxy, "it had marked " + node + " as down, although that server worked");
+            Part.PROXY,
+            proxy,
+            getsReads
+                ? "it sent reads but no writes to " + node + ", although that was the primary"
+                : "it had marked " + node + " as down, although that server worked");
       }
     }
-    return members.nodes().stream()
-        .filter(other -> !other.equals(node))
-        .flatMap(other -> ofStaleRoute(backend, other, at).stream())
-        .findFirst()
+    return ofOtherRoutes(backend, node, at)
         .or(() ->
             found(
                 Part.ROUTE,
                 node,
                 "the server of " + node + " worked, but clients were not served"));
+  }
+
+  private Optional<Symptom> ofOtherRoutes(String backend, String node, long at) {
+    return members.nodes().stream()
+        .filter(other -> !other.equals(node))
+        .flatMap(other -> ofStaleRoute(backend, other, at).stream())
+        .findFirst();
   }
 
   private Optional<Symptom> ofStaleRoute(String backend, String node, long at) {

@@ -12,6 +12,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.names.Internal;
 import dev.ordeal.names.Role;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class Diagnosis {
 
   private Verdict addTo(Verdict verdict) {
     Map<String, String> byPart = new LinkedHashMap<>();
+    List<String> named = new ArrayList<>();
     List<Witness> longest =
         verdict.witnesses().stream()
             .sorted(Comparator.comparingLong(each -> -lengthNs(each)))
@@ -78,15 +80,28 @@ public final class Diagnosis {
         Symptom found = symptom.part() == Part.ROUTE ? narrowed(symptom, witness) : symptom;
         if (byPart.size() < (found.part() == Part.ROUTE ? 1 : MOST_PARTS)) {
           byPart.computeIfAbsent(found.subject(), _ -> describe(found, witness));
+          named.addAll(found.members());
         }
       }
     }
     String text = byPart.isEmpty() ? UNKNOWN + "." : String.join(" ", byPart.values());
+    // The cause may be a fault elsewhere, such as on a synchronous standby.
+    String others =
+        longest.stream()
+            .limit(1)
+            .flatMap(this::faults)
+            .filter(fault -> named.stream().noneMatch(fault::concerns))
+            .map(fault -> "`" + fault.words() + "`")
+            .distinct()
+            .collect(Collectors.joining(", "));
     return new Verdict(
         verdict.promise(),
         verdict.bound(),
         verdict.outcome(),
-        verdict.words() + " " + text,
+        verdict.words()
+            + " "
+            + text
+            + (others.isEmpty() ? "" : " In force elsewhere: " + others + "."),
         verdict.witnesses(),
         verdict.figures());
   }
