@@ -1,5 +1,6 @@
 package dev.ordeal.cli.results;
 
+import dev.ordeal.certificate.ObservedFact;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -55,6 +56,20 @@ final class OpenMetrics {
     result.judgement().stream()
         .flatMap(judgement -> judgement.verdicts().stream())
         .forEach(verdict -> add(verdict, with(labels, "promise", verdict.promise())));
+    add("writes_out", "seconds", result.safety().outage(), labels);
+    add("lost_writes", "", result.safety().lostWrites(), labels);
+    add("primaries", "", result.safety().primaries(), labels);
+  }
+
+  private void add(String name, String unit, ObservedFact fact, Map<String, String> labels) {
+    boolean isComplete = fact.value().isPresent() && fact.gap().isEmpty();
+    family("ordeal_safety_unobserved", Type.GAUGE, "", "Runs that did not fully observe a fact.")
+        .add(with(labels, "fact", name), isComplete ? 0 : 1);
+    String metric = metricName("safety_" + name, new Unit(unit, 1));
+    fact.value()
+        .ifPresent(value ->
+            family(metric, Type.SUMMARY, unit, "A safety fact, promised or not.")
+                .add(labels, value));
   }
 
   private void add(Verdict verdict, Map<String, String> labels) {
