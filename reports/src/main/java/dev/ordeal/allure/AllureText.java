@@ -67,7 +67,15 @@ final class AllureText {
       Evidence evidence, List<Verdict> verdicts, Expected expected, List<SafetyFinding> safety) {
     String result = abortReason(evidence).map(_ -> "aborted").orElse(result(verdicts, expected));
     return SafetyFinding.qualified(result, result.equals(Outcome.PASS.text()), safety)
-        + writesOut(verdicts).map(figure -> ", writes out " + figure.text()).orElse("")
+        + writesOut(verdicts)
+            .map(Figure::text)
+            .or(() ->
+                safety.stream()
+                    .filter(each -> each.name().equals(SafetyFinding.OUTAGE) && !each.isWarning())
+                    .map(SafetyFinding::text)
+                    .findFirst())
+            .map(time -> ", writes out " + time)
+            .orElse("")
         + ": "
         + evidence.run().scenario();
   }

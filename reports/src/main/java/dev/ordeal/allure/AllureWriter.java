@@ -122,10 +122,10 @@ public final class AllureWriter {
         isExpected
             ? AllureText.expectations(verdicts, expected)
             : AllureText.surprises(evidence, verdicts, expected);
-    List<SafetyFinding> violations = SafetyFinding.violations(safety);
-    if (result.getStatus() == Status.PASSED && !violations.isEmpty()) {
+    List<SafetyFinding> caveats = SafetyFinding.caveats(safety);
+    if (result.getStatus() == Status.PASSED && !caveats.isEmpty()) {
       result.setStatus(Status.SKIPPED);
-      message = violations.stream().map(SafetyFinding::line).collect(Collectors.joining("\n"));
+      message = caveats.stream().map(SafetyFinding::line).collect(Collectors.joining("\n"));
     }
     if (!message.isEmpty()) {
       result.setStatusDetails(

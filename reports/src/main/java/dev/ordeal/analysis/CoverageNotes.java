@@ -41,7 +41,18 @@ public final class CoverageNotes {
   }
 
   public static List<String> untestedParts(Evidence evidence) {
-    return after(notTested(""), evidence);
+    Stream<String> steps =
+        after("skipped `", evidence).stream()
+            .map(rest -> "`" + rest.substring(0, rest.indexOf("`: ") + 1));
+    Stream<String> faults =
+        evidence
+            .of(Event.FaultMarked.class)
+            .filter(mark -> mark.words().startsWith("skipped: "))
+            .map(mark -> "`" + mark.fault() + "`");
+    return Stream.concat(
+            after(notTested(""), evidence).stream(),
+            Stream.concat(steps, faults).distinct().map(step -> "the skipped step " + step))
+        .toList();
   }
 
   /** Why {@code fact} cannot be observed; empty if it can. */

@@ -96,8 +96,7 @@ final class PromiseList {
   String overallBadge() {
     Result result = certification.result();
     boolean isQualified =
-        result == Result.SHOWN
-            && !SafetyFinding.violations(SafetyFinding.of(certification)).isEmpty();
+        result == Result.SHOWN && !SafetyFinding.caveats(SafetyFinding.of(certification)).isEmpty();
     return isQualified ? badge(result, "qualified") : badge(result);
   }
 

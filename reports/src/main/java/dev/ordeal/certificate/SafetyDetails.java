@@ -2,6 +2,7 @@ package dev.ordeal.certificate;
 
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.SafetyFact;
@@ -83,6 +84,11 @@ public record SafetyDetails(
       if (application.isEmpty()) {
         reasons.putIfAbsent(SafetyFact.LOST_WRITES, reason);
       }
+    }
+    Optional<String> healing = OutageAtHealing.explain(run);
+    if (time.outcome() == Outcome.PASS && healing.isPresent()) {
+      time = new Found(Outcome.INCONCLUSIVE, time.value());
+      reasons.put(SafetyFact.TIME_WITHOUT_WRITES, healing.get());
     }
     application.ifPresent(verdict -> addGap(SafetyFact.LOST_WRITES, verdict, reasons));
     addGap(SafetyFact.TWO_PRIMARIES, leaders, reasons);

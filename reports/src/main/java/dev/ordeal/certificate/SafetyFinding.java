@@ -13,7 +13,8 @@ import java.util.List;
  * to every result, and changes none.
  *
  * @param outcome FAIL for a violation in any run; PASS only if every run shows that there was none
- * @param brief what happened, without figures; it applies only if the outcome is FAIL
+ * @param brief for a headline: what happened if the outcome is FAIL, otherwise what is unknown;
+ *     empty if there is nothing to add
  */
 public record SafetyFinding(String name, Outcome outcome, String text, String brief) {
 
@@ -69,21 +70,31 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
     return findings.stream().filter(finding -> finding.outcome == Outcome.FAIL).toList();
   }
 
+  /** The findings that keep a result from being green: violations, and unobserved facts. */
+  public static List<SafetyFinding> caveats(List<SafetyFinding> findings) {
+    return findings.stream().filter(finding -> !finding.brief.isEmpty()).toList();
+  }
+
   /**
-   * A headline, followed by what happened: {@code Held, but there was split brain}.
+   * A headline, followed by what happened, or else by what is unknown: {@code Held, but there was
+   * split brain}.
    *
    * @param isGood whether the headline alone reads as a success
    */
   public static String qualified(String headline, boolean isGood, List<SafetyFinding> findings) {
     List<String> happened = violations(findings).stream().map(SafetyFinding::brief).toList();
+    List<String> unknown = caveats(findings).stream().map(SafetyFinding::brief).toList();
+    if (isGood && happened.isEmpty() && !unknown.isEmpty()) {
+      return headline + ", but it is unknown " + String.join(" and ", unknown);
+    }
     return happened.isEmpty()
         ? headline
         : headline + (isGood ? ", but " : "; ") + String.join(" and ", happened);
   }
 
-  /** The outcome whose colour a headline gets: never that of success beside a violation. */
+  /** The outcome whose colour a headline gets: never that of success beside a caveat. */
   public static Outcome colour(Outcome outcome, List<SafetyFinding> findings) {
-    return violations(findings).isEmpty() ? outcome : outcome.worse(Outcome.INCONCLUSIVE);
+    return caveats(findings).isEmpty() ? outcome : outcome.worse(Outcome.INCONCLUSIVE);
   }
 
   /** The end of a trial's line; empty without a violation or an overload. */

@@ -26,6 +26,7 @@ final class SafetyText {
   private static final String BRIEF_DAMAGE = "the data was inconsistent";
   private static final String SPLIT = "more than one node acted as the primary";
   private static final String BRIEF_SPLIT = "there was split brain";
+  private static final String UNKNOWN_OUTAGE = "how long writes can be out";
 
   private SafetyText() {}
 
@@ -39,7 +40,7 @@ final class SafetyText {
               SafetyFinding.OUTAGE,
               outage.outcome(),
               length(outage) + outage.gap().map(gap -> ": " + gap).orElse(""),
-              ""));
+              unknown(List.of(outage), UNKNOWN_OUTAGE)));
     }
     String permission = permission(runs, RunSafety::isLossForbidden);
     all.add(
@@ -91,7 +92,7 @@ final class SafetyText {
         name,
         fact.outcome(),
         fact.text(what, "none") + fact.gap().map(gap -> separator + gap).orElse(""),
-        brief);
+        brief(List.of(fact), brief));
   }
 
   private static SafetyFinding several(
@@ -99,7 +100,7 @@ final class SafetyText {
     long violated = count(facts, State.VIOLATED);
     long clear = count(facts, State.CLEAR);
     if (count(facts, State.NOT_RECORDED) == facts.size()) {
-      return new SafetyFinding(name, Outcome.INCONCLUSIVE, "not recorded", brief);
+      return new SafetyFinding(name, Outcome.INCONCLUSIVE, "not recorded", "");
     }
     List<String> parts = new ArrayList<>();
     if (violated > 0) {
@@ -110,7 +111,17 @@ final class SafetyText {
       parts.add(
           (clear == facts.size() ? "none in %s trials" : "none in the other %s").formatted(clear));
     }
-    return new SafetyFinding(name, worst(facts), String.join("; ", parts), brief);
+    return new SafetyFinding(name, worst(facts), String.join("; ", parts), brief(facts, brief));
+  }
+
+  private static String brief(List<ObservedFact> facts, String violation) {
+    return worst(facts) == Outcome.FAIL ? violation : unknown(facts, "whether " + violation);
+  }
+
+  /** Empty for released data, which records no gaps. */
+  private static String unknown(List<ObservedFact> facts, String what) {
+    long gaps = facts.stream().filter(fact -> fact.gap().isPresent()).count();
+    return gaps == 0 ? "" : gaps == facts.size() ? what : what + share(gaps, facts.size());
   }
 
   /** How many observations are incomplete, each kind with the reason of its first trial. */
@@ -154,7 +165,11 @@ final class SafetyText {
               .collect(Collectors.joining(" to ")));
     }
     parts.addAll(gaps(facts));
-    return new SafetyFinding(SafetyFinding.OUTAGE, worst(facts), String.join("; ", parts), "");
+    return new SafetyFinding(
+        SafetyFinding.OUTAGE,
+        worst(facts),
+        String.join("; ", parts),
+        unknown(facts, UNKNOWN_OUTAGE));
   }
 
   /** The time without writes of one run. */

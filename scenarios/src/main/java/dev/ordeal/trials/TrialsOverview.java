@@ -2,6 +2,7 @@ package dev.ordeal.trials;
 
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.RunFolder;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +31,13 @@ public final class TrialsOverview {
    * @param folder the folder of the run folders
    * @return the file
    */
-  public static Path write(List<FinishedTrial> all, Path folder) {
+  public static Path write(List<FinishedTrial> all, List<SkippedScenario> skipped, Path folder) {
+    List<SafetyFinding> safety = new ArrayList<>(FinishedTrial.safetyOf(all));
+    for (SkippedScenario each : skipped) {
+      safety.add(
+          new SafetyFinding(
+              "skipped", Outcome.INCONCLUSIVE, each.scenario() + ": " + each.reason(), ""));
+    }
     Path page = folder.resolve(RunFolder.PAGE);
     try {
       Files.createDirectories(folder);
@@ -37,7 +45,7 @@ public final class TrialsOverview {
           page,
           TrialsPage.of(
               TrialSetSummary.bySet(all).map(set -> group(set, set.size() < all.size())).toList(),
-              FinishedTrial.safetyOf(all)));
+              safety));
     } catch (IOException error) {
       throw new UncheckedIOException("could not write " + page, error);
     }

@@ -110,7 +110,7 @@ public final class JudgeCommand extends Subcommand {
     if (files.isJson()) {
       // Run folders in several folders may have the same name.
       Function<Path, String> shown = folders.size() > 1 ? Path::toString : TrialResults::nameOf;
-      out.println(TrialResults.json(results, List.of(), trials.planned(), shown));
+      out.println(TrialResults.json(results, trials.skipped(), trials.planned(), shown));
     } else {
       boolean comparison = results.stream().map(RunResult::agentLabel).distinct().count() > 1;
       if (comparison) {
@@ -127,7 +127,7 @@ public final class JudgeCommand extends Subcommand {
         out.println("Judged by the promises in " + replacement + ".");
       }
     }
-    files.write(results, List.of());
+    files.write(results, trials.skipped());
     return TrialOrder.worstOutcome(trials.all()).orElse(ExitCode.INCONCLUSIVE);
   }
 }

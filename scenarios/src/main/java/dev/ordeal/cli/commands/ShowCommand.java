@@ -62,7 +62,7 @@ public final class ShowCommand extends Subcommand {
     JudgedTrials trials =
         JudgedTrials.of(List.of(folder), Optional.empty(), errors, JudgedRun::writePage);
     requireValidInput();
-    return TrialsOverview.write(trials.all(), folder);
+    return TrialsOverview.write(trials.all(), trials.skipped(), folder);
   }
 
   private void requireWritable() {

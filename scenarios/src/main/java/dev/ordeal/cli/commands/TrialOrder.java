@@ -99,7 +99,7 @@ record TrialOrder(List<NextTrial> trials) {
 
   private void write(List<FinishedTrial> all, TrialOptions options, Path folder) {
     TrialResults.write(all, options.skipped(), trials.size(), folder);
-    TrialsOverview.write(all, folder);
+    TrialsOverview.write(all, options.skipped(), folder);
   }
 
   /**

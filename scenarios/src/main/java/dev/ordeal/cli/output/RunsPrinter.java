@@ -51,6 +51,7 @@ public final class RunsPrinter {
                   text("verdict", row -> row.promise().outcome().text()),
                   text("measured", row -> measured(row.promise())))));
     }
+    all.forEach(this::explain);
     TrialText.repeatCommands(all).forEach(out::println);
     List<String> counts = new ArrayList<>();
     for (Outcome outcome : Outcome.values()) {
@@ -68,6 +69,20 @@ public final class RunsPrinter {
                     FinishedTrial.safetyOf(all)),
                 folder.resolve(RunFolder.PAGE)));
     out.flush();
+  }
+
+  /** The explanations that the table does not have. */
+  private void explain(FinishedTrial trial) {
+    rows(trial).stream()
+        .map(Row::promise)
+        .filter(row -> row.outcome() != Outcome.PASS && !row.measured().isEmpty())
+        .forEach(row ->
+            out.printf(
+                "%s, %s: %s. %s%n",
+                trial.set().name(),
+                row.promise(),
+                row.outcome().text(),
+                TerminalText.line(row.words())));
   }
 
   private static long countWith(List<FinishedTrial> all, Outcome outcome) {

@@ -11,6 +11,7 @@ import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
+import dev.ordeal.trials.SkippedScenario;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
@@ -35,7 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param planned the number of trials that were to be run
  * @param failed the number of trials without evidence, because they could not be run
  */
-public record JudgedTrials(int planned, int failed, List<FinishedTrial> all) {
+public record JudgedTrials(
+    int planned, int failed, List<FinishedTrial> all, List<SkippedScenario> skipped) {
   /**
    * The name of a trial's run folder: scenario, agent with its times, world, seed. Those of single
    * runs begin with their time.
@@ -101,7 +103,7 @@ public record JudgedTrials(int planned, int failed, List<FinishedTrial> all) {
               Optional.empty()));
     }
     trials.sort(Comparator.comparingLong(TrialResults.StoredTrial::seed));
-    return new TrialResults.Stored(trials.size(), trials);
+    return new TrialResults.Stored(trials.size(), trials, Optional.empty());
   }
 
   /**
@@ -116,12 +118,14 @@ public record JudgedTrials(int planned, int failed, List<FinishedTrial> all) {
       throws IOException {
     List<FinishedTrial> all = new ArrayList<>();
     Map<SetKey, TrialSet> sets = new HashMap<>();
+    List<SkippedScenario> skipped = new ArrayList<>();
     int planned = 0;
     int failed = 0;
     for (Path folder : folders) {
       TrialResults.Stored stored =
           hasResults(folder) ? TrialResults.read(folder) : withoutResults(folder);
       planned += stored.planned();
+      stored.skipped().ifPresent(skipped::addAll);
       for (TrialResults.StoredTrial trial : stored.trials()) {
         if (trial.failure().isPresent()) {
           failed++;
@@ -139,7 +143,7 @@ public record JudgedTrials(int planned, int failed, List<FinishedTrial> all) {
         }
       }
     }
-    return new JudgedTrials(planned, failed, all);
+    return new JudgedTrials(planned, failed, all, skipped);
   }
 
   /** Trials with the same key were run under the same conditions. */

@@ -168,7 +168,7 @@ public final class TrialResults {
   }
 
   /** What is needed to judge the trials again. */
-  record Stored(int planned, List<StoredTrial> trials) {
+  record Stored(int planned, List<StoredTrial> trials, Optional<List<SkippedScenario>> skipped) {
     Stored {
       trials = List.copyOf(trials);
     }

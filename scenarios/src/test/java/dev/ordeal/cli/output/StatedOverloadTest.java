@@ -66,7 +66,7 @@ class StatedOverloadTest {
           printer.accept(new PrintWriter(text));
           assertThat(text.toString()).contains("the machine was overloaded", "acknowledged write");
         });
-    assertThat(TrialsOverview.write(all, folder))
+    assertThat(TrialsOverview.write(all, List.of(), folder))
         .content()
         .contains("the machine was overloaded in 2 of 2 trials");
   }

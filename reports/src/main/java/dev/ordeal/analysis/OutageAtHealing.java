@@ -1,0 +1,90 @@
+package dev.ordeal.analysis;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.Phase;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An outage that went on when the steps ended, at which point Ordeal heals every fault. The run
+ * does not show whether, or when, the cluster would have ended it.
+ */
+public final class OutageAtHealing {
+  /** Acknowledgements that were on their way may follow a fault in the last step. */
+  private static final long IN_FLIGHT_NS = 100_000_000;
+
+  /** A shorter pause is an outage only if a write failed in it. */
+  private static final long LEAST_PAUSE_NS = 1_000_000_000;
+
+  /** A standby confirms commits before a sample shows that it streams. */
+  private static final long SAMPLE_DELAY_NS = 500_000_000;
+
+  private OutageAtHealing() {}
+
+  /** The reason why the time without writes is a lower limit; empty without such an outage. */
+  public static Optional<String> explain(Run run) {
+    return run.startOf(Phase.HEAL).flatMap(healNs -> explain(run, healNs));
+  }
+
+  private static Optional<String> explain(Run run, long healNs) {
+    List<FaultSpan> healed =
+        run.faults().stream()
+            .filter(fault -> fault.appliedNs().filter(at -> at <= healNs).isPresent())
+            .filter(fault -> fault.healedNs().filter(at -> at >= healNs).isPresent())
+            .filter(fault -> wasHealedAfterSteps(run, fault))
+            .toList();
+    return Outage.longest(
+            run, outage -> outage.fromNs() <= healNs + IN_FLIGHT_NS && healNs < outage.toNs())
+        .filter(outage -> !healed.isEmpty() && outage.ended() && isNoticeable(run, outage))
+        .filter(outage -> !wasReplaced(run, outage, healNs, healed))
+        .map(_ ->
+            "writes resumed only after the last step, when Ordeal healed %s; to see whether they resume without that, end with `expect: { writes: flowing }`"
+                .formatted(
+                    healed.stream()
+                        .map(fault -> "`" + fault.words() + "`")
+                        .collect(joining(" and "))));
+  }
+
+  /**
+   * Whether the healing concerned only a leader that had been replaced by then, and whose successor
+   * did not need it as a standby.
+   */
+  private static boolean wasReplaced(Run run, Outage outage, long healNs, List<FaultSpan> healed) {
+    Optional<String> next = run.leaders().at(healNs);
+    return run.leaders()
+        .lastUpTo(outage.fromNs())
+        .map(Span::node)
+        .filter(old -> next.isPresent() && next.equals(outage.backAt()) && !old.equals(next.get()))
+        .filter(old -> healed.stream().allMatch(fault -> fault.concerns(old)))
+        .filter(old ->
+            run.evidence()
+                .of(Event.ServerSample.class)
+                .filter(sample -> sample.node().equals(old) && healNs <= sample.atNs())
+                .filter(sample -> sample.atNs() <= outage.toNs() + SAMPLE_DELAY_NS)
+                .noneMatch(sample -> sample.streaming().orElse(false)))
+        .isPresent();
+  }
+
+  /** By the order of events: in simulation, the last step and the healing share an instant. */
+  private static boolean wasHealedAfterSteps(Run run, FaultSpan fault) {
+    return run.evidence().events().stream()
+        .dropWhile(
+            event -> !(event instanceof Event.PhaseStarted start && start.phase() == Phase.HEAL))
+        .anyMatch(event ->
+            event instanceof Event.FaultMarked mark
+                && mark.id() == fault.id()
+                && mark.mark() == FaultMark.HEALED);
+  }
+
+  private static boolean isNoticeable(Run run, Outage outage) {
+    return outage.lengthNs() >= LEAST_PAUSE_NS
+        || !run.operations().stream()
+            .filter(Run::isPrimaryWrite)
+            .filter(write ->
+                outage.fromNs() <= write.scheduledNs() && write.scheduledNs() < outage.toNs())
+            .allMatch(Run::isServed);
+  }
+}
