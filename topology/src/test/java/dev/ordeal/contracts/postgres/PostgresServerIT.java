@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.containers.AgentContainer;
 import dev.ordeal.live.machine.ExecAnswer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,11 +26,12 @@ import org.junit.jupiter.api.TestFactory;
 final class PostgresServerIT {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final String REPORT = "/tmp/report";
-  private static final int LINES_OF_LOG = 60;
+  private static final Path LOG = Path.of("target/postgres-contract.log").toAbsolutePath();
 
   @TestFactory
-  Stream<DynamicTest> contract() {
+  Stream<DynamicTest> contract() throws IOException {
     Results answer = runTests();
+    Files.writeString(LOG, answer.log());
     Map<String, String> byName = failures(answer.report());
     return ContractRunner.tests().stream()
         .map(test ->
@@ -35,7 +39,7 @@ final class PostgresServerIT {
                 test.getName(),
                 () ->
                     assertThat(byName.get(test.getName()))
-                        .as(() -> "what it failed with; the log ends so:\n" + end(answer.log()))
+                        .as("the failure; the log of the servers is %s", LOG)
                         .isEqualTo("")));
   }
 
@@ -77,10 +81,5 @@ final class PostgresServerIT {
       }
     }
     return failures;
-  }
-
-  private static String end(String log) {
-    var lines = log.lines().toList();
-    return String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_OF_LOG), lines.size()));
   }
 }
