@@ -36,7 +36,7 @@ public final class AgentContainer implements AutoCloseable {
   private static final String CLASSES = "/opt/test/classes/";
   private static final String LIBRARIES = "/opt/test/lib/";
   private static final NodeName NAME = new NodeName("node1");
-  private static final int MEGABYTES = 512;
+  private static final int MEGABYTES = 1024;
   private static final long SHARED_MEMORY = 256L * 1024 * 1024;
 
   private final OwnNetwork network;
