@@ -2,6 +2,7 @@ package dev.ordeal.fulltier;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -10,6 +11,7 @@ import java.util.stream.IntStream;
 final class FullTier {
   private static final int BAD_INPUT = 2;
   private static final int COULD_NOT_RUN = 4;
+  private static final Duration JOB_LIMIT = Duration.ofHours(1);
 
   private FullTier() {}
 
@@ -49,7 +51,9 @@ final class FullTier {
       return 0;
     }
     if (command.equals("run")) {
-      var run = new ShardRun(results, seed, new ProcessBuilder("mvn", "--batch-mode").inheritIO());
+      var run =
+          new ShardRun(
+              results, seed, new ProcessBuilder("mvn", "--batch-mode").inheritIO(), JOB_LIMIT);
       for (int number : numbers) {
         System.err.printf("full-tier: shard %d of %d%n", number, plan.shards().size());
         run.run(number, plan.shards().get(number - 1));

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
@@ -18,10 +19,10 @@ import java.util.function.Predicate;
  * process too, so the failures that it causes are not kept.
  *
  * @param maven starts Maven in the checkout
+ * @param jobLimit how long Maven may run without ending a job
  */
-record ShardRun(JobResults results, long seed, ProcessBuilder maven) {
+record ShardRun(JobResults results, long seed, ProcessBuilder maven, Duration jobLimit) {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration JOB_LIMIT = Duration.ofHours(1);
 
   /** Exit codes above this one mean that a signal ended the process. */
   private static final int LAST_OWN_EXIT_CODE = 128;
@@ -57,6 +58,11 @@ record ShardRun(JobResults results, long seed, ProcessBuilder maven) {
     boolean anyFailed;
     try {
       anyFailed = collect(process, open, reported);
+    } catch (TimeoutException e) {
+      results.write(
+          remainder(number),
+          new JobResults.Entry(Status.FAILED, 0, String.valueOf(e.getMessage())));
+      return;
     } finally {
       stop(process);
       Runtime.getRuntime().removeShutdownHook(hook);
@@ -77,7 +83,7 @@ record ShardRun(JobResults results, long seed, ProcessBuilder maven) {
 
   /** Keeps results until Maven ends, and returns whether one of them is a failure. */
   private boolean collect(Process process, List<String> jobs, JobResults reported)
-      throws IOException, InterruptedException {
+      throws IOException, InterruptedException, TimeoutException {
     List<String> open = new ArrayList<>(jobs);
     boolean anyFailed = false;
     long progressNs = System.nanoTime();
@@ -96,9 +102,9 @@ record ShardRun(JobResults results, long seed, ProcessBuilder maven) {
           progressNs = System.nanoTime();
         }
       }
-      if (since(progressNs).compareTo(JOB_LIMIT) > 0) {
-        throw new IOException(
-            "no job ended within %d minutes; waited for %s".formatted(JOB_LIMIT.toMinutes(), open));
+      if (since(progressNs).compareTo(jobLimit) > 0) {
+        throw new TimeoutException(
+            "no job ended within %d minutes; waited for %s".formatted(jobLimit.toMinutes(), open));
       }
     }
     return anyFailed;

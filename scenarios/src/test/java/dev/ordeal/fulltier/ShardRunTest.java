@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,9 +79,22 @@ class ShardRunTest {
     assertThat(merged(1).exitCode()).isEqualTo(3);
   }
 
+  @Test
+  void a_hang_remains_a_failure_after_the_shard_was_continued() throws Exception {
+    run(1, "exec sleep 60", Duration.ZERO);
+    run(1, ALL_PASS);
+    assertThat(merged(1).exitCode()).isOne();
+    assertThat(merged(1).markdown()).contains("waited for [OneIT, TwoIT, crash.yaml]");
+  }
+
   private void run(int shard, String script) throws Exception {
+    run(shard, script, Duration.ofMinutes(5));
+  }
+
+  private void run(int shard, String script, Duration jobLimit) throws Exception {
     var maven = new ProcessBuilder("sh", "-c", PRELUDE + script, "mvn").directory(folder.toFile());
-    new ShardRun(new JobResults(folder), 1, maven).run(shard, PLAN.shards().get(shard - 1));
+    new ShardRun(new JobResults(folder), 1, maven, jobLimit)
+        .run(shard, PLAN.shards().get(shard - 1));
   }
 
   private MergedShards merged(Integer... shards) throws IOException {
