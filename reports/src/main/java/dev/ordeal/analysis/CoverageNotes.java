@@ -3,12 +3,30 @@ package dev.ordeal.analysis;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The texts of the {@link Event.Note}s in which a run records what it cannot show. */
 public final class CoverageNotes {
 
+  /** Evidence of older releases has the second form. */
+  private static final Pattern SKIPPED = Pattern.compile("(?s)(?:skipped|left out) (`.*?`): ");
+
   private CoverageNotes() {}
+
+  /** A step that the scenario allows to be skipped. */
+  public static String skipped(String step, String reason) {
+    return "skipped `%s`: %s".formatted(step, reason);
+  }
+
+  /** The quoted step of a {@link #skipped} note; empty for any other note. */
+  public static Optional<String> skippedStep(Event.Note note) {
+    return Optional.of(SKIPPED.matcher(note.words()))
+        .filter(Matcher::lookingAt)
+        .map(found -> found.group(1));
+  }
 
   /**
    * A part of the user's system that the run leaves out.
@@ -42,12 +60,11 @@ public final class CoverageNotes {
 
   public static List<String> untestedParts(Evidence evidence) {
     Stream<String> steps =
-        after("skipped `", evidence).stream()
-            .map(rest -> "`" + rest.substring(0, rest.indexOf("`: ") + 1));
+        evidence.of(Event.Note.class).flatMap(note -> skippedStep(note).stream());
     Stream<String> faults =
         evidence
             .of(Event.FaultMarked.class)
-            .filter(mark -> mark.words().startsWith("skipped: "))
+            .filter(mark -> mark.words().matches("(?s)(skipped|left out): .*"))
             .map(mark -> "`" + mark.fault() + "`");
     return Stream.concat(
             after(notTested(""), evidence).stream(),

@@ -59,13 +59,20 @@ public final class OutageAtHealing {
         .map(Span::node)
         .filter(old -> next.isPresent() && next.equals(outage.backAt()) && !old.equals(next.get()))
         .filter(old -> healed.stream().allMatch(fault -> fault.concerns(old)))
-        .filter(old ->
-            run.evidence()
-                .of(Event.ServerSample.class)
-                .filter(sample -> sample.node().equals(old) && healNs <= sample.atNs())
-                .filter(sample -> sample.atNs() <= outage.toNs() + SAMPLE_DELAY_NS)
-                .noneMatch(sample -> sample.streaming().orElse(false)))
+        .filter(old -> wasSeenNotToStream(run, old, healNs, outage.toNs()))
         .isPresent();
+  }
+
+  /** False unless the samples reach the end of the period. */
+  private static boolean wasSeenNotToStream(Run run, String node, long fromNs, long toNs) {
+    List<Event.ServerSample> samples =
+        run.evidence()
+            .of(Event.ServerSample.class)
+            .filter(sample -> sample.node().equals(node) && fromNs <= sample.atNs())
+            .filter(sample -> sample.sentNs() <= toNs + SAMPLE_DELAY_NS)
+            .toList();
+    return samples.stream().anyMatch(sample -> toNs <= sample.atNs())
+        && samples.stream().noneMatch(sample -> sample.streaming().orElse(false));
   }
 
   /** By the order of events: in simulation, the last step and the healing share an instant. */

@@ -39,6 +39,7 @@ public final class Symptoms {
   private final Readings<Event> proxies;
   private final Readings<Event.ProxySample> routes;
   private final Readings<Event.ClientOperation> clients;
+  private final Readings<Event.ClientOperation> failures;
   private final Readings<Event.ApplicationCall> calls;
 
   public Symptoms(Run run) {
@@ -63,6 +64,11 @@ public final class Symptoms {
             s -> route(s.proxy(), s.backend(), s.node()),
             Event::atNs);
     clients = new Readings<>(run.operations().stream(), s -> s.path(), s -> s.scheduledNs());
+    failures =
+        new Readings<>(
+            run.operations().stream().filter(s -> !Run.isServed(s)),
+            s -> s.path(),
+            s -> s.scheduledNs());
     calls = new Readings<>(all.of(Event.ApplicationCall.class), _ -> "", s -> s.scheduledNs());
   }
 
@@ -128,9 +134,11 @@ public final class Symptoms {
                 && (nodes.contains(node) || (nodes.isEmpty() && fail(Run.REPLICAS, at))))
         .flatMap(node -> ofReplica(node, at).stream())
         .min(Comparator.comparing(Symptom::part))
+        .or(() -> nodes.isEmpty() ? ofApplication(leader, at) : Optional.empty())
         .or(() ->
-            nodes.isEmpty()
-                ? ofApplication(leader, at).or(() -> ofOtherRoutes(Run.PRIMARY, leader, at))
+            // A wrong server in the backend fails only a share of the clients.
+            nodes.isEmpty() && failures.show(Run.PRIMARY, at, _ -> true)
+                ? ofOtherRoutes(Run.PRIMARY, leader, at)
                 : Optional.empty());
   }
 

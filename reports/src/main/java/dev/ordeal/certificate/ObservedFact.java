@@ -33,6 +33,10 @@ public record ObservedFact(State state, OptionalDouble value, Optional<String> g
     return Math.round(value.orElse(0));
   }
 
+  boolean isIncomplete() {
+    return outcome() == Outcome.INCONCLUSIVE || gap.isPresent();
+  }
+
   Outcome outcome() {
     return switch (state) {
       case VIOLATED -> Outcome.FAIL;

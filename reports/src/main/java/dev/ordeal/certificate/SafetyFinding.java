@@ -97,9 +97,12 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
     return caveats(findings).isEmpty() ? outcome : outcome.worse(Outcome.INCONCLUSIVE);
   }
 
-  /** The end of a trial's line; empty without a violation or an overload. */
+  /** The end of a trial's line; empty without a caveat or an overload. */
   public static String suffix(List<SafetyFinding> safety) {
-    return violations(safety).stream().map(each -> "; " + each.text()).collect(joining())
+    return caveats(safety).stream()
+            .map(each ->
+                each.outcome == Outcome.FAIL ? "; " + each.text : "; " + each.name + " unknown")
+            .collect(joining())
         + (safety.stream().anyMatch(each -> each.name.equals(OVERLOAD))
             ? "; the machine was overloaded"
             : "");

@@ -59,7 +59,7 @@ final class SafetyText {
             BRIEF_SPLIT));
     notTested(runs).ifPresent(all::add);
     run.overload().ifPresent(found -> all.add(overload(found, "")));
-    return all;
+    return asRecorded(all, runs);
   }
 
   static List<SafetyFinding> ofRuns(List<RunSafety> runs) {
@@ -83,7 +83,18 @@ final class SafetyText {
     overloads.stream()
         .min(Comparator.comparingLong(Overload::delayNs))
         .ifPresent(least -> all.add(overload(least, share(overloads.size(), runs.size()))));
-    return all;
+    return asRecorded(all, runs);
+  }
+
+  /** The signed headlines of older releases mention only violations. */
+  private static List<SafetyFinding> asRecorded(List<SafetyFinding> all, List<RunSafety> runs) {
+    boolean hasDetails = runs.stream().anyMatch(run -> run.measured().details().isPresent());
+    return all.stream()
+        .map(each ->
+            hasDetails || each.outcome() == Outcome.FAIL
+                ? each
+                : new SafetyFinding(each.name(), each.outcome(), each.text(), ""))
+        .toList();
   }
 
   private static SafetyFinding single(String name, ObservedFact fact, String what, String brief) {
@@ -118,9 +129,8 @@ final class SafetyText {
     return worst(facts) == Outcome.FAIL ? violation : unknown(facts, "whether " + violation);
   }
 
-  /** Empty for released data, which records no gaps. */
   private static String unknown(List<ObservedFact> facts, String what) {
-    long gaps = facts.stream().filter(fact -> fact.gap().isPresent()).count();
+    long gaps = facts.stream().filter(ObservedFact::isIncomplete).count();
     return gaps == 0 ? "" : gaps == facts.size() ? what : what + share(gaps, facts.size());
   }
 
@@ -128,7 +138,7 @@ final class SafetyText {
   private static List<String> gaps(List<ObservedFact> facts) {
     Map<String, List<ObservedFact>> kinds = new LinkedHashMap<>();
     facts.stream()
-        .filter(fact -> fact.outcome() == Outcome.INCONCLUSIVE || fact.gap().isPresent())
+        .filter(ObservedFact::isIncomplete)
         .sorted(Comparator.comparing(ObservedFact::state))
         .forEach(fact ->
             kinds

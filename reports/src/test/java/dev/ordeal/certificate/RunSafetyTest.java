@@ -81,6 +81,20 @@ class RunSafetyTest {
   }
 
   @Test
+  void a_trial_without_evidence_qualifies_the_headline() {
+    var runs = List.of(RunSafety.of(Runs.failover().build(), List.of()), RunSafety.UNKNOWN);
+
+    assertThat(SafetyFinding.qualified("Held", true, SafetyFinding.ofRuns(runs)))
+        .contains("but it is unknown", "whether acknowledged writes were lost in 1 of 2 trials");
+  }
+
+  @Test
+  void the_line_of_a_trial_names_an_unobserved_fact() {
+    assertThat(SafetyFinding.suffix(RunSafety.of(Runs.withoutRows().build(), List.of()).findings()))
+        .isEqualTo("; lost writes unknown");
+  }
+
+  @Test
   void an_obstacle_does_not_hide_a_loss() {
     assertThat(lines(ApplicationRuns.losing().add(obstacle(SafetyFact.LOST_WRITES))).get(1))
         .contains("81 acknowledged writes", "not fully observed: of a setting");

@@ -133,6 +133,27 @@ class DiagnosisTest {
   }
 
   @Test
+  void a_standby_in_the_primary_backend_explains_only_failed_writes() throws IOException {
+    var run =
+        leader(CommitResult.COMMITTED)
+            .appends("node1", 10_200, 13_000, 100, 1)
+            .routed("node2", 10_000, 13_000, true)
+            .replicaStatus("node2", 10_000, 13_000, 200);
+
+    assertThat(diagnosis(run)).contains(UNKNOWN);
+    assertThat(diagnosis(run.failing(10_000, 10_200, 100, ClientOutcome.DEFINITE)))
+        .contains("the proxy proxy1; it kept node2 in its primary backend");
+  }
+
+  @Test
+  void swapped_backends_are_named() throws IOException {
+    var reads = new Event.ProxySample(FROM, "proxy1", Event.REPLICAS, "node1", true, 0, 0);
+
+    assertThat(diagnosis(clientsFail(false).add(reads)))
+        .contains("the proxy proxy1; it sent reads but no writes to node1");
+  }
+
+  @Test
   void a_pooler_is_named_only_if_there_is_one_and_a_log_shows_its_failure() throws IOException {
     var pooled =
         clientsFail(true).run(run -> run.withVersions(new TreeMap<>(Map.of("pgbouncer", "1"))));

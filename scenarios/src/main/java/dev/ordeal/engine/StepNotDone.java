@@ -1,5 +1,6 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.PriorFailover;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
@@ -11,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,18 +26,13 @@ import java.util.stream.Stream;
  */
 record StepNotDone(
     long sinceNs, long atNs, boolean isSkipped, List<String> targets, String detail) {
-  private static final String SKIPPED = "skipped ";
-
-  /** The note for a skipped step; evidence of older releases has the second form. */
-  private static final Pattern SKIPPED_NOTE = Pattern.compile("(skipped|left out) `");
-
   StepNotDone {
     targets = List.copyOf(targets);
   }
 
   /** The text of the note for a skipped step. */
   static String skipped(Step step, String why) {
-    return "%s`%s`: %s".formatted(SKIPPED, step.text(), why);
+    return CoverageNotes.skipped(step.text(), why);
   }
 
   /** All deviations of a run in chronological order. */
@@ -51,7 +46,7 @@ record StepNotDone(
     Stream<StepNotDone> steps =
         evidence
             .of(Event.Note.class)
-            .filter(note -> SKIPPED_NOTE.matcher(note.words()).lookingAt())
+            .filter(note -> CoverageNotes.skippedStep(note).isPresent())
             .map(note -> new StepNotDone(note.atNs(), note.atNs(), true, List.of(), note.words()));
     return Stream.of(faults(evidence).stream().flatMap(Marked::notDone), steps, failover)
         .flatMap(deviations -> deviations)

@@ -56,9 +56,14 @@ class QualifiedResultTest {
     Path metrics = folder.resolve("metrics");
     Called called =
         simulate(
-            "", "kill: any-replica", "leaders-at-once: { at-most: 1 }", "--metrics=" + metrics);
+            "",
+            "kill: any-replica",
+            "leaders-at-once: { at-most: 1 }",
+            "--metrics=" + metrics,
+            "--junit-xml=" + folder.resolve("junit"));
     assertThat(called.output()).containsPattern("held, but it is unknown .* whether acknowledged");
     assertThat(page()).content().contains("<header class=\"inconclusive\">");
+    assertThat(folder.resolve("junit")).content().contains("<skipped message=\"not observed: ");
     assertThat(metrics)
         .content()
         .contains("fact=\"lost_writes\"} 1", "fact=\"primaries\"} 0", "ordeal_safety_primaries{")

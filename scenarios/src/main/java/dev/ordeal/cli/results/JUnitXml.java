@@ -103,7 +103,7 @@ final class JUnitXml {
         time = 0;
       }
       if (judgement.outcome() == Outcome.PASS) {
-        for (SafetyFinding found : SafetyFinding.violations(result.safety().findings())) {
+        for (SafetyFinding found : SafetyFinding.caveats(result.safety().findings())) {
           set(
               child(testCase(suite, className, found.name() + suffix, 0), "skipped"),
               "message",

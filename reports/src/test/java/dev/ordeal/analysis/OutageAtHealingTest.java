@@ -1,0 +1,44 @@
+package dev.ordeal.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.Phase;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** node1 fails at 5 s, node2 leads from 9 s, the steps end at 10 s, and writes resume at 12 s. */
+class OutageAtHealingTest {
+  private final EvidenceBuilder run =
+      new EvidenceBuilder()
+          .leader(1, "node1")
+          .appends("node1", 1_000, 5_000, 100, 1)
+          .fault(5_000, 10_100, 1, "power-off", "node1")
+          .failing(5_000, 12_000, 100, ClientOutcome.DEFINITE)
+          .leader(9_000, "node2")
+          .add(new Event.PhaseStarted(10_000_000_000L, Phase.HEAL))
+          .appends("node2", 12_000, 14_000, 100, 100)
+          .ended(14_000);
+
+  private Optional<String> explanation(long samplesUntilMs, boolean streaming) {
+    return OutageAtHealing.explain(
+        Run.of(run.server("node1", 11_000, samplesUntilMs, "REPLICA", 1, streaming).build()));
+  }
+
+  @Test
+  void the_outage_is_measured_if_writes_resumed_without_the_old_primary() {
+    assertThat(explanation(14_000, false)).isEmpty();
+  }
+
+  @Test
+  void an_old_primary_that_streamed_may_have_ended_it() {
+    assertThat(explanation(14_000, true)).isPresent();
+  }
+
+  @Test
+  void missing_samples_do_not_show_that_it_did_not_stream() {
+    assertThat(explanation(11_500, false)).isPresent();
+  }
+}
