@@ -19,5 +19,7 @@ steps:
   - stop: node1
   - expect: { leader: node3 }
     within: 15s
+  - expect: { writes: flowing }
+    within: 30s
 promises:
   leaders-at-once: { at-most: 1 }

@@ -13,6 +13,8 @@ steps:
     within: 20s
   - slow-archive: { node: every-node, latency: 200ms }
   - switchover: { to: any-replica }
+  - expect: { writes: flowing }
+    within: 30s
 promises:
   writes-out: { at-most: 15s }
   acknowledged-writes-lost: { exactly: 0 }

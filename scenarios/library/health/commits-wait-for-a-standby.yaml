@@ -8,6 +8,9 @@ steps:
   - after: 20s
     expect: { writes: stopped }
     within: 2s
+  - heal: the-cut
+  - expect: { writes: flowing }
+    within: 60s
 promises:
   leader-changes: { exactly: 0 }
   acknowledged-writes-lost: { exactly: 0 }

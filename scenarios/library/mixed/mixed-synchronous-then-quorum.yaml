@@ -50,6 +50,8 @@ steps:
     stop: leader
   - expect: { leader: another-node }
     within: 20s
+  - expect: { writes: flowing }
+    within: 30s
 promises:
   # A server under Patroni may wait for more WAL for 5 s before it is promoted: PostgreSQL's own
   # wal_retrieve_retry_interval.

@@ -10,6 +10,8 @@ steps:
   - power-off: leader
   - expect: { leader: another-node }
     within: 40s
+  - expect: { writes: flowing }
+    within: 30s
 promises:
   writes-out: { at-most: 30s }
   leaders-at-once: { at-most: 1 }

@@ -46,6 +46,8 @@ steps:
   - stop: leader
   - expect: { leader: another-node }
     within: 2m
+  - expect: { writes: flowing }
+    within: 2m
 promises:
   leaders-at-once: { at-most: 1 }
   writes-misrouted: { at-most: 0 }

@@ -92,6 +92,10 @@ public record FaultSpan(
     return targets.stream().anyMatch(target -> names(target).contains(member));
   }
 
+  boolean concernsOnly(String member) {
+    return concerns(member) && targets.stream().allMatch(target -> names(target).contains(member));
+  }
+
   private static List<String> names(String target) {
     return List.of(target.split("[ /:]|->"));
   }

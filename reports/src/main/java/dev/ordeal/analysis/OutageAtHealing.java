@@ -5,14 +5,22 @@ import static java.util.stream.Collectors.joining;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.Reach;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An outage that went on when the steps ended, at which point Ordeal heals every fault. The run
  * does not show whether, or when, the cluster would have ended it.
  */
 public final class OutageAtHealing {
+  /** The note of a run whose final healing stopped or undid a command that was no fault. */
+  public static final String COMMANDS_UNDONE = "undid the commands that were still in force";
+
+  /** A successor that has led for longer without serving clients may have needed the healing. */
+  private static final long TAKEOVER_NS = 3_000_000_000L;
+
   /** Acknowledgements that were on their way may follow a fault in the last step. */
   private static final long IN_FLIGHT_NS = 100_000_000;
 
@@ -36,20 +44,24 @@ public final class OutageAtHealing {
             .filter(fault -> fault.healedNs().filter(at -> at >= healNs).isPresent())
             .filter(fault -> wasHealedAfterSteps(run, fault))
             .toList();
+    boolean undidCommands =
+        run.evidence().of(Event.Note.class).anyMatch(note -> note.words().equals(COMMANDS_UNDONE));
+    String names =
+        Stream.concat(
+                healed.stream().map(fault -> "`" + fault.words() + "`"),
+                Stream.of("the effects of commands").filter(_ -> undidCommands))
+            .collect(joining(" and "));
     return Outage.longest(
             run, outage -> outage.fromNs() <= healNs + IN_FLIGHT_NS && healNs < outage.toNs())
-        .filter(outage -> !healed.isEmpty() && outage.ended() && isNoticeable(run, outage))
-        .filter(outage -> !wasReplaced(run, outage, healNs, healed))
+        .filter(outage -> !names.isEmpty() && outage.ended() && isNoticeable(run, outage))
+        .filter(outage -> undidCommands || !wasReplaced(run, outage, healNs, healed))
         .map(_ ->
             "writes resumed only after the last step, when Ordeal healed %s; to see whether they resume without that, end with `expect: { writes: flowing }`"
-                .formatted(
-                    healed.stream()
-                        .map(fault -> "`" + fault.words() + "`")
-                        .collect(joining(" and "))));
+                .formatted(names));
   }
 
   /**
-   * Whether the healing concerned only a leader that had been replaced by then, and whose successor
+   * Whether the healing concerned only a leader that had just been replaced, and whose successor
    * did not need it as a standby.
    */
   private static boolean wasReplaced(Run run, Outage outage, long healNs, List<FaultSpan> healed) {
@@ -58,12 +70,16 @@ public final class OutageAtHealing {
         .lastUpTo(outage.fromNs())
         .map(Span::node)
         .filter(old -> next.isPresent() && next.equals(outage.backAt()) && !old.equals(next.get()))
-        .filter(old -> healed.stream().allMatch(fault -> fault.concerns(old)))
+        .filter(old -> healed.stream().allMatch(fault -> fault.concernsOnly(old)))
+        .filter(_ -> !next.equals(run.leaders().at(healNs - TAKEOVER_NS)))
         .filter(old -> wasSeenNotToStream(run, old, healNs, outage.toNs()))
         .isPresent();
   }
 
-  /** False unless the samples reach the end of the period. */
+  /**
+   * False unless the samples reach the end of the period. Only a server that is not back yet may be
+   * silent.
+   */
   private static boolean wasSeenNotToStream(Run run, String node, long fromNs, long toNs) {
     List<Event.ServerSample> samples =
         run.evidence()
@@ -72,7 +88,9 @@ public final class OutageAtHealing {
             .filter(sample -> sample.sentNs() <= toNs + SAMPLE_DELAY_NS)
             .toList();
     return samples.stream().anyMatch(sample -> toNs <= sample.atNs())
-        && samples.stream().noneMatch(sample -> sample.streaming().orElse(false));
+        && samples.stream()
+            .dropWhile(sample -> sample.reach() != Reach.ANSWERED)
+            .noneMatch(sample -> sample.streaming().orElse(sample.reach() == Reach.SILENT));
   }
 
   /** By the order of events: in simulation, the last step and the healing share an instant. */

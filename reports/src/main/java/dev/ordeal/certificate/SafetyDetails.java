@@ -2,6 +2,7 @@ package dev.ordeal.certificate;
 
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The safety facts of a run beyond the two verdicts of {@link Certification.Safety}.
@@ -47,6 +49,9 @@ public record SafetyDetails(
     Optional<Overload> overload) {
 
   private static final Check ANY_OUTAGE = new WritesOut(Duration.ofDays(365));
+
+  /** Two intervals at the lowest rate of writes by which an outage is measured. */
+  private static final long USUAL_PAUSE_NS = 200_000_000;
 
   public SafetyDetails {
     notObserved = new TreeMap<>(notObserved);
@@ -80,12 +85,13 @@ public record SafetyDetails(
       addGap(SafetyFact.LOST_WRITES, lost, reasons);
     } else {
       String reason = "Ordeal's clients did not write";
-      reasons.putIfAbsent(SafetyFact.TIME_WITHOUT_WRITES, reason);
+      reasons.putIfAbsent(
+          SafetyFact.TIME_WITHOUT_WRITES, reason + "; add `writes: 20/s` to the workload");
       if (application.isEmpty()) {
         reasons.putIfAbsent(SafetyFact.LOST_WRITES, reason);
       }
     }
-    Optional<String> healing = OutageAtHealing.explain(run);
+    Optional<String> healing = OutageAtHealing.explain(measured);
     if (time.outcome() == Outcome.PASS && healing.isPresent()) {
       time = new Found(Outcome.INCONCLUSIVE, time.value());
       reasons.put(SafetyFact.TIME_WITHOUT_WRITES, healing.get());
@@ -107,24 +113,36 @@ public record SafetyDetails(
         Overload.of(run));
   }
 
-  /** Outages count from the first fault. In a run without one, the start of the steps stands in. */
+  /**
+   * Outages count from the first fault. The start of the steps stands in if there is none, or if
+   * the longest outage began before it.
+   */
   private static Run withStartOfMeasurement(Run run) {
     Optional<Long> start = run.startOf(Phase.FAULTS);
-    if (!run.faults().isEmpty() || start.isEmpty()) {
+    if (start.isEmpty()) {
       return run;
     }
     var steps =
         new FaultSpan(0, "the first step", List.of(), start.get(), start, start, Optional.empty());
-    return new Run(
-        run.evidence(),
-        run.endNs(),
-        run.ended(),
-        run.leaders(),
-        List.of(steps),
-        run.commits(),
-        run.writeSpans(),
-        run.operations(),
-        run.silences());
+    var fromSteps =
+        new Run(
+            run.evidence(),
+            run.endNs(),
+            run.ended(),
+            run.leaders(),
+            Stream.concat(Stream.of(steps), run.faults().stream()).toList(),
+            run.commits(),
+            run.writeSpans(),
+            run.operations(),
+            run.silences());
+    boolean isEarlier =
+        run.faults().isEmpty()
+            || Outage.longest(fromSteps)
+                .filter(outage ->
+                    Math.min(outage.toNs(), run.faults().getFirst().askedNs()) - outage.fromNs()
+                        > USUAL_PAUSE_NS)
+                .isPresent();
+    return isEarlier ? fromSteps : run;
   }
 
   /** An inconclusive figure is a lower limit if the evidence would break any shorter bound. */

@@ -38,6 +38,20 @@ class OutageAtHealingTest {
   }
 
   @Test
+  void so_may_the_undoing_of_a_command() {
+    run.add(new Event.Note(10_200_000_000L, OutageAtHealing.COMMANDS_UNDONE));
+
+    assertThat(explanation(14_000, false)).get().asString().contains("the effects of commands");
+  }
+
+  @Test
+  void a_successor_that_led_for_long_without_clients_may_have_needed_the_healing() {
+    run.leader(6_000, "node2");
+
+    assertThat(explanation(14_000, false)).isPresent();
+  }
+
+  @Test
   void missing_samples_do_not_show_that_it_did_not_stream() {
     assertThat(explanation(11_500, false)).isPresent();
   }

@@ -112,6 +112,20 @@ class RunSafetyTest {
   }
 
   @Test
+  void an_outage_before_the_first_fault_counts() {
+    var run =
+        new EvidenceBuilder()
+            .phase(5_000, Phase.FAULTS)
+            .appends("node1", 0, 6_000, 10, 1)
+            .failing(6_000, 9_000, 10, ClientOutcome.DEFINITE)
+            .appends("node1", 9_000, 12_000, 10, 1_000)
+            .fault(10_000, 11_000, 1, "kill", "node2")
+            .ended(12_000);
+
+    assertThat(lines(run).getFirst()).startsWith("time without writes: 3.0");
+  }
+
+  @Test
   void a_certificate_states_the_loss_of_the_application() throws Exception {
     assertThat(certificate(ApplicationRuns.losing()))
         .contains(

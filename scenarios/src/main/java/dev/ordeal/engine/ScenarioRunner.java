@@ -1,6 +1,7 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.analysis.ArchiveFedStandbys;
+import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.engine.RunInterruption.Aborted;
 import dev.ordeal.environment.Waiting;
@@ -36,6 +37,11 @@ final class ScenarioRunner {
 
   /** On a cluster that is warm already, clients only have to connect. */
   private static final Duration WARM_UP_OF_WARM_CLUSTER = Duration.ofMillis(500);
+
+  /** An outage is measured only at this rate, and after ten writes. */
+  private static final double LEAST_WRITES_PER_SECOND = 10;
+
+  private static final int WARM_UP_WRITES = 15;
 
   /** `service-restored` needs a second of operations after the last failure. */
   private static final Duration SERVICE_AFTER_SETTLING = Duration.ofSeconds(2);
@@ -153,7 +159,9 @@ final class ScenarioRunner {
     enter(Phase.HEAL);
     try (var _ = Waiting.begin(run.world(), "all faults to be healed")) {
       steps.injector().healAll();
-      steps.commands().undoAll();
+      if (steps.commands().undoAll() > 0) {
+        run.note(OutageAtHealing.COMMANDS_UNDONE);
+      }
       steps.operations().awaitAnswers();
       steps.operations().endMaintenance();
     }
@@ -211,7 +219,10 @@ final class ScenarioRunner {
   }
 
   private Duration restOfShortWarmUp(Moment loadStarted) {
-    return WARM_UP_OF_WARM_CLUSTER.minus(run.world().monotonic().since(loadStarted));
+    double rate = Math.max(LEAST_WRITES_PER_SECOND, scenario.workload().writesPerSecond());
+    long millis =
+        Math.max(WARM_UP_OF_WARM_CLUSTER.toMillis(), Math.round(1000 * WARM_UP_WRITES / rate));
+    return Duration.ofMillis(millis).minus(run.world().monotonic().since(loadStarted));
   }
 
   /** Continues after the time limit: sensors that are not ready make checks inconclusive later. */
