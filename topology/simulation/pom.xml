@@ -14,6 +14,7 @@
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-model</artifactId></dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reference-agent</artifactId></dependency>
 
+    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reports</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-model</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

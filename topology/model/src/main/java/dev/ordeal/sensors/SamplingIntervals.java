@@ -25,10 +25,11 @@ public record SamplingIntervals(
    * @param active the time between two samples shortly after an event
    * @param calmEvery without recent events only every n-th of those samples is taken; 1 for all of
    *     them
+   * @param span how long an event is recent
    */
-  public record Interval(Duration active, int calmEvery) {
+  public record Interval(Duration active, int calmEvery, Duration span) {
     private static Interval ofMillis(long active, int calmEvery) {
-      return new Interval(Duration.ofMillis(active), calmEvery);
+      return new Interval(Duration.ofMillis(active), calmEvery, Duration.ofSeconds(10));
     }
   }
 
@@ -36,7 +37,7 @@ public record SamplingIntervals(
   public static final SamplingIntervals USUAL =
       new SamplingIntervals(
           Interval.ofMillis(100, 3),
-          Interval.ofMillis(20, 4),
+          new Interval(Duration.ofMillis(20), 4, Duration.ofSeconds(2)),
           Interval.ofMillis(300, 2),
           Interval.ofMillis(1000, 3),
           Interval.ofMillis(100, 3),

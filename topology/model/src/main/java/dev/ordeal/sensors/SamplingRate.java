@@ -5,29 +5,24 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 
 /**
- * Decides whether sensors sample at the full rate: for {@link #SPAN} after a fault or an operation
- * was marked or the leader key changed.
+ * Decides whether a sensor samples at its full rate: for a time after a fault or an operation was
+ * marked, the leader key changed, or a node began or ceased to commit.
  */
 final class SamplingRate {
-  /** How long one event keeps the sampling rate high. */
-  static final Duration SPAN = Duration.ofSeconds(10);
-
   private final World world;
+  private final Duration span;
   private volatile Moment until;
 
-  SamplingRate(World world) {
+  SamplingRate(World world, Duration span) {
     this.world = world;
+    this.span = span;
     this.until = world.monotonic();
   }
 
-  /**
-   * Notes an event that raises the sampling rate.
-   *
-   * @return whether the rate was low before
-   */
+  /** Returns whether the rate was low before. */
   synchronized boolean raise() {
     boolean calm = !isHigh();
-    until = world.monotonic().plus(SPAN);
+    until = world.monotonic().plus(span);
     return calm;
   }
 

@@ -37,7 +37,6 @@ final class ScheduledSensorTask extends SensorTask {
       SensorTarget target,
       Interval interval,
       Duration phase,
-      SamplingRate rate,
       SensorProbe probe,
       BooleanSupplier answersAtOnce) {
     super(world, recorder, target.sensor(), target.target(), interval.active());
@@ -45,10 +44,16 @@ final class ScheduledSensorTask extends SensorTask {
     this.intervalNs = interval.active().toNanos();
     this.calmEvery = interval.calmEvery();
     this.phase = phase;
-    this.rate = rate;
+    this.rate = new SamplingRate(world, interval.span());
     this.answersAtOnce = answersAtOnce;
     this.first = world.monotonic();
     this.last = -calmEvery;
+  }
+
+  void raiseRate() {
+    if (rate.raise()) {
+      wake();
+    }
   }
 
   @Override

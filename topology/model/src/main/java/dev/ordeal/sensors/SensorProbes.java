@@ -1,6 +1,7 @@
 package dev.ordeal.sensors;
 
 import dev.ordeal.environment.running.Probes;
+import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Recorder;
@@ -9,6 +10,7 @@ import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The probe of each kind of sensor, with the event that records its result. */
 record SensorProbes(Probes probes, Recorder clock, Duration silence) {
@@ -29,12 +31,20 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
     };
   }
 
-  SensorProbe commit(NodeName node) {
+  /**
+   * @param onChange run when the node begins or ceases to commit
+   */
+  SensorProbe commit(NodeName node, Runnable onChange) {
+    var committed = new AtomicBoolean();
     return () -> {
       long sent = clock.nowNs();
       var view = probes.commit(node, silence);
-      return List.of(
-          new Event.CommitProbe(clock.nowNs(), sent, node.value(), view.result(), view.timeline()));
+      long at = clock.nowNs();
+      boolean commits = view.result() == CommitResult.COMMITTED;
+      if (committed.getAndSet(commits) != commits) {
+        onChange.run();
+      }
+      return List.of(new Event.CommitProbe(at, sent, node.value(), view.result(), view.timeline()));
     };
   }
 

@@ -27,7 +27,6 @@ public final class Sensors {
   private final Recorder recorder;
   private final SamplingIntervals intervals;
   private final TaskGroup group;
-  private final SamplingRate rate;
   private final Probes probes;
   private final List<SensorTask> sensorTasks = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
@@ -42,14 +41,17 @@ public final class Sensors {
     this.recorder = recorder;
     this.intervals = intervals;
     this.group = world.group("sensors");
-    this.rate = new SamplingRate(world);
     this.probes = probes;
     var sensorProbes = new SensorProbes(probes, recorder, intervals.silence());
     sensorTasks.add(
         new LeaderKeySensorTask(
             world, recorder, probes.leaderSource().target(), probes, this::raise));
     schedule(Sensor.SERVER, plan.nodes(), intervals.server(), sensorProbes::server);
-    schedule(Sensor.COMMIT, plan.nodes(), intervals.commit(), sensorProbes::commit);
+    schedule(
+        Sensor.COMMIT,
+        plan.nodes(),
+        intervals.commit(),
+        node -> sensorProbes.commit(node, this::raise));
     schedule(Sensor.AGENT, plan.nodes(), intervals.agent(), sensorProbes::agent);
     schedule(Sensor.STORE, plan.store().members(), intervals.store(), sensorProbes::store);
     schedule(Sensor.PROXY, plan.proxyNames(), intervals.proxy(), sensorProbes::proxy);
@@ -75,7 +77,6 @@ public final class Sensors {
               sensorTarget,
               interval,
               phase,
-              rate,
               probe.apply(target),
               () -> probes.answerAtOnce(sensor, target)));
     }
@@ -89,8 +90,10 @@ public final class Sensors {
   }
 
   private void raise() {
-    if (rate.raise()) {
-      sensorTasks.forEach(SensorTask::wake);
+    for (SensorTask task : sensorTasks) {
+      if (task instanceof ScheduledSensorTask scheduled) {
+        scheduled.raiseRate();
+      }
     }
   }
 

@@ -2,19 +2,29 @@ package dev.ordeal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.WritersAtOnce;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.Operation;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Probes.CommitView;
+import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.sensors.SamplingIntervals;
 import dev.ordeal.sensors.Sensors;
 import dev.ordeal.world.World;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Sensors sample often after a fault or a leader change, and rarely otherwise. */
@@ -40,8 +50,8 @@ final class SensorSamplingTest {
       for (Event event : events) {
         boolean within = fromNs < event.atNs() && event.atNs() <= toNs;
         if (within && event instanceof Event.CommitProbe probe && probe.node().equals(node)) {
-          longest = Math.max(longest, probe.atNs() - last);
-          last = probe.atNs();
+          longest = Math.max(longest, probe.sentNs() - last);
+          last = Math.max(last, probe.sentNs());
         }
       }
       return Math.max(longest, toNs - last);
@@ -74,7 +84,7 @@ final class SensorSamplingTest {
           longest.add(recorded.longestGapNs(replica, idleNs - 2 * SECOND_NS, idleNs));
           trigger.run(environment, sensors, recorded.nowNs());
           long triggeredNs = recorded.nowNs();
-          world.sleep(Duration.ofSeconds(5));
+          world.sleep(Duration.ofSeconds(1));
           longest.add(recorded.longestGapNs(replica, triggeredNs, recorded.nowNs()));
           world.sleep(Duration.ofSeconds(10));
           longest.add(
@@ -107,6 +117,47 @@ final class SensorSamplingTest {
                         SimulationTestSupport.leader(environment), Optional.empty()),
                     Duration.ofSeconds(30)));
     assertThat(longest.get(1)).isLessThan(25_000_000L);
+  }
+
+  /** The limit that the manual states, at every phase of the lowest sampling rate. */
+  @Test
+  void a_split_brain_of_more_than_100_ms_is_seen_without_any_other_event() {
+    SimulationTestSupport.run(
+        "three-nodes",
+        (world, environment) -> {
+          Set<Object> writers = new HashSet<>();
+          InvocationHandler staged =
+              (_, method, arguments) ->
+                  method.getName().equals("commit")
+                      ? new CommitView(
+                          writers.contains(arguments[0])
+                              ? CommitResult.COMMITTED
+                              : CommitResult.READ_ONLY,
+                          Optional.empty())
+                      : method.invoke(environment.probes(), arguments);
+          var probes =
+              (Probes)
+                  Proxy.newProxyInstance(
+                      Probes.class.getClassLoader(), new Class<?>[] {Probes.class}, staged);
+          var recorded = new RecordedEvents(world, new ArrayList<>());
+          var sensors =
+              new Sensors(world, recorded, probes, environment.plan(), SamplingIntervals.USUAL);
+          List<NodeName> nodes = environment.plan().nodes();
+          writers.add(nodes.getFirst());
+          sensors.start();
+          for (int i = 0; i < 40; i++) {
+            world.sleep(Duration.ofMillis(2_500 + 2L * i));
+            writers.add(nodes.get((i + 1) % 2));
+            world.sleep(Duration.ofMillis(101));
+            writers.remove(nodes.get(i % 2));
+          }
+          world.sleep(Duration.ofSeconds(1));
+          sensors.stop();
+          var evidence = new EvidenceBuilder();
+          recorded.events().forEach(evidence::add);
+
+          assertThat(WritersAtOnce.of(Run.of(evidence.build()))).hasSize(40);
+        });
   }
 
   @Test
