@@ -1,7 +1,6 @@
 package dev.ordeal.cli;
 
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.TimeZone;
 
@@ -15,11 +14,12 @@ final class FixedTimeZone {
 
   /** Only for a process of Ordeal's own, not for one that runs a user's tests. */
   static void install() {
-    TimeZone.setDefault(of(ZoneId.systemDefault(), Instant.now()));
+    TimeZone.setDefault(of(TimeZone.getDefault(), Instant.now()));
   }
 
-  static TimeZone of(ZoneId zone, Instant now) {
-    ZoneOffset offset = zone.getRules().getOffset(now);
+  /** The rules of a {@code ZoneId} would be searched for in every jar. */
+  static TimeZone of(TimeZone zone, Instant now) {
+    ZoneOffset offset = ZoneOffset.ofTotalSeconds(zone.getOffset(now.toEpochMilli()) / 1000);
     return TimeZone.getTimeZone(offset.equals(ZoneOffset.UTC) ? "GMT" : "GMT" + offset.getId());
   }
 }

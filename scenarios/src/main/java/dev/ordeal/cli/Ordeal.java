@@ -32,8 +32,13 @@ import dev.ordeal.trials.JavaErrors;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.Writer;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The command line. Exit codes are those of {@link ExitCode}. */
 @Command(
@@ -52,32 +57,33 @@ import picocli.CommandLine.Command;
       "3:inconclusive: insufficient evidence",
       "4:Ordeal itself could not run",
       "130:interrupted by Ctrl-C (143: by SIGTERM); the environment was removed, the evidence kept"
-    },
-    subcommands = {
-      CommandLine.HelpCommand.class,
-      RunCommand.class,
-      TrialsCommand.class,
-      CompareCommand.class,
-      CertifyCommand.class,
-      ExploreCommand.class,
-      ReplayCommand.class,
-      MergeCommand.class,
-      SoakCommand.class,
-      CalibrateCommand.class,
-      AdoptCommand.class,
-      UpCommand.class,
-      FaultCommand.class,
-      DownCommand.class,
-      JudgeCommand.class,
-      ReportCommand.class,
-      ShowCommand.class,
-      VerifyCommand.class,
-      DoctorCommand.class,
-      ValidateCommand.class,
-      ListCommand.class,
-      SchemaCommand.class,
     })
 public final class Ordeal {
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          CommandLine.HelpCommand.class,
+          RunCommand.class,
+          TrialsCommand.class,
+          CompareCommand.class,
+          CertifyCommand.class,
+          ExploreCommand.class,
+          ReplayCommand.class,
+          MergeCommand.class,
+          SoakCommand.class,
+          CalibrateCommand.class,
+          AdoptCommand.class,
+          UpCommand.class,
+          FaultCommand.class,
+          DownCommand.class,
+          JudgeCommand.class,
+          ReportCommand.class,
+          ShowCommand.class,
+          VerifyCommand.class,
+          DoctorCommand.class,
+          ValidateCommand.class,
+          ListCommand.class,
+          SchemaCommand.class);
+
   /** Runs one command and ends the process with its exit code. */
   public static void main(String[] arguments) {
     // The default format has a second line with the date and the class.
@@ -112,7 +118,8 @@ public final class Ordeal {
     try (var _ = WaitReporter.start(screen)) {
       boolean coloured = Terminal.ansi().enabled();
       CommandLine ordeal =
-          commandLine()
+          commandLine(name ->
+                  Stream.of(arguments).anyMatch(each -> each.equals(name) || each.startsWith("@")))
               .setOut(new EscapingPrinter(screen.out(), coloured))
               .setErr(new EscapingPrinter(screen.err(), coloured));
       return InputErrors.unknownCommand(ordeal, arguments)
@@ -142,7 +149,22 @@ public final class Ordeal {
   }
 
   public static CommandLine commandLine() {
+    return commandLine(_ -> true);
+  }
+
+  /**
+   * Reading the options of all commands takes longer than a short command does.
+   *
+   * @param mayRun the other commands get only their name and description
+   */
+  private static CommandLine commandLine(Predicate<String> mayRun) {
     var ordeal = new CommandLine(new Ordeal());
+    for (Class<?> type : COMMANDS) {
+      Command command = Objects.requireNonNull(type.getAnnotation(Command.class));
+      CommandSpec listed = CommandSpec.create();
+      listed.usageMessage().header(command.header()).description(command.description());
+      ordeal.addSubcommand(command.name(), mayRun.test(command.name()) ? type : listed);
+    }
     // Every command offers --version, but picocli does not pass the provider on.
     ordeal
         .getSubcommands()

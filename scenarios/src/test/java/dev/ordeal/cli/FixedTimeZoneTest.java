@@ -3,7 +3,7 @@ package dev.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.time.ZoneId;
+import java.util.TimeZone;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +18,6 @@ class FixedTimeZoneTest {
   void a_zone_becomes_an_offset_that_needs_no_time_zone_data(String zone, String sent) {
     Instant summer = Instant.parse("2026-07-01T12:00:00Z");
 
-    assertThat(FixedTimeZone.of(ZoneId.of(zone), summer).getID()).isEqualTo(sent);
+    assertThat(FixedTimeZone.of(TimeZone.getTimeZone(zone), summer).getID()).isEqualTo(sent);
   }
 }
