@@ -1,6 +1,7 @@
 package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
@@ -60,6 +61,28 @@ class ToxiproxyRestartIT {
         assertThat(stall.heal()).isEqualTo("toxics removed");
         assertThat(refusal.heal()).isEqualTo("proxies enabled");
       }
+    }
+  }
+
+  @Test
+  void a_shell_is_kept_until_it_ends_or_hangs() throws Exception {
+    try (Started started =
+            new Started(
+                Plans.read(
+                    "shell", "nodes: 1\nstore: { members: 1 }\nagent: { kind: patroni }\n"));
+        var shell = started.environment.containers().toxiproxy().shell()) {
+      ExecAnswer first = shell.run("echo $$", Started.LIMIT);
+      assertThat(shell.run("echo a; echo b >&2; exit 3", Started.LIMIT))
+          .isEqualTo(new ExecAnswer(3, "a b", ""));
+      assertThat(shell.run("echo $$", Started.LIMIT)).isEqualTo(first);
+
+      assertThatIOException()
+          .isThrownBy(() -> shell.run("kill $$", Started.LIMIT))
+          .withMessageContaining("has ended");
+      assertThatIOException()
+          .isThrownBy(() -> shell.run("sleep 3; echo late", Duration.ofMillis(500)))
+          .withMessageContaining("did not answer");
+      assertThat(shell.run("echo new", Started.LIMIT).output()).isEqualTo("new");
     }
   }
 

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -22,21 +23,17 @@ public record ContainerFile(String text, Optional<Integer> owner) {
   }
 
   /**
-   * Copies it into a container, running or not.
+   * Copies files into a container, running or not. The engine starts a process for each call.
    *
-   * @param folder an existing folder above {@code path}; in a read-only container, a volume
+   * @param folder an existing folder above their paths; in a read-only container, a volume
    */
-  void copyTo(DockerClient client, String container, String folder, String path) {
-    byte[] content = text.getBytes(StandardCharsets.UTF_8);
-    var entry = new TarArchiveEntry(path.substring(folder.length()));
-    entry.setSize(content.length);
-    entry.setMode(owner.isPresent() ? 0600 : 0644);
-    entry.setUserId(owner.orElse(0));
+  static void copy(
+      DockerClient client, String container, String folder, Map<String, ContainerFile> byPath) {
     var archive = new ByteArrayOutputStream();
     try (var tar = new TarArchiveOutputStream(archive)) {
-      tar.putArchiveEntry(entry);
-      tar.write(content);
-      tar.closeArchiveEntry();
+      for (var file : byPath.entrySet()) {
+        file.getValue().addTo(tar, file.getKey().substring(folder.length()));
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -45,6 +42,17 @@ public record ContainerFile(String text, Optional<Integer> owner) {
         .withRemotePath(folder)
         .withTarInputStream(new ByteArrayInputStream(archive.toByteArray()))
         .exec();
+  }
+
+  private void addTo(TarArchiveOutputStream tar, String name) throws IOException {
+    byte[] content = text.getBytes(StandardCharsets.UTF_8);
+    var entry = new TarArchiveEntry(name);
+    entry.setSize(content.length);
+    entry.setMode(owner.isPresent() ? 0600 : 0644);
+    entry.setUserId(owner.orElse(0));
+    tar.putArchiveEntry(entry);
+    tar.write(content);
+    tar.closeArchiveEntry();
   }
 
   @Override

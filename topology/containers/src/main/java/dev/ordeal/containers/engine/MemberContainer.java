@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
@@ -210,7 +212,7 @@ public final class MemberContainer implements Machine {
   public void replace(String path, ContainerFile file) {
     boolean runs = status().equals("running");
     String written = runs ? path + ".new" : path;
-    file.copyTo(client(), id(), MemberContainerPlan.folderOf(path), written);
+    ContainerFile.copy(client(), id(), MemberContainerPlan.folderOf(path), Map.of(written, file));
     if (runs) {
       ExecAnswer moved = exec("root", Duration.ofSeconds(20), "mv", "-f", written, path);
       if (!moved.ok()) {
@@ -228,6 +230,17 @@ public final class MemberContainer implements Machine {
   @Override
   public void saveLog(Instant since, Path file) {
     engine.log(id(), since, file);
+  }
+
+  /** For short commands that are repeated; the container needs Bash. */
+  public KeptShell shell() {
+    return new KeptShell(client(), this::id);
+  }
+
+  /** The number of its first process on the engine's machine; empty unless it runs. */
+  Optional<Long> pid() {
+    return Optional.ofNullable(client().inspectContainerCmd(id()).exec().getState().getPidLong())
+        .filter(pid -> pid > 0);
   }
 
   public void execDetached(String user, String... command) {

@@ -168,12 +168,15 @@ public record MemberContainerPlan(
 
     @Override
     protected void containerIsCreated(String container) {
+      Map<String, Map<String, ContainerFile>> byFolder = new LinkedHashMap<>();
       files.forEach((path, file) ->
-          file.copyTo(
-              getDockerClient(),
-              container,
-              privileges == Privileges.ISOLATED ? folderOf(path) : "/",
-              path));
+          byFolder
+              .computeIfAbsent(
+                  privileges == Privileges.ISOLATED ? folderOf(path) : "/",
+                  _ -> new LinkedHashMap<>())
+              .put(path, file));
+      byFolder.forEach(
+          (folder, all) -> ContainerFile.copy(getDockerClient(), container, folder, all));
     }
   }
 

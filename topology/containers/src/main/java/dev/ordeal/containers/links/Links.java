@@ -208,5 +208,6 @@ public final class Links implements AutoCloseable {
   @Override
   public void close() {
     api.close();
+    filter.close();
   }
 }

@@ -1,8 +1,7 @@
 package dev.ordeal.containers.links;
 
-import com.github.dockerjava.api.exception.DockerException;
+import dev.ordeal.containers.engine.KeptShell;
 import dev.ordeal.containers.engine.MemberContainer;
-import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.Cut.Flow;
@@ -30,7 +29,7 @@ public final class PacketFilter {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final String MISSING = "/run/ordeal/no-packet-drop";
 
-  private final MemberContainer toxiproxy;
+  private final KeptShell shell;
   private final Function<Link, Endpoint> listen;
   private final Map<Object, List<Flow>> holders = new LinkedHashMap<>();
   private SortedSet<String> down = new TreeSet<>();
@@ -39,19 +38,22 @@ public final class PacketFilter {
    * @param listen where a link listens
    */
   public PacketFilter(MemberContainer toxiproxy, Function<Link, Endpoint> listen) {
-    this.toxiproxy = toxiproxy;
+    this.shell = toxiproxy.shell();
     this.listen = listen;
   }
 
   /** Why packets cannot be dropped; empty if they can. */
-  public synchronized Optional<String> obstacle() {
-    return obstacle(toxiproxy);
+  public synchronized Optional<String> obstacle() throws IOException {
+    return reason(shell.run("cat " + MISSING, LIMIT));
   }
 
   /** The same for a Toxiproxy container that has started. */
   public static Optional<String> obstacle(MemberContainer toxiproxy) {
-    ExecAnswer reason = toxiproxy.exec("root", LIMIT, "cat", MISSING);
-    return reason.ok() ? Optional.of(reason.output().strip()) : Optional.empty();
+    return reason(toxiproxy.exec("root", LIMIT, "cat", MISSING));
+  }
+
+  private static Optional<String> reason(ExecAnswer file) {
+    return file.ok() ? Optional.of(file.output().strip()) : Optional.empty();
   }
 
   /** Drops {@code flows} until {@code holder} releases them. */
@@ -112,23 +114,22 @@ public final class PacketFilter {
   }
 
   private void apply() throws IOException {
-    run("nft", script());
+    run("nft '" + script() + "'");
   }
 
   private void applyIfAvailable() throws IOException {
-    run("bash", "-c", "[[ -e " + MISSING + " ]] || exec nft \"$1\"", "nft", script());
+    run("[[ -e " + MISSING + " ]] || nft '" + script() + "'");
   }
 
-  private void run(String... command) throws IOException {
-    ExecAnswer answer;
-    try {
-      answer = toxiproxy.exec("root", LIMIT, command);
-    } catch (DockerException | EnvironmentFailed e) {
-      throw new IOException("nft: " + e.getMessage(), e);
-    }
+  private void run(String command) throws IOException {
+    ExecAnswer answer = shell.run(command, LIMIT);
     if (!answer.ok()) {
       throw new IOException("nft: " + answer.describe());
     }
+  }
+
+  void close() {
+    shell.close();
   }
 
   private String script() {
