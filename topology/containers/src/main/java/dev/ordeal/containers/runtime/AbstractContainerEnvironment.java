@@ -3,6 +3,7 @@ package dev.ordeal.containers.runtime;
 import dev.ordeal.containers.application.ApplicationHost;
 import dev.ordeal.containers.application.HttpCalls;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.CpuAccount;
 import dev.ordeal.containers.engine.FileDescriptors;
 import dev.ordeal.containers.faults.FaultContext;
 import dev.ordeal.containers.faults.NetworkPlug;
@@ -79,6 +80,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private volatile Instant preparedAt = Instant.EPOCH;
   private volatile Optional<String> linkNote = Optional.empty();
 
+  private volatile Optional<CpuAccount> cpuTime = Optional.empty();
   private volatile boolean abandoned;
 
   private record Running<C>(C containers, Links links, StoreProbes store) {}
@@ -185,6 +187,8 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
             "timed out waiting for Toxiproxy to start; see its log");
     linkNote = LateListeners.install(plan.store().kind(), links(), toxiproxyLinks());
     toxiproxyLinks().open(LINK_LIMIT);
+    // Opens the shell of the packet filter, so that the first fault does not.
+    toxiproxyLinks().reset();
   }
 
   @Override
@@ -242,6 +246,16 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
 
   private void awaitSteady(Wait wait) {
     steady.await(this, containers().addresses(), clients(), routeCheckTime(), wait);
+    cpuTime.ifPresent(CpuAccount::close);
+    cpuTime =
+        Optional.of(
+            CpuAccount.open(
+                world,
+                Stream.concat(
+                        plan.members().stream().map(containers()::member),
+                        Stream.of(containers().toxiproxy()))
+                    .distinct()
+                    .toList()));
   }
 
   @Override
@@ -368,8 +382,11 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   public final void collectLogs(Path folder, Instant since) {
     try {
       Files.createDirectories(folder);
+      if (cpuTime.isPresent()) {
+        Files.writeString(folder.resolve(CpuAccount.FILE), cpuTime.get().table());
+      }
     } catch (IOException e) {
-      throw new EnvironmentFailed("could not create folder " + folder + ": " + e, e);
+      throw new EnvironmentFailed("could not write to folder " + folder + ": " + e, e);
     }
     Waiting.during("the logs to be saved", () -> writeLogs(folder, since));
   }
@@ -387,6 +404,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
       Running<C> current = running;
       clients = null;
       running = null;
+      cpuTime.ifPresent(CpuAccount::close);
       if (open != null) {
         open.close();
       }

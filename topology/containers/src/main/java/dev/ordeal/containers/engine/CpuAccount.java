@@ -1,0 +1,122 @@
+package dev.ordeal.containers.engine;
+
+import com.github.dockerjava.api.exception.DockerException;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.World;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The CPU time of each part during a run. A container's counter ends with it, so all are read every
+ * second; the last second before a kill may be missing.
+ */
+public final class CpuAccount implements AutoCloseable {
+  public static final String FILE = "cpu-time.tsv";
+
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private final List<Meter> meters = new ArrayList<>();
+  private final World world;
+  private final Moment start;
+  private final TaskGroup tasks;
+
+  CpuAccount(World world) {
+    this.world = world;
+    start = world.monotonic();
+    tasks = world.group("CPU time");
+  }
+
+  /** Counts from now until it is closed. */
+  public static CpuAccount open(World world, List<MemberContainer> containers) {
+    var counters = new CpuCounters(Path.of("/"));
+    var account = new CpuAccount(world);
+    for (MemberContainer container : containers) {
+      Optional<Path> group = pid(container).flatMap(pid -> counters.group(container.id(), pid));
+      account.add(container.name().value(), () -> group.flatMap(counters::ofGroup));
+    }
+    account.add("Ordeal", () -> ProcessHandle.current().info().totalCpuDuration());
+    account.add("whole machine", counters::ofMachine);
+    account.tasks.spawn(
+        "read counters",
+        () -> {
+          while (true) {
+            world.sleep(INTERVAL);
+            account.read();
+          }
+        });
+    return account;
+  }
+
+  private static Optional<Long> pid(MemberContainer container) {
+    try {
+      return container.pid();
+    } catch (DockerException gone) {
+      return Optional.empty();
+    }
+  }
+
+  void add(String part, Supplier<Optional<Duration>> counter) {
+    meters.add(new Meter(part, counter));
+  }
+
+  synchronized void read() {
+    meters.forEach(Meter::read);
+  }
+
+  /** One line for each part: its seconds, and how many CPUs it kept busy on average. */
+  public synchronized String table() {
+    read();
+    double elapsed = Math.max(1, world.monotonic().since(start).toNanos());
+    var table = new StringBuilder("part\tseconds\tCPUs\n");
+    for (Meter meter : meters) {
+      table.append(
+          meter.isObserved
+              ? String.format(
+                  Locale.ROOT,
+                  "%s\t%.2f\t%.2f\n",
+                  meter.part,
+                  meter.usedNs / 1e9,
+                  meter.usedNs / elapsed)
+              : meter.part + "\tnot observed\tnot observed\n");
+    }
+    return table.toString();
+  }
+
+  @Override
+  public void close() {
+    tasks.kill();
+  }
+
+  private static final class Meter {
+    private final String part;
+    private final Supplier<Optional<Duration>> counter;
+    private final boolean isObserved;
+    private long lastNs;
+    private long usedNs;
+
+    Meter(String part, Supplier<Optional<Duration>> counter) {
+      this.part = part;
+      this.counter = counter;
+      Optional<Duration> first = counter.get();
+      isObserved = first.isPresent();
+      lastNs = first.orElse(Duration.ZERO).toNanos();
+    }
+
+    /** A counter that has fallen belongs to a restarted container. */
+    void read() {
+      counter
+          .get()
+          .map(Duration::toNanos)
+          .ifPresent(now -> {
+            usedNs += now < lastNs ? now : now - lastNs;
+            lastNs = now;
+          });
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package dev.ordeal.containers.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.world.RealWorld;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CpuAccountTest {
+  @TempDir Path root;
+
+  private Path write(String name, String text) throws IOException {
+    Files.createDirectories(root.resolve(name).getParent());
+    return Files.writeString(root.resolve(name), text + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "4:cpu,cpuacct:/docker/abc | cpu,cpuacct/docker/abc/cpuacct.usage | %d000000000",
+        "0::/docker-abc.scope | docker-abc.scope/cpu.stat | usage_usec %d000000"
+      })
+  void the_time_of_a_container_is_summed_across_a_restart(String line, String file, String seconds)
+      throws IOException {
+    write("proc/7/cgroup", "5:memory:/docker/abc\n" + line);
+    Path usage = write("sys/fs/cgroup/" + file, seconds.formatted(10));
+    var counters = new CpuCounters(root);
+    Path group = counters.group("abc", 7).orElseThrow();
+    try (var account = new CpuAccount(RealWorld.of(1))) {
+      account.add("node1", () -> counters.ofGroup(group));
+      account.add("node2", Optional::empty);
+      Files.writeString(usage, seconds.formatted(13));
+      account.read();
+      Files.delete(usage);
+      account.read();
+      Files.writeString(usage, seconds.formatted(2));
+
+      assertThat(account.table()).contains("node1\t5.00\t", "node2\tnot observed");
+    }
+    assertThat(counters.group("def", 7)).as("another process with that number").isEmpty();
+  }
+
+  @Test
+  void idle_time_of_the_machine_does_not_count() throws IOException {
+    write("proc/stat", "cpu  100 200 300 9000 9000 400 500 9000 0 0");
+
+    assertThat(new CpuCounters(root).ofMachine()).contains(Duration.ofSeconds(15));
+  }
+}
