@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -13,12 +14,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class EventCodec {
   private static final String VERSION = "v";
+  private static final ObjectWriter WRITER = StoredJson.LINES.writerFor(Event.class);
 
   private EventCodec() {}
 
   /** One line, without the line end. */
   public static String line(Event event) {
-    String body = StoredJson.LINES.writerFor(Event.class).writeValueAsString(event);
+    String body = WRITER.writeValueAsString(event);
     return "{\"" + VERSION + "\":" + Event.SCHEMA + "," + body.substring(1);
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.engine;
 
 import dev.ordeal.analysis.ArchiveFedStandbys;
 import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.running.Environment;
@@ -28,6 +29,7 @@ final class Masking {
               "not modeled \\([a-z-]+\\): ",
               "[a-z ]+ cannot be observed: ",
               "skipped `",
+              OutageAtHealing.COMMANDS_UNDONE,
               CoverageNotes.notTested(""),
               ArchiveFedStandbys.note("\\S+")));
 

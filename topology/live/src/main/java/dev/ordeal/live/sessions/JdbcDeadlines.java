@@ -23,6 +23,8 @@ public final class JdbcDeadlines {
     ScheduledThreadPoolExecutor timer =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("aborts").factory());
     timer.setRemoveOnCancelPolicy(true);
+    // The thread is woken for each task that becomes the next one due; this one usually remains so.
+    var _ = timer.scheduleWithFixedDelay(() -> {}, 0, 250, TimeUnit.MILLISECONDS);
     return timer;
   }
 
