@@ -10,16 +10,12 @@ import dev.ordeal.world.DurationText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.time.Duration;
-import java.util.Enumeration;
-import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,10 +77,7 @@ public final class KeptShell implements AutoCloseable {
             .getId();
     var opened = new Attachment();
     attachment = opened;
-    return client
-        .execStartCmd(exec)
-        .withStdIn(new SequenceInputStream(opened.input()))
-        .exec(opened);
+    return client.execStartCmd(exec).withStdIn(opened.input()).exec(opened);
   }
 
   @Override
@@ -105,21 +98,25 @@ public final class KeptShell implements AutoCloseable {
     /** Empty at the end of the output. */
     private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
 
-    /** Begins with an empty part, which {@link SequenceInputStream} takes in its constructor. */
-    Enumeration<InputStream> input() {
-      Iterator<String> parts =
-          Stream.iterate(Optional.of(""), Optional::isPresent, _ -> nextCommand())
-              .map(Optional::orElseThrow)
-              .iterator();
-      return new Enumeration<>() {
+    InputStream input() {
+      return new InputStream() {
+        private ByteArrayInputStream rest = new ByteArrayInputStream(new byte[0]);
+
         @Override
-        public boolean hasMoreElements() {
-          return parts.hasNext();
+        public int read() {
+          return filled().read();
         }
 
         @Override
-        public InputStream nextElement() {
-          return new ByteArrayInputStream(parts.next().getBytes(UTF_8));
+        public int read(byte[] into, int offset, int length) {
+          return filled().read(into, offset, length);
+        }
+
+        private ByteArrayInputStream filled() {
+          if (rest.available() == 0) {
+            rest = new ByteArrayInputStream(nextCommand().orElse("").getBytes(UTF_8));
+          }
+          return rest;
         }
       };
     }
