@@ -314,7 +314,8 @@ public final class Agent {
         seen.server().isRunning()
             && observer.hasNewAnswer()
             && seen.fromServer().silentSince().queries().isEmpty();
-    boolean isVoting = seen.store().ballot().isPresent() && Suspicion.exists(seen);
+    boolean isVoting =
+        Suspicion.isUrgent(seen) || (seen.store().ballot().isPresent() && Suspicion.exists(seen));
     if (answers && !isVoting && seen.knowsSlots() && jobs.current().isEmpty()) {
       try {
         boolean leads = seen.leads() || seen.fromPeers().failsafeAgreed();

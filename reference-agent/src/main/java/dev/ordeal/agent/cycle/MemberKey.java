@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.takeover.Suspicion;
 import java.util.Map;
 import java.util.Optional;
 
@@ -52,7 +53,9 @@ final class MemberKey {
     Optional<Member> there =
         seen.store().member(seen.me()).filter(member -> member.lease().equals(lease.get()));
     if (there.isPresent()
-        && (isHeldUp(seen) || PlainValues.areSame(value, there.get().written()))) {
+        && (isHeldUp(seen)
+            || Suspicion.isUrgent(seen)
+            || PlainValues.areSame(value, there.get().written()))) {
       return;
     }
     try {

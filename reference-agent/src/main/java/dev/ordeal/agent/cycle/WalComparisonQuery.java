@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
+import dev.ordeal.agent.policy.takeover.Suspicion;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
@@ -72,6 +73,7 @@ final class WalComparisonQuery {
             && seen.job().isEmpty()
             && authority.isPresent()
             && isLed
+            && !Suspicion.isUrgent(seen)
             && seen.now().since(lastQuery).compareTo(EVERY) > 0;
     if (!ask) {
       return WalComparison.UNKNOWN;

@@ -18,6 +18,7 @@ public record Suspicion(Moment since, Duration timeout) {
   /** Between two ballots, while the leader reaches the store but not this standby. */
   private static final Duration LEAST_PAUSE = Duration.ofSeconds(1);
 
+  private static final Duration URGENCY = Duration.ofSeconds(2);
   private static final int CYCLES_IN_TIMEOUT = 4;
 
   /** Empty unless this node may act on it. A leader that it has accepted in failsafe mode stays. */
@@ -33,6 +34,16 @@ public record Suspicion(Moment since, Duration timeout) {
         .silentSince()
         .filter(_ -> mayVote)
         .flatMap(since -> FastFailover.timeout(seen).map(timeout -> new Suspicion(since, timeout)));
+  }
+
+  /**
+   * Whether a cycle postpones its upkeep, so that the next step of the ballot follows at once. A
+   * suspicion can last, so this is true only at its start.
+   */
+  public static boolean isUrgent(Observation seen) {
+    return of(seen)
+        .filter(it -> seen.now().isBefore(it.since.plus(it.timeout).plus(URGENCY)))
+        .isPresent();
   }
 
   /** Whether this node may have to vote, which must not wait behind anything else. */

@@ -53,6 +53,13 @@ class BallotRulesTest {
   }
 
   @Test
+  void upkeep_is_postponed_only_at_the_start_of_a_suspicion() {
+    assertThat(Suspicion.isUrgent(of(voter()).now())).isFalse();
+    assertThat(Suspicion.isUrgent(of(voter()).silentFor(2399).now())).isTrue();
+    assertThat(Suspicion.isUrgent(of(voter()).silentFor(2400).openFor(2000).now())).isFalse();
+  }
+
+  @Test
   void the_next_ballot_waits_for_a_second() {
     Function<Long, SeenBallot> closed =
         millis ->
