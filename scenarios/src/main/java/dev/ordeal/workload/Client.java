@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Client {
   private static final Duration IDLE = Duration.ofHours(1);
+  private static final String READ_ONLY = "25006";
   private final LoginQueue.OfClient logins;
   private final Entry entry;
   private final Duration limit;
@@ -187,6 +188,10 @@ final class Client {
         outcome,
         new Answer(node, Optional.empty(), Optional.empty()),
         Optional.of(error));
+    // A new session would reach the same standby, and this one can write once that is promoted.
+    if (entry instanceof Entry.Beside && error.equals(READ_ONLY)) {
+      return;
+    }
     logins.pool().lost();
     drop();
     if (outcome == ClientOutcome.INDEFINITE) {

@@ -18,6 +18,8 @@ final class MemoryDatabase implements Sessions {
   /** How the database behaves. */
   enum Mode {
     WELL,
+    /** Appends are refused, as on a standby. */
+    READ_ONLY,
     /** New sessions are refused. */
     REFUSING,
     /** New sessions wait in a queue. */
@@ -100,6 +102,9 @@ final class MemoryDatabase implements Sessions {
 
     @Override
     public Served append(String writer, long number, Duration limit) throws SessionFailure {
+      if (mode == Mode.READ_ONLY) {
+        throw new SessionFailure(ClientOutcome.DEFINITE, "25006", "read-only", new Exception());
+      }
       insert(writer + ":" + number);
       answer(limit);
       return new Served("node1", 1);

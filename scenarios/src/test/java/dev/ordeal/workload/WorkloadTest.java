@@ -10,6 +10,7 @@ import dev.ordeal.evidence.Event.SessionOpened;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.language.WorkloadPlan.Reconnect;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.workload.MemoryDatabase.Mode;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.SimulatedWorld;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -103,6 +105,27 @@ class WorkloadTest {
         }
       }
       assertThat(ended).isNotEmpty();
+    });
+  }
+
+  @Test
+  void only_a_client_beside_a_node_keeps_its_session_on_a_standby() {
+    simulate(load -> {
+      load.database().setMode(Mode.READ_ONLY);
+      var plan = new WorkloadPlan(10, 1, 0, 1, 0, 1, 0, Duration.ofMillis(300), true);
+      var workload = new Workload(load.world(), load.recorder(), load.database(), plan);
+      workload.start(List.of(new NodeName("node1")));
+      load.advance(1_000);
+      workload.stop();
+
+      var sessions =
+          load.operations().stream()
+              .collect(
+                  Collectors.partitioningBy(
+                      each -> each.process().startsWith("beside"),
+                      Collectors.mapping(ClientOperation::session, Collectors.toSet())));
+      assertThat(sessions.get(true)).hasSize(1);
+      assertThat(sessions.get(false)).hasSizeGreaterThan(8);
     });
   }
 

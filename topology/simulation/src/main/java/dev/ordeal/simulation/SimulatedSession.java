@@ -116,7 +116,9 @@ final class SimulatedSession implements Session {
       servedBy = Optional.of(done.node());
       return done;
     }
-    close();
+    if (result.filter(QueryResult.Failed.class::isInstance).isEmpty()) {
+      close();
+    }
     if (result.isEmpty()) {
       throw failure(
           ClientOutcome.INDEFINITE, "timeout", "no answer within " + DurationText.of(limit));

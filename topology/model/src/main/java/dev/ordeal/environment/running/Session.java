@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * A client session, used by one task. Every operation is one transaction and waits at most for its
- * limit; after a failure the session is unusable.
+ * limit; after a failure the session is unusable, unless a read-only server refused a write.
  */
 public interface Session extends AutoCloseable {
   /**
