@@ -4,6 +4,7 @@ import static dev.ordeal.agent.policy.model.Comparables.max;
 
 import dev.ordeal.agent.policy.model.BallotMemory;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,10 +39,12 @@ public record Suspicion(Moment since, Duration timeout) {
 
   /**
    * Whether a cycle postpones its upkeep, so that the next step of the ballot follows at once. A
-   * suspicion can last, so this is true only at its start.
+   * suspicion can last, so this is true only at its start. A standby that leaves has to publish
+   * that in time.
    */
   public static boolean isUrgent(Observation seen) {
     return of(seen)
+        .filter(_ -> !SynchronousStandbyExit.isLeaving(seen))
         .filter(it -> seen.now().isBefore(it.since.plus(it.timeout).plus(URGENCY)))
         .isPresent();
   }

@@ -56,6 +56,8 @@ class BallotRulesTest {
   void upkeep_is_postponed_only_at_the_start_of_a_suspicion() {
     assertThat(Suspicion.isUrgent(of(voter()).now())).isFalse();
     assertThat(Suspicion.isUrgent(of(voter()).silentFor(2399).now())).isTrue();
+    assertThat(Suspicion.isUrgent(of(voter().wants(true, false, false)).silentFor(300).now()))
+        .isFalse();
     assertThat(Suspicion.isUrgent(of(voter()).silentFor(2400).openFor(2000).now())).isFalse();
   }
 
