@@ -14,6 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The probe of each kind of sensor, with the event that records its result. */
 record SensorProbes(Probes probes, Recorder clock, Duration silence) {
+  private static final double SHORT_TIMEOUT_SECONDS = 0.4;
+
   SensorProbe server(NodeName node) {
     return () -> {
       long sent = clock.nowNs();
@@ -48,7 +50,11 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
     };
   }
 
-  SensorProbe agent(NodeName node) {
+  /**
+   * @param onShortTimeout run while the low rate of test writes could not tell the pause before a
+   *     fast failover from their own interval
+   */
+  SensorProbe agent(NodeName node, Runnable onShortTimeout) {
     return () -> {
       long sent = clock.nowNs();
       var view = probes.agent(node, silence);
@@ -64,6 +70,9 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
               view.state(),
               view.role(),
               view.timeline());
+      view.fastFailover()
+          .filter(feature -> feature.timeout().orElse(0.0) < SHORT_TIMEOUT_SECONDS)
+          .ifPresent(_ -> onShortTimeout.run());
       return view.fastFailover()
           .map(feature ->
               List.<Event>of(

@@ -52,7 +52,11 @@ public final class Sensors {
         plan.nodes(),
         intervals.commit(),
         node -> sensorProbes.commit(node, this::raise));
-    schedule(Sensor.AGENT, plan.nodes(), intervals.agent(), sensorProbes::agent);
+    schedule(
+        Sensor.AGENT,
+        plan.nodes(),
+        intervals.agent(),
+        node -> sensorProbes.agent(node, this::raise));
     schedule(Sensor.STORE, plan.store().members(), intervals.store(), sensorProbes::store);
     schedule(Sensor.PROXY, plan.proxyNames(), intervals.proxy(), sensorProbes::proxy);
   }

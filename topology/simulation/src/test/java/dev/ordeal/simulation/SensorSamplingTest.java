@@ -23,8 +23,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Sensors sample often after a fault or a leader change, and rarely otherwise. */
@@ -158,6 +160,18 @@ final class SensorSamplingTest {
 
           assertThat(WritersAtOnce.of(Run.of(evidence.build()))).hasSize(40);
         });
+  }
+
+  @Test
+  void a_short_timeout_of_fast_failover_keeps_the_rate_high() {
+    var change =
+        new Operation.Reconfigure(
+            new TreeMap<>(Map.of("fast_failover", "true", "fast_failover_timeout", "0.15")));
+    List<Long> longest =
+        longest((environment, _, _) ->
+            environment.operations().perform(change, Duration.ofSeconds(30)));
+
+    assertThat(longest.get(2)).isLessThan(25_000_000L);
   }
 
   @Test
