@@ -52,8 +52,12 @@ public final class OutageAtHealing {
                 Stream.of("the effects of commands").filter(_ -> undidCommands))
             .collect(joining(" and "));
     return Outage.longest(
-            run, outage -> outage.fromNs() <= healNs + IN_FLIGHT_NS && healNs < outage.toNs())
-        .filter(outage -> !names.isEmpty() && outage.ended() && isNoticeable(run, outage))
+            run,
+            outage ->
+                outage.fromNs() <= healNs + IN_FLIGHT_NS
+                    && healNs < outage.toNs()
+                    && isNoticeable(run, outage))
+        .filter(outage -> !names.isEmpty() && outage.ended() && outage.lengthNs() > 0)
         .filter(outage -> undidCommands || !wasReplaced(run, outage, healNs, healed))
         .map(_ ->
             "writes resumed only after the last step, when Ordeal healed %s; to see whether they resume without that, end with `expect: { writes: flowing }`"
