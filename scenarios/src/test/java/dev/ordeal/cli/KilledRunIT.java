@@ -153,7 +153,7 @@ class KilledRunIT {
             .filter(mark -> mark.fault().equals("pause"))
             .toList();
     assertThat(pauses.getLast().mark()).isEqualTo(FaultMark.HEALED);
-    assertThat(new RunFolder(evidence).logs()).isNotEmptyDirectory();
+    assertThat(new RunFolder(evidence).logs()).isDirectoryContaining("glob:**.log");
     assertJudgedInconclusive();
   }
 

@@ -37,7 +37,7 @@ public final class CpuAccount implements AutoCloseable {
     var counters = new CpuCounters(Path.of("/"));
     var account = new CpuAccount(world);
     for (MemberContainer container : containers) {
-      Optional<Path> group = pid(container).flatMap(pid -> counters.group(container.id(), pid));
+      Optional<Path> group = group(container, counters);
       account.add(container.name().value(), () -> group.flatMap(counters::ofGroup));
     }
     account.add("Ordeal", () -> ProcessHandle.current().info().totalCpuDuration());
@@ -53,9 +53,11 @@ public final class CpuAccount implements AutoCloseable {
     return account;
   }
 
-  private static Optional<Long> pid(MemberContainer container) {
+  private static Optional<Path> group(MemberContainer container, CpuCounters counters) {
     try {
-      return container.pid();
+      var found = container.inspect();
+      return Optional.ofNullable(found.getState().getPidLong())
+          .flatMap(pid -> counters.group(found.getId(), pid));
     } catch (DockerException gone) {
       return Optional.empty();
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.containers.engine;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
@@ -84,7 +84,7 @@ public final class MemberContainer implements Machine {
   @Override
   public String status() {
     try {
-      ContainerState state = client().inspectContainerCmd(id()).exec().getState();
+      ContainerState state = inspect().getState();
       String status = state.getStatus();
       return status == null ? "unknown" : status.toLowerCase(Locale.ROOT);
     } catch (NotFoundException e) {
@@ -102,7 +102,7 @@ public final class MemberContainer implements Machine {
    * restart policy is applied here.
    */
   public void crash() {
-    var before = client().inspectContainerCmd(id()).exec();
+    var before = inspect();
     kill();
     Integer restarts = before.getRestartCount();
     RestartPolicy policy = before.getHostConfig().getRestartPolicy();
@@ -122,7 +122,7 @@ public final class MemberContainer implements Machine {
 
   @Override
   public String startedAt() {
-    return String.valueOf(client().inspectContainerCmd(id()).exec().getState().getStartedAt());
+    return String.valueOf(inspect().getState().getStartedAt());
   }
 
   private void killLocked() {
@@ -237,10 +237,8 @@ public final class MemberContainer implements Machine {
     return new KeptShell(client(), this::id);
   }
 
-  /** The number of its first process on the engine's machine; empty unless it runs. */
-  Optional<Long> pid() {
-    return Optional.ofNullable(client().inspectContainerCmd(id()).exec().getState().getPidLong())
-        .filter(pid -> pid > 0);
+  InspectContainerResponse inspect() {
+    return client().inspectContainerCmd(id()).exec();
   }
 
   public void execDetached(String user, String... command) {
