@@ -101,7 +101,7 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
   public static String suffix(List<SafetyFinding> safety) {
     return caveats(safety).stream()
             .map(each ->
-                each.outcome == Outcome.FAIL ? "; " + each.text : "; " + each.name + " unknown")
+                each.outcome == Outcome.FAIL ? "; " + each.text : "; it is unknown " + each.brief)
             .collect(joining())
         + (safety.stream().anyMatch(each -> each.name.equals(OVERLOAD))
             ? "; the machine was overloaded"

@@ -91,7 +91,7 @@ class RunSafetyTest {
   @Test
   void the_line_of_a_trial_names_an_unobserved_fact() {
     assertThat(SafetyFinding.suffix(RunSafety.of(Runs.withoutRows().build(), List.of()).findings()))
-        .isEqualTo("; lost writes unknown");
+        .isEqualTo("; it is unknown whether acknowledged writes were lost");
   }
 
   @Test
