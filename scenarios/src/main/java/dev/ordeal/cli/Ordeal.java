@@ -118,8 +118,7 @@ public final class Ordeal {
     try (var _ = WaitReporter.start(screen)) {
       boolean coloured = Terminal.ansi().enabled();
       CommandLine ordeal =
-          commandLine(name ->
-                  Stream.of(arguments).anyMatch(each -> each.equals(name) || each.startsWith("@")))
+          commandLine(name -> Stream.of(arguments).anyMatch(each -> mayCall(each, name)))
               .setOut(new EscapingPrinter(screen.out(), coloured))
               .setErr(new EscapingPrinter(screen.err(), coloured));
       return InputErrors.unknownCommand(ordeal, arguments)
@@ -133,6 +132,11 @@ public final class Ordeal {
       printFailure(err, failure);
       return ExitCode.COULD_NOT_RUN.number();
     }
+  }
+
+  /** A file of arguments may name any command, and {@code replay} calls {@code run}. */
+  private static boolean mayCall(String argument, String command) {
+    return argument.equals(command) || argument.startsWith("@") || argument.equals("replay");
   }
 
   private static void printFailure(PrintStream err, Throwable failure) {
