@@ -38,6 +38,7 @@ import dev.ordeal.live.probes.ProxyProbe;
 import dev.ordeal.live.probes.StoreProbes;
 import dev.ordeal.live.security.Secrets;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -383,7 +384,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     try {
       Files.createDirectories(folder);
       if (cpuTime.isPresent()) {
-        Files.writeString(folder.resolve(CpuAccount.FILE), cpuTime.get().table());
+        AtomicFile.save(folder.resolve(CpuAccount.FILE), cpuTime.get().table());
       }
     } catch (IOException e) {
       throw new EnvironmentFailed("could not write to folder " + folder + ": " + e, e);
