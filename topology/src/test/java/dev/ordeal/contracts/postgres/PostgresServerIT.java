@@ -22,7 +22,6 @@ import org.junit.jupiter.api.TestFactory;
  * server through processes and files; this class only reports their results.
  */
 @Tag("container")
-@Tag("alone")
 final class PostgresServerIT {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final String REPORT = "/tmp/report";
