@@ -42,7 +42,8 @@ class SoakIT {
         .isZero();
     assertThat(called.output())
         .containsPattern("round 2, seed 5, \\d+ s: (held|inconclusive).*largest agent \\d+ MiB")
-        .contains("0 broken.");
+        .containsPattern("2 rounds in .*, 0 broken")
+        .contains("lost writes  none in 2 trials", "split brain  none in 2 trials");
 
     List<Path> rounds = rounds();
     assertThat(rounds).hasSize(2);
