@@ -83,7 +83,12 @@ public final class PhysicalSlots {
 
     public String sql() {
       return switch (kind) {
-        case CREATE -> "SELECT pg_create_physical_replication_slot(?, true)";
+        // After a promotion, its job and the cycle may both find the slot missing.
+        case CREATE ->
+            "SELECT count(pg_create_physical_replication_slot(wanted, true))"
+                + " FROM CAST(? AS name) AS wanted WHERE NOT EXISTS (SELECT FROM"
+                + " pg_get_replication_slots() WHERE slot_name = wanted"
+                + " AND slot_type = 'physical' AND NOT temporary)";
         case DROP -> "SELECT pg_drop_replication_slot(?)";
         case ADVANCE -> "SELECT pg_replication_slot_advance(?, ?::pg_lsn)";
       };
