@@ -91,9 +91,8 @@ FROM compiler AS slow-fsync
 COPY slow-fsync/slowfsync.c /
 RUN gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o /libslowfsync.so /slowfsync.c -ldl
 
-# ---- postgres: a node, PostgreSQL under Patroni ---------------------------------------------------
-# Steps are ordered by how often they change: packages, agent, template, scripts.
-FROM base AS postgres
+# ---- postgres-packages: the slowest step, which waits for no other --------------------------------
+FROM base AS postgres-packages
 ARG POSTGRESQL
 # Create the user first, with a fixed UID, so that volumes can be assigned to it from outside. No main
 # cluster is created: nodes start from the template below. Patroni's ZooKeeper client, kazoo, is only
@@ -120,6 +119,10 @@ RUN groupadd --gid 999 postgres \
     && install -d -o postgres -g postgres /var/lib/ordeal /run/ordeal \
     && dpkg-query -W -f 'postgresql=${Version}\n' "postgresql-${POSTGRESQL}" >>/etc/ordeal/versions \
     && dpkg-query -W -f 'pgbouncer=${Version}\n' pgbouncer >>/etc/ordeal/versions
+
+# ---- postgres: a node, PostgreSQL under Patroni ---------------------------------------------------
+# Steps are ordered by how often they change: agent, template, scripts.
+FROM postgres-packages AS postgres
 ENV PATH=/usr/lib/postgresql/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin \
     PGDATA=/var/lib/postgresql/data/pgdata \
     PATRONICTL_CONFIG_FILE=/run/ordeal/patroni

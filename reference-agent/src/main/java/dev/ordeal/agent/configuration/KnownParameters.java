@@ -27,6 +27,8 @@ public final class KnownParameters {
   private static final Pattern OF_EXTENSION =
       Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*\\.[\\p{L}_][\\p{L}\\p{N}_$]*");
 
+  private static final Pattern NUMBER = Pattern.compile("[-+0-9.]+(e[-+]?[0-9]+)?");
+
   /** The columns of {@code --describe-config}: name, context, group, type, … */
   private static final int TYPE = 3;
 
@@ -121,8 +123,6 @@ public final class KnownParameters {
   }
 
   private static Optional<BigDecimal> limit(String text) {
-    return text.matches("[-+0-9.]+(e[-+]?[0-9]+)?")
-        ? Optional.of(new BigDecimal(text))
-        : Optional.empty();
+    return NUMBER.matcher(text).matches() ? Optional.of(new BigDecimal(text)) : Optional.empty();
   }
 }
