@@ -11,3 +11,5 @@ proxy:
 pooler: { mode: transaction, size: 10, restart-on-role-change: on } # session
 security: { client-certificates: on, access-control: on, token-lifetime: 1min }
 versions: { postgresql: 16, etcd: 3.6, patroni: 4.0.7 }
+storage: block # memory
+data: { file: dump.sql } # size

@@ -3,7 +3,7 @@
 scenario: every word
 about: Not a story that anybody would tell.
 incident: https://example.org/incident
-needs: quorum-mode # synchronous-mode, strict-mode, failsafe-mode, five-store-members, two-replicas, fast-failover, archive, replicated-store, reference-agent, patroni, security, pooler, several-proxies, direct-route, real-programs
+needs: quorum-mode # synchronous-mode, strict-mode, failsafe-mode, five-store-members, two-replicas, fast-failover, archive, replicated-store, reference-agent, patroni, security, pooler, block-storage, several-proxies, direct-route, real-programs
 environment:
   based-on: three-nodes-synchronous
   archive: on
@@ -50,7 +50,17 @@ environment:
     tags: { node3: { nofailover: true } }
   postgresql: { parameters: { work_mem: 8MB } }
   disk: 1GB
+  storage: block # memory
+  data: { size: 100MB } # file
 workload:
+  background:
+    pgbench: { clients: 2, rate: 10/s, builtin: tpcb-like } # simple-update, select-only; script
+    bulk-load: { rows: 10, pause: 1s }
+    long-query: { lasts: 1s, pause: 1s }
+    index-build: {}
+    vacuum: { pause: 1s }
+    checkpoint: {}
+    base-backup: { rate: 1MB/s, pause: 1s }
   application:
     rate: 10/s # service instead of image
     limit: 2s
@@ -176,6 +186,8 @@ steps:
   - await: { leader: another-node }
     within: 5s
   - remember: { old: leader }
+  - hang-disk: leader
+  - fail-disk: dcs-leader
   - wipe: $old
   - start: the-wiped
   - cut-archive: { node: leader, by: stall } # refusal
@@ -208,6 +220,9 @@ promises:
   unauthorized-clients-refused: {}
   traffic-filtered: { connections-per-client: 90 }
   proxy-isolated: {}
+  data-intact: {}
+  replicas-identical: {}
+  archive-complete: {}
 expected:
   patroni:
     breaks: [writes-out, story]

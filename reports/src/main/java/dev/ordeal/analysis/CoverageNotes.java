@@ -14,6 +14,9 @@ public final class CoverageNotes {
   /** Evidence of older releases has the second form. */
   private static final Pattern SKIPPED = Pattern.compile("(?s)(?:skipped|left out) (`.*?`): ");
 
+  /** The key among the versions of a run whose data was not in memory. */
+  public static final String STORAGE = "storage";
+
   private CoverageNotes() {}
 
   /** A step that the scenario allows to be skipped. */

@@ -103,7 +103,9 @@ public record SafetyDetails(
     notTested.add(
         evidence.run().world().equals("simulated")
             ? "real servers, disks and networks"
-            : "real disks and networks");
+            : evidence.run().versions().containsKey(CoverageNotes.STORAGE)
+                ? "torn pages, separate disks and real networks"
+                : "real disks and networks");
     return new SafetyDetails(
         time,
         application.map(Found::of),

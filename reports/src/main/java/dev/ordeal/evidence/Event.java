@@ -290,6 +290,23 @@ public sealed interface Event {
     }
   }
 
+  /**
+   * Stored data was checked at the end of the run.
+   *
+   * @param intact empty if the check could not be completed
+   * @param words what is damaged, or why that is unknown
+   */
+  @Internal
+  record IntegrityChecked(
+      long atNs, Subject subject, String node, Optional<Boolean> intact, String words)
+      implements Event {
+    public enum Subject {
+      RELATIONS,
+      REPLICAS,
+      ARCHIVE
+    }
+  }
+
   /** The proxy sees {@code session} come from {@code address}. */
   record ClientAddress(long atNs, String session, String address) implements Event {}
 

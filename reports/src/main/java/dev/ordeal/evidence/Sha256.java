@@ -22,7 +22,7 @@ public final class Sha256 {
   }
 
   /** The hash of a file, which is not read into memory as a whole. */
-  static String of(Path file) throws IOException {
+  public static String of(Path file) throws IOException {
     MessageDigest digest = digest();
     try (var in = Files.newInputStream(file);
         var out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {

@@ -9,6 +9,7 @@ import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ClientsServedAgain;
 import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.FalseFailovers;
+import dev.ordeal.checks.Integrity;
 import dev.ordeal.checks.LeaderChanges;
 import dev.ordeal.checks.LeadersAtOnce;
 import dev.ordeal.checks.OldSessionsClosed;
@@ -27,6 +28,7 @@ import dev.ordeal.checks.UnauthorizedClientsRefused;
 import dev.ordeal.checks.WritesMisrouted;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.checks.WritesRefused;
+import dev.ordeal.evidence.Event.IntegrityChecked.Subject;
 import dev.ordeal.names.Internal;
 import dev.ordeal.promises.PromiseType.Breach;
 import dev.ordeal.promises.PromiseType.Topic;
@@ -252,7 +254,25 @@ public final class Promises {
               "calls of the application whose rows are there more than once",
               new Breach(Topic.LOST_WRITE, "the application stored writes more than once"),
               needs("application", Capability.REAL_PROGRAMS),
-              count((least, most, _) -> new ApplicationWrites(Kind.DUPLICATED, least, most))));
+              count((least, most, _) -> new ApplicationWrites(Kind.DUPLICATED, least, most))),
+          new PromiseType(
+              "data-intact",
+              "what pg_amcheck finds in the tables and indexes of every node",
+              new Breach(Topic.LOST_WRITE, "a table or index is corrupt"),
+              needs("", Capability.REAL_PROGRAMS, Capability.STORAGE),
+              form(_ -> new Integrity(Subject.RELATIONS))),
+          new PromiseType(
+              "replicas-identical",
+              "whether every replica has the same rows as the primary in the end",
+              new Breach(Topic.INCONSISTENT_READ, "a replica has other rows than the primary"),
+              needs("", Capability.REAL_PROGRAMS, Capability.REPLICA, Capability.STORAGE),
+              form(_ -> new Integrity(Subject.REPLICAS))),
+          new PromiseType(
+              "archive-complete",
+              "whether the archive has all WAL that leads to the final primary",
+              new Breach(Topic.LOST_WRITE, "the WAL archive has a gap"),
+              needs("", Capability.REAL_PROGRAMS, Capability.ARCHIVE, Capability.STORAGE),
+              form(_ -> new Integrity(Subject.ARCHIVE))));
 
   private Promises() {}
 

@@ -67,6 +67,8 @@ class EventCodecTest {
           new Event.Note(18, "with \"quotes\" and a line\nbreak"),
           new Event.ConnectionTest(
               18, "access", "etcd1", "no TLS", false, Admission.REFUSED, "EOF"),
+          new Event.IntegrityChecked(
+              18, Event.IntegrityChecked.Subject.ARCHIVE, "node1", Optional.of(false), "a gap"),
           new Event.ProxyProcess(18, "proxy", false, 0, true, true, true, 2),
           new Event.ProxyTotals(18, "proxy", "primary", new TreeMap<>(Map.of("stot", 9L))),
           new Event.ClientAddress(18, "s1", "198.19.0.1"),

@@ -1,5 +1,6 @@
 package dev.ordeal.certify;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.certificate.Certification.Plan;
@@ -89,7 +90,7 @@ public final class CertificationReport {
             TestedFiles.from(folder, plan.files())),
         together(machines, TestMachine::machine),
         instrument,
-        notShown(),
+        notShown(machines),
         Optional.of(new Plan(plan.firstSeed(), plan.earlierAttempts())));
   }
 
@@ -126,7 +127,11 @@ public final class CertificationReport {
         .orElse("1");
   }
 
-  private List<String> notShown() {
+  private List<String> notShown(List<TestMachine> machines) {
+    boolean hasBlockStorage =
+        !machines.isEmpty()
+            && machines.stream()
+                .allMatch(each -> each.versions().containsKey(CoverageNotes.STORAGE));
     List<String> sentences = new ArrayList<>();
     for (String scenario : plan.scenarios()) {
       for (PlannedPromise promise : plan.promises()) {
@@ -146,7 +151,9 @@ public final class CertificationReport {
     sentences.add(
         plan.world().equals("simulated")
             ? "Real servers: PostgreSQL, the store, the proxy, network and disks were simulated."
-            : "Real disks and networks: all nodes ran on one machine, with their data in memory.");
+            : hasBlockStorage
+                ? "Torn pages and real networks: all nodes ran on one machine, and shared its disk."
+                : "Real disks and networks: all nodes ran on one machine, with their data in memory.");
     return sentences;
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.checks.Check;
+import dev.ordeal.checks.Integrity;
 import dev.ordeal.checks.ProxyIsolated;
 import dev.ordeal.checks.TrafficFiltered;
 import dev.ordeal.checks.UnauthorizedClientsRefused;
@@ -16,6 +17,14 @@ public final class Inspections {
   /** They are made before the load starts, and again after it has ended. */
   public static List<Inspection> of(Scenario scenario) {
     return scenario.promises().stream().flatMap(Inspections::of).toList();
+  }
+
+  /** They are made once, after the load has ended. */
+  static List<Inspection> atEnd(Scenario scenario) {
+    return scenario.promises().stream()
+        .filter(Integrity.class::isInstance)
+        .<Inspection>map(promise -> new Inspection.Integrity(((Integrity) promise).subject()))
+        .toList();
   }
 
   private static Stream<Inspection> of(Check promise) {

@@ -106,6 +106,8 @@ final class Masking {
       case Event.CommandEnded e ->
           new Event.CommandEnded(
               e.atNs(), e.startedNs(), e.member(), of(e.command()), e.status(), of(e.output()));
+      case Event.IntegrityChecked e ->
+          new Event.IntegrityChecked(e.atNs(), e.subject(), e.node(), e.intact(), of(e.words()));
       case Event.SensorStopped e ->
           new Event.SensorStopped(e.atNs(), e.sensor(), e.target(), of(e.reason()));
       case Event.Note e -> new Event.Note(e.atNs(), ofNote(e.words()));

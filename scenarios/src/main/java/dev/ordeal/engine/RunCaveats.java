@@ -74,8 +74,7 @@ public final class RunCaveats {
   static List<String> observed(Scenario scenario, Environment environment) {
     EnvironmentPlan plan = scenario.plan();
     List<ModelGap> gaps = new ArrayList<>();
-    if (!plan.offers(Capability.MANAGED_SETTINGS)
-        && UnsyncedWrites.survive(scenario, plan.kind())) {
+    if (!plan.offers(Capability.MANAGED_SETTINGS) && UnsyncedWrites.matter(scenario)) {
       plan.nodes().forEach(node -> gaps.addAll(storageGaps(scenario, environment, node)));
     }
     List<String> notes = new ArrayList<>(ModelGap.notes(gaps));

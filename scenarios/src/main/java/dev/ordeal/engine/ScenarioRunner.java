@@ -53,6 +53,7 @@ final class ScenarioRunner {
   private final boolean isClusterWarm;
   private final Optional<Path> logs;
   private final Workload workload;
+  private final BackgroundLoad background;
   private final Sensors sensors;
   private final StepRunner steps;
   private Optional<ApplicationWorkload> application = Optional.empty();
@@ -69,6 +70,7 @@ final class ScenarioRunner {
     this.scenario = scenario;
     this.isClusterWarm = isClusterWarm;
     this.logs = logs;
+    background = new BackgroundLoad(run);
     sensors =
         new Sensors(
             run.world(),
@@ -98,6 +100,7 @@ final class ScenarioRunner {
                       preparation.startApplication(environment, load),
                       load));
       application.ifPresent(ApplicationWorkload::prepare);
+      background.start(scenario.workload().background());
     } catch (RuntimeException failure) {
       application.ifPresent(started -> started.close(_ -> {}));
       steps.close();
@@ -149,7 +152,7 @@ final class ScenarioRunner {
     enter(Phase.WARM_UP);
     run.interruption()
         .pause(
-            isClusterWarm && application.isEmpty()
+            isClusterWarm && application.isEmpty() && scenario.workload().background().isEmpty()
                 ? restOfShortWarmUp(loadStarted)
                 : scenario.warmUp());
     steps.resolver().rememberFirstLeader();
@@ -301,6 +304,7 @@ final class ScenarioRunner {
       enter(Phase.COLLECT);
       workload.stop();
       application.ifPresent(ApplicationWorkload::stop);
+      background.stop();
       if (abortReason.isEmpty()) {
         environment.inspect(new Inspection.ProxyCounters(), recorder);
         var leader = steps.resolver().awaitLeader();
@@ -312,6 +316,7 @@ final class ScenarioRunner {
         }
         if (hasSettled) {
           inspect();
+          Inspections.atEnd(scenario).forEach(each -> environment.inspect(each, recorder));
         }
       }
       return abortReason;

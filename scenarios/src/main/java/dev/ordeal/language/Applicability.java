@@ -38,6 +38,8 @@ public record Applicability(
       List.of(
           Capability.COMPOSE_PROJECT,
           Capability.PATRONI,
+          Capability.BLOCK_STORAGE,
+          Capability.DATA,
           Capability.POOLER,
           Capability.DIRECT_ROUTE,
           Capability.SEVERAL_PROXIES,

@@ -2,6 +2,7 @@ package dev.ordeal.language;
 
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.fault.BrokenDisk;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
@@ -192,6 +193,10 @@ final class FaultSyntax {
           Scalars.oneOf("a key", List.of(DeleteKeys.Keys.LEADER))
               .map(_ -> new StepAction.OnKeys(type, new RevokeAccess()));
       case WIPE -> TargetSyntax.TARGET.map(target -> onMembers(type, target, Wipe::new));
+      case HANG_DISK, FAIL_DISK ->
+          TargetSyntax.TARGET.map(target ->
+              onMembers(
+                  type, target, member -> new BrokenDisk(member, type == FaultType.HANG_DISK)));
       case CUT_ARCHIVE ->
           onNodes(
               type,

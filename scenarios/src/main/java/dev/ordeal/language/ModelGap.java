@@ -38,7 +38,7 @@ public record ModelGap(Capability component, String setting, int sessions) {
   static List<ModelGap> of(Scenario scenario, EnvironmentKind kind) {
     List<ConfiguredSetting> settings = ConfiguredSetting.of(scenario);
     List<ModelGap> gaps = new ArrayList<>();
-    if (UnsyncedWrites.survive(scenario, kind)) {
+    if (UnsyncedWrites.matter(scenario)) {
       gaps.addAll(UnsyncedWrites.gaps(scenario, settings));
     }
     if (!kind.supports(Capability.REAL_PROGRAMS)) {

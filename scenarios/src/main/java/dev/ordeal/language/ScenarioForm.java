@@ -1,6 +1,7 @@
 package dev.ordeal.language;
 
 import dev.ordeal.checks.Check;
+import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.promises.PromiseType;
@@ -69,6 +70,11 @@ final class ScenarioForm {
   static final Field<WorkloadPlan.ApplicationLoad> APPLICATION =
       Field.optional(
           "application", ApplicationForm.SHAPE, "Your application, called at a fixed rate.");
+  static final Field<List<BackgroundJob>> BACKGROUND =
+      Field.optional(
+          "background",
+          BackgroundForm.SHAPE,
+          "Work on the environment's `data`, which is not judged.");
   static final Form WORKLOAD_FORM =
       Form.of(
           "`workload`",
@@ -85,7 +91,8 @@ final class ScenarioForm {
           IDLE_CLIENTS,
           IDLE_INTERVAL,
           IDLE_LOGIN_LIMIT,
-          APPLICATION);
+          APPLICATION,
+          BACKGROUND);
 
   static final Field<List<Located<String>>> BREAKS =
       promises("breaks", "Promises that are broken.");
@@ -135,6 +142,7 @@ final class ScenarioForm {
                   Capability.PATRONI,
                   Capability.SECURITY,
                   Capability.POOLER,
+                  Capability.BLOCK_STORAGE,
                   Capability.SEVERAL_PROXIES,
                   Capability.DIRECT_ROUTE,
                   Capability.REAL_PROGRAMS))

@@ -227,7 +227,8 @@ public final class ScenarioReader {
                     values.get(
                         ScenarioForm.IDLE_LOGIN_LIMIT,
                         WorkloadPlan.IdleClients.USUAL_LOGIN_LIMIT))),
-        values.get(ScenarioForm.APPLICATION));
+        values.get(ScenarioForm.APPLICATION),
+        values.get(ScenarioForm.BACKGROUND, List.of()));
   }
 
   /** The checks in the order of the file, which is also the order of display. */

@@ -3,6 +3,7 @@ package dev.ordeal.language;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
@@ -70,6 +71,12 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
       }
       case StepAction.OnComponents fault when fault.type() == FaultType.WIPE ->
           noProxy(fault.target(), written, "a proxy has no data to lose", "use `kill`");
+      case StepAction.OnComponents fault when fault.type().need() == Capability.BLOCK_STORAGE ->
+          noProxy(
+              fault.target(),
+              written,
+              "a proxy has no disk",
+              "use a node or store member, such as leader or dcs-leader");
       case StepAction.OnComponents fault -> {
         part(fault.part(), fault.target(), written);
         if (fault.type() == FaultType.SLOW_DISK) {

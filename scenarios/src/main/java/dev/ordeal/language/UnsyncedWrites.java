@@ -1,7 +1,6 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.fault.FaultType;
-import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import java.util.ArrayList;
@@ -14,9 +13,9 @@ public final class UnsyncedWrites {
 
   private UnsyncedWrites() {}
 
-  /** Whether a node loses power, and keeps what it has not synced. */
-  public static boolean survive(Scenario scenario, EnvironmentKind kind) {
-    return !kind.offers(Capability.VOLATILE_CACHE, scenario.plan()) && powerLosses(scenario) > 0;
+  /** Whether a node loses power. */
+  public static boolean matter(Scenario scenario) {
+    return powerLosses(scenario) > 0;
   }
 
   public static List<ModelGap> gaps(Scenario scenario, List<ConfiguredSetting> settings) {
@@ -32,7 +31,8 @@ public final class UnsyncedWrites {
     return unsafe.stream()
         .distinct()
         .reduce((one, other) -> one + " and " + other)
-        .map(UnsyncedWrites::gap)
+        .map(names ->
+            scenario.plan().offers(Capability.BLOCK_STORAGE) ? worstCase(names) : gap(names))
         .stream()
         .toList();
   }
@@ -41,13 +41,21 @@ public final class UnsyncedWrites {
     return new ModelGap(Capability.STORAGE, "the loss of unsynced writes with " + setting, 0);
   }
 
+  /**
+   * Block storage tears no page, and fails a moment after the links, in which a server may sync.
+   */
+  private static ModelGap worstCase(String setting) {
+    return new ModelGap(Capability.STORAGE, "the worst power loss with " + setting, 0);
+  }
+
   private static int powerLosses(Scenario scenario) {
     List<String> nodes = scenario.plan().nodes().stream().map(NodeName::value).toList();
     var possible = new PossibleMembers(scenario.plan(), new EarlierFaults());
     return scenario.steps().stream()
         .map(Step::action)
         .filter(action ->
-            action instanceof StepAction.Injection fault && fault.type() == FaultType.POWER_OFF)
+            action instanceof StepAction.Injection fault
+                && List.of(FaultType.POWER_OFF, FaultType.FAIL_DISK).contains(fault.type()))
         .flatMap(action -> Targets.flat(Targets.of(action).getFirst()).stream())
         .filter(target -> possible.of(target).stream().anyMatch(nodes::contains))
         .mapToInt(target ->

@@ -1,7 +1,10 @@
 package dev.ordeal.language;
 
+import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.HttpApplication;
+import dev.ordeal.names.Internal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,7 +33,44 @@ public record WorkloadPlan(
     Reconnect reconnect,
     boolean besideNodes,
     Optional<IdleClients> idle,
-    Optional<ApplicationLoad> application) {
+    Optional<ApplicationLoad> application,
+    @Internal List<BackgroundJob> background) {
+
+  @Internal
+  public WorkloadPlan {
+    background = List.copyOf(background);
+  }
+
+  /** A plan without background work. */
+  public WorkloadPlan(
+      double writesPerSecond,
+      int writers,
+      double readsPerSecond,
+      int readers,
+      double registersPerSecond,
+      int registers,
+      int longSessions,
+      Duration statementLimit,
+      Reconnect reconnect,
+      boolean besideNodes,
+      Optional<IdleClients> idle,
+      Optional<ApplicationLoad> application) {
+    this(
+        writesPerSecond,
+        writers,
+        readsPerSecond,
+        readers,
+        registersPerSecond,
+        registers,
+        longSessions,
+        statementLimit,
+        reconnect,
+        besideNodes,
+        idle,
+        application,
+        List.of());
+  }
+
   /**
    * @deprecated use the canonical constructor, which takes idle clients and an application
    */

@@ -29,11 +29,13 @@ public record LibraryRun(String file, String store, String agent) {
           "switchover-under-load.yaml",
           "production/secured-primary-loses-power.yaml");
 
-  /** A canary, a known loss and a crash. */
+  /** A canary, a known loss, real disks and a crash. */
   private static final Set<String> UNDER_PATRONI_ON_ETCD =
       Set.of(
           "canaries/two-writers.yaml",
           "commands/standbys-return-during-a-checkpoint.yaml",
+          "busy/blackout.yaml",
+          "busy/primary-loses-power-while-busy.yaml",
           "server-crashes.yaml");
 
   /** Their lease is shorter than Consul's elections; the folder {@code consul} has its versions. */
@@ -102,6 +104,7 @@ public record LibraryRun(String file, String store, String agent) {
     return switch (folder()) {
       case "consul" -> store.equals("consul");
       case "fast-failover", "health" -> store.equals(ETCD);
+      case "busy" -> store.equals(ETCD) || file.contains("blackout");
       case "commands" -> store.equals(ETCD) || file.contains("volume");
       case "production" -> store.equals(ETCD) || file.matches(".*/(secured|account|certificate).*");
       default -> !(store.equals("consul") && NOT_ON_CONSUL.contains(file));

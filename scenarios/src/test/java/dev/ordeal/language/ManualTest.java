@@ -41,6 +41,7 @@ class ManualTest {
   private static final Path STORES = HOME.resolve("topology/STORES.md");
 
   private static final Path PRODUCTION = HOME.resolve("topology/PRODUCTION.md");
+  private static final Path BUSY = HOME.resolve("topology/BUSY.md");
   private static final Path APPLICATIONS = HOME.resolve("scenarios/APPLICATIONS.md");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
   private static final Pattern CODE = Pattern.compile("(?ms)^```yaml\n.*?^```$|`[^`\n]+`");
@@ -48,7 +49,8 @@ class ManualTest {
   private static final Pattern TOP_LEVEL_KEY = Pattern.compile("(?m)^(?=[a-z-]+:)");
 
   private static final String SECURED =
-      "environment: { based-on: three-nodes, security: on, archive: on }\n";
+      "environment: { based-on: three-nodes, security: on, archive: on, storage: block,"
+          + " data: { size: 15MB } }\n";
 
   /** What every promise needs to see something. */
   private static final String ALL_CLIENTS =
@@ -59,7 +61,8 @@ class ManualTest {
   @TestFactory
   Stream<DynamicTest> every_example_can_be_read() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (Path page : List.of(SCENARIOS, ENVIRONMENTS, COPIES, STORES, PRODUCTION, APPLICATIONS)) {
+    for (Path page :
+        List.of(SCENARIOS, ENVIRONMENTS, COPIES, STORES, PRODUCTION, BUSY, APPLICATIONS)) {
       String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
@@ -125,8 +128,10 @@ class ManualTest {
       // What it may say is on the page about environments.
       keys.remove("environment");
     }
-    assertThat(missing(schema, SCENARIOS))
-        .doesNotContainAnyElementsOf(missing(schema, APPLICATIONS));
+    Set<String> missing = missing(schema, SCENARIOS);
+    missing.retainAll(missing(schema, APPLICATIONS));
+    missing.retainAll(missing(schema, BUSY));
+    assertThat(missing).isEmpty();
   }
 
   @Test
@@ -135,6 +140,7 @@ class ManualTest {
     missing.retainAll(missing(EnvironmentReader.schema(), COPIES));
     missing.retainAll(missing(EnvironmentReader.schema(), STORES));
     missing.retainAll(missing(EnvironmentReader.schema(), PRODUCTION));
+    missing.retainAll(missing(EnvironmentReader.schema(), BUSY));
     assertThat(missing).isEmpty();
   }
 

@@ -72,6 +72,7 @@ class WhatWorksWhereTest {
     Files.writeString(folder.resolve("compose.yaml"), "services: {}");
     String mode = "replication: { mode: synchronous }, ";
     EnvironmentPlan built = plan(mode + "security: on, archive: on");
+    EnvironmentPlan block = plan(mode + "storage: block");
     EnvironmentPlan copy = plan(mode + "compose: { file: compose.yaml, keys: /service/x/ }");
     EnvironmentPlan bare =
         plan(
@@ -91,7 +92,10 @@ class WhatWorksWhereTest {
                       .map(Capability::text)
                       .collect(Collectors.joining("; ", "| ", " |")));
           for (EnvironmentKind kind : EnvironmentKind.values()) {
-            EnvironmentPlan plan = kind == copy.kind() ? copy : built;
+            EnvironmentPlan plan =
+                kind == copy.kind()
+                    ? copy
+                    : capabilities.contains(Capability.BLOCK_STORAGE) ? block : built;
             var decided = Applicability.decide(PLACE, needs, plan, kind, List.of());
             boolean runs = decided.decision() == Applicability.Decision.RUN;
             assertThat(runs)

@@ -3,22 +3,21 @@ package dev.ordeal.containers;
 import static dev.ordeal.containers.Started.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.containers.engine.ContainerNames;
+import dev.ordeal.environment.Component;
+import dev.ordeal.environment.fault.BrokenDisk;
 import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.Operation;
 import dev.ordeal.environment.running.Session;
 import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.world.RealWorld;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * On a frozen file system, unlike with {@code slow-disk}, the agent's own writes hang too, and
@@ -30,6 +29,7 @@ class FrozenDiskIT {
   private static final String PLAN =
       """
       nodes: 2
+      storage: block
       store: { members: 1 }
       proxy: { check-interval: 200ms, shutdown-sessions: on }
       agent: { kind: reference, ttl: 10s, loop-wait: 1s, retry-timeout: 2s }
@@ -39,22 +39,14 @@ class FrozenDiskIT {
   private long written;
 
   @Test
-  void a_primary_is_replaced_only_by_a_node_whose_disk_works(@TempDir Path folder)
-      throws Exception {
-    String id = ContainerNames.unique("frozen");
-    // The environment uses existing volumes of these names.
-    try (var one = new LoopDisk(id + "-node1", folder);
-        var two = new LoopDisk(id + "-node2", folder);
-        var started =
-            new Started(
-                new ContainerEnvironment(Plans.read("frozen", PLAN), RealWorld.of(1), () -> id))) {
+  void a_primary_is_replaced_only_by_a_node_whose_disk_works() throws Exception {
+    try (var started = new Started(Plans.read("frozen", PLAN))) {
       NodeName first = started.leader();
       NodeName second = started.replica();
-      boolean oneLeads = first.value().equals("node1");
       int timeline = write(started).timeline();
 
-      try (var _ = (oneLeads ? two : one).freeze();
-          var _ = (oneLeads ? one : two).freeze()) {
+      try (var _ = freeze(started, second);
+          var _ = freeze(started, first)) {
         Started.eventually(() ->
             started
                 .environment
@@ -71,12 +63,12 @@ class FrozenDiskIT {
           .contains("the disk of pg_wal does not complete writes")
           .doesNotContain("demoting self");
 
-      try (var _ = (oneLeads ? one : two).freeze()) {
+      try (var _ = freeze(started, first)) {
         awaitWritesOn(started, second);
       }
       started.awaitSteady();
 
-      try (var _ = (oneLeads ? two : one).freeze()) {
+      try (var _ = freeze(started, second)) {
         // The leader's cycle now hangs in writing postgresql.conf.
         var change =
             new Operation.Reconfigure(
@@ -98,5 +90,9 @@ class FrozenDiskIT {
     try (Session session = started.environment.sessions().open(new Entry.Primary(), LIMIT)) {
       return session.append("frozen", ++written, LIMIT);
     }
+  }
+
+  private static AutoCloseable freeze(Started started, NodeName node) throws FaultUnavailable {
+    return started.applyAndCheck(new BrokenDisk(new Component.Node(node), true))::heal;
   }
 }

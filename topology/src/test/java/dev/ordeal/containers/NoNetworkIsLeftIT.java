@@ -7,6 +7,7 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.live.machine.Parallel;
+import dev.ordeal.world.RealWorld;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,8 @@ class NoNetworkIsLeftIT {
 
   private void startAndEnd(String id) {
     EnvironmentContainers containers =
-        new EnvironmentContainers(engine, Plans.named("left"), Optional.empty(), id);
+        new EnvironmentContainers(
+            engine, RealWorld.of(1), Plans.named("left"), Optional.empty(), id);
     Stopwatch watch = new Stopwatch();
     try {
       Parallel.forEach(containers.all(), member -> member.container().start());

@@ -3,6 +3,7 @@ package dev.ordeal.pages.run;
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.WalRate;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
@@ -21,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,7 +98,7 @@ public final class RunPage {
     html.append(PageFrame.resource(RunPage.class, "timeline.html"));
     promises();
     html.append(ProxyTable.html(evidence));
-    about(repeat);
+    about(repeat, WalRate.of(run));
     return PageFrame.of(
         headline(why) + ": " + evidence.run().scenario(),
         PageFrame.resource(RunPage.class, "timeline.css"),
@@ -172,7 +175,7 @@ public final class RunPage {
         : verdict.outcome() == Outcome.PASS ? "" : " (as expected)";
   }
 
-  private void about(String repeat) {
+  private void about(String repeat, OptionalDouble walRate) {
     RunDescription run = evidence.run();
     html.append("<section>\n").append(Html.heading("About this run")).append("<dl>\n");
     String times =
@@ -185,6 +188,13 @@ public final class RunPage {
         Html.definition(
             "run in",
             run.world().equals("simulated") ? "a simulation, without real servers" : run.world()));
+    if (run.versions().containsKey("data")) {
+      walRate.ifPresent(bytes ->
+          html.append(
+              Html.definition(
+                  "WAL before the faults",
+                  String.format(Locale.ROOT, "%.2f MB/s", bytes / (1 << 20)))));
+    }
     html.append(Html.definition("started", run.startedAt()));
     if (!run.incident().isEmpty()) {
       html.append("<dt>based on incident</dt><dd>")

@@ -1,5 +1,6 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.containers.application.ApplicationHost;
 import dev.ordeal.containers.audit.ProcessAudit;
 import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
@@ -18,6 +19,7 @@ import dev.ordeal.containers.engine.ProcessStates;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.faults.NodeProcesses;
 import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
+import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.UnsupportedProject;
@@ -44,6 +46,7 @@ import dev.ordeal.live.probes.RuntimeSocket;
 import dev.ordeal.live.security.Secrets;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +61,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
@@ -70,9 +72,7 @@ import tools.jackson.databind.json.JsonMapper;
  * each node, store member and proxy, and a Toxiproxy container that carries every link between
  * them.
  *
- * <p>Limits: the data volumes are tmpfs of a fixed size, so there is no latency of a real disk, no
- * disk that ignores fsync, and no loss of unsynced writes at a power failure; all nodes share one
- * kernel and one clock; there is no network but that of the links.
+ * <p>Limits: all nodes share one kernel and one clock; there is no network but that of the links.
  */
 public final class ContainerEnvironment
     extends AbstractContainerEnvironment<EnvironmentContainers> {
@@ -86,22 +86,20 @@ public final class ContainerEnvironment
   private static final String STORE_NOT_WRITABLE =
       "timed out waiting for the store to accept writes; see the logs of its members";
 
-  private final Supplier<String> prefix;
+  private volatile Optional<String> data = Optional.empty();
   private volatile List<String> passwords = List.of();
 
   /** The first start of the store and the proxies, which overlaps with opening the links. */
   private CompletableFuture<Void> othersStarted = new CompletableFuture<>();
 
   public ContainerEnvironment(EnvironmentPlan plan, World world) {
-    this(plan, world, () -> ContainerNames.unique(plan.name()));
+    super(plan, world, startLimit(plan).plus(copyTime(plan)));
   }
 
-  /**
-   * @param prefix gives the name that those of its containers and volumes begin with
-   */
-  ContainerEnvironment(EnvironmentPlan plan, World world, Supplier<String> prefix) {
-    super(plan, world, startLimit(plan));
-    this.prefix = prefix;
+  /** For full disks, at 50 MB/s. */
+  private static Duration copyTime(EnvironmentPlan plan) {
+    return Duration.ofSeconds(
+        plan.offers(Capability.DATA) ? plan.diskMegabytes() / 50L * plan.nodes().size() : 0);
   }
 
   /** The checks of a user's proxy may be slow, and the start waits until they change no more. */
@@ -140,6 +138,9 @@ public final class ContainerEnvironment
         plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet());
     ReferenceImage.buildIfNeeded(agents, images);
     StoreImages.buildIfNeeded(plan.store().kind(), images);
+    if (plan.offers(Capability.BLOCK_STORAGE)) {
+      StoreImages.buildDiskKeeper();
+    }
     var members = new MemberImages(plan);
     members.derived(agents).forEach(StoreImages::buildIfNeeded);
     EnvironmentContainers.storeLaunch(plan, Optional.empty())
@@ -156,12 +157,14 @@ public final class ContainerEnvironment
             .tls()
             .map(tls ->
                 new Secrets(plan, tls, PatroniConfiguration.prefix(plan), world.wallClock()));
-    return new EnvironmentContainers(engine, plan, secrets, prefix.get());
+    return new EnvironmentContainers(
+        engine, world, plan, secrets, ContainerNames.unique(plan.name()));
   }
 
   @Override
   protected void startInfrastructure() {
     MemberReach.confirm(containers().network(), plan.images().toxiproxy());
+    data = containers().data().map(cache -> cache.fill(containers(), this::within));
     CompletableFuture<Void> toxiproxyStarted = starting(List.of(containers().toxiproxy()));
     othersStarted = starting(others());
     join(toxiproxyStarted);
@@ -225,7 +228,7 @@ public final class ContainerEnvironment
               "root",
               START_LIMIT,
               "find",
-              volumeFolder(EnvironmentContainers.ARCHIVE),
+              volumeFolder(MemberVolumes.ARCHIVE),
               "-mindepth",
               "1",
               "-delete");
@@ -272,7 +275,8 @@ public final class ContainerEnvironment
         .toList();
   }
 
-  private static CompletableFuture<Void> starting(List<MemberContainer> containers) {
+  private CompletableFuture<Void> starting(List<MemberContainer> containers) {
+    containers().volumes().requireAttached();
     return Startables.deepStart(
         containers.stream().<GenericContainer<?>>map(MemberContainer::container).toList());
   }
@@ -323,7 +327,8 @@ public final class ContainerEnvironment
       case Inspection.ProxyProcesses _ ->
           plan.proxyNames()
               .forEach(proxy -> ProcessAudit.run(containers().member(proxy), recorder));
-      case Inspection.ProxyCounters _ -> super.inspect(inspection, recorder);
+      case Inspection.ProxyCounters _, Inspection.Integrity _ ->
+          super.inspect(inspection, recorder);
     }
   }
 
@@ -367,6 +372,11 @@ public final class ContainerEnvironment
   }
 
   @Override
+  public BackgroundJob.Running startBackground(List<BackgroundJob> jobs) {
+    return BackgroundWork.start(plan, containers(), database().orElseThrow(), jobs);
+  }
+
+  @Override
   protected Logins readLogins() {
     Passwords read = Passwords.readFrom(nodes().getFirst());
     passwords = read.all();
@@ -400,7 +410,7 @@ public final class ContainerEnvironment
 
   @Override
   protected String volumeFolder(NodeName node) {
-    return EnvironmentContainers.volumeFolder(node);
+    return MemberVolumes.folder(node);
   }
 
   @Override
@@ -419,6 +429,10 @@ public final class ContainerEnvironment
     if (plan.pooler().isEmpty()) {
       versions.remove("pgbouncer");
     }
+    data.ifPresent(text -> versions.put("data", text));
+    if (plan.offers(Capability.BLOCK_STORAGE)) {
+      versions.put(CoverageNotes.STORAGE, "ext4 on loop devices");
+    }
     return versions;
   }
 
@@ -427,6 +441,8 @@ public final class ContainerEnvironment
     Parallel.forEach(
         created().stream().filter(container -> !container.name().equals(APPLICATION)).toList(),
         container -> container.saveLog(since, folder.resolve(container.name() + ".log")));
+    // Otherwise the cluster would be blamed for disks that Ordeal has lost.
+    containers().volumes().requireAttached();
   }
 
   @Override

@@ -8,7 +8,6 @@ import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
 import dev.ordeal.containers.configuration.PatroniConfiguration;
 import dev.ordeal.containers.configuration.PoolerConfiguration;
 import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.containers.engine.DataVolume;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.MemberContainerPlan.Privileges;
@@ -21,6 +20,7 @@ import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.live.security.Secrets;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.world.World;
 import dev.ordeal.yaml.Scalars;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,15 +32,12 @@ import java.util.Optional;
 /** The containers of one environment with their network and volumes. */
 public final class EnvironmentContainers implements ContainerSet {
   private static final NodeName TOXIPROXY = new NodeName("toxiproxy");
-
-  /** Stands for the archive among the owners of volumes. */
-  static final NodeName ARCHIVE = new NodeName("ordeal-wal-archive");
-
-  private static final String DATA = "/var/lib/postgresql/data";
+  private static final int TOOLS_HOST = 6;
 
   private final OwnNetwork network;
   private final AddressPlan addresses;
-  private final Map<NodeName, DataVolume> volumes = new LinkedHashMap<>();
+  private final MemberVolumes volumes;
+  private final Optional<DataCache> data;
   private final Map<NodeName, MemberContainer> members =
       Collections.synchronizedMap(new LinkedHashMap<>());
   private final MemberContainer toxiproxy;
@@ -50,27 +47,34 @@ public final class EnvironmentContainers implements ContainerSet {
 
   /** Creates the network and the volumes; the containers are created when they start. */
   EnvironmentContainers(
-      ContainerEngine engine, EnvironmentPlan plan, Optional<Secrets> secrets, String id) {
+      ContainerEngine engine,
+      World world,
+      EnvironmentPlan plan,
+      Optional<Secrets> secrets,
+      String id) {
+    data = plan.storage().data().map(source -> new DataCache(engine, plan, source));
     this.secrets = secrets;
     certificates = secrets.map(each -> new CertificateFiles(each, plan.nodes()));
     Map<String, String> labels = ContainerEngine.labels(id);
     network = OwnNetwork.create(engine, id, labels);
     addresses =
         new AddressPlan(network.subnet(), plan, secrets.map(each -> each.harness().context()));
-    for (NodeName node : plan.nodes()) {
-      String name = id + "-" + node;
-      volumes.put(node, DataVolume.create(engine, name, plan.diskMegabytes(), labels));
-    }
-    if (plan.hasArchive()) {
-      volumes.put(
-          ARCHIVE, DataVolume.create(engine, id + "-" + ARCHIVE, plan.diskMegabytes(), labels));
+    try {
+      volumes = new MemberVolumes(engine, world, plan, id);
+    } catch (RuntimeException e) {
+      network.close();
+      throw e;
     }
     toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
     store = storeLaunch(plan, secrets);
     for (NodeName member : plan.store().members()) {
       members.put(
           member,
-          store.member(bare(member, new MemberImages(plan).store())).on(engine, network, id));
+          store
+              .member(
+                  bare(member, new MemberImages(plan).store())
+                      .withVolumes(volumes.mountsOf(member)))
+              .on(engine, network, id));
     }
     for (ProxyPlan proxy : plan.route().proxies()) {
       members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
@@ -78,22 +82,27 @@ public final class EnvironmentContainers implements ContainerSet {
     for (NodeName node : plan.nodes()) {
       members.put(node, store.node(nodePlan(plan, node)).on(engine, network, id));
     }
+    members.forEach((name, member) -> volumes.disk(name).ifPresent(member::useDisk));
   }
 
   private MemberContainerPlan toxiproxyPlan(Images images) {
-    Map<String, String> mounts = new LinkedHashMap<>();
-    // A volume in memory is lost when no running container mounts it: this mount keeps it while its
-    // node is down.
-    volumes.forEach((node, volume) -> mounts.put(volumeFolder(node), volume.name()));
     return MemberContainerPlan.bare(TOXIPROXY, images.toxiproxy(), addresses.toxiproxy(), Map.of())
         .withVariables(Map.of("ORDEAL_LINK_RANGE", addresses.subnet().linkRange()))
-        .withVolumes(mounts)
+        .withVolumes(volumes.keepingMounts())
         .with(Privileges.NETWORK_ADMIN);
   }
 
-  /** Where the Toxiproxy container mounts the data volume of {@code node}. */
-  static String volumeFolder(NodeName node) {
-    return "/volumes/" + node;
+  @Override
+  public void syncDisks() {
+    volumes.sync();
+  }
+
+  MemberVolumes volumes() {
+    return volumes;
+  }
+
+  Optional<DataCache> data() {
+    return data;
   }
 
   static StoreLaunch storeLaunch(EnvironmentPlan plan, Optional<Secrets> secrets) {
@@ -135,10 +144,8 @@ public final class EnvironmentContainers implements ContainerSet {
     if (!plan.agent().later().isEmpty()) {
       environment.put("ORDEAL_AGENT", Scalars.word(plan.agent().kindOf(node)));
     }
-    Map<String, String> mounts = new LinkedHashMap<>();
-    Optional.ofNullable(volumes.get(node)).ifPresent(volume -> mounts.put(DATA, volume.name()));
-    Optional.ofNullable(volumes.get(ARCHIVE))
-        .ifPresent(volume -> mounts.put("/var/lib/wal-archive", volume.name()));
+    Map<String, String> mounts = volumes.mountsOf(node);
+    data.ifPresent(cache -> mounts.put(DataCache.FOLDER, cache.volume() + ":ro"));
     MemberContainerPlan usual =
         bare(node, new MemberImages(plan).node(plan.agent().imageOf(node)))
             .withVariables(environment)
@@ -171,6 +178,20 @@ public final class EnvironmentContainers implements ContainerSet {
     members.put(further.name(), container);
     container.container().start();
     return container;
+  }
+
+  /** Starts a container with the programs of the nodes, in which nothing runs yet. */
+  MemberContainer startTools(EnvironmentPlan plan, NodeName name, Map<String, String> mounts) {
+    return start(
+        ContainerEngine.connect(),
+        MemberContainerPlan.bare(
+                name,
+                new MemberImages(plan).tools(),
+                addresses.subnet().container(TOOLS_HOST),
+                Map.of())
+            .withCommand(List.of("tini", "--", "sleep", "infinity"))
+            .withVolumes(mounts)
+            .with(Privileges.APPLICATION));
   }
 
   /** Removes a container of {@link #start}. */
@@ -219,8 +240,12 @@ public final class EnvironmentContainers implements ContainerSet {
    */
   @Override
   public void remove() {
-    Parallel.forEach(all(), MemberContainer::remove);
-    Parallel.forEach(List.copyOf(volumes.values()), DataVolume::remove);
-    network.close();
+    try {
+      volumes.releaseDisks();
+    } finally {
+      Parallel.forEach(all(), MemberContainer::remove);
+      volumes.remove();
+      network.close();
+    }
   }
 }

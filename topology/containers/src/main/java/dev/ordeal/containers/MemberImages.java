@@ -59,4 +59,9 @@ record MemberImages(EnvironmentPlan plan) {
   private static String last(String usual, List<DerivedImage> chain) {
     return chain.isEmpty() ? usual : chain.getLast().name();
   }
+
+  /** An image with the nodes' version of PostgreSQL. */
+  String tools() {
+    return node(plan.agent().imageOf(plan.nodes().getFirst()));
+  }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.containers;
 
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.DiskKeeper;
 import dev.ordeal.containers.store.DerivedImage;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.Images;
@@ -43,6 +44,10 @@ public final class StoreImages {
     List<String> arguments = new ArrayList<>(List.of(image.recipe(), image.name()));
     arguments.addAll(image.parents());
     build(new InstallationScript(image.script()), image.name(), arguments);
+  }
+
+  static void buildDiskKeeper() {
+    build(SCRIPT, DiskKeeper.IMAGE, List.of("disks"));
   }
 
   private static void requireOwn(String image) {

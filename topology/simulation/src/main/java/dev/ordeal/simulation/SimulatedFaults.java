@@ -4,6 +4,7 @@ import static dev.ordeal.environment.running.InjectedFault.effectIf;
 
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.fault.BrokenDisk;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
@@ -83,7 +84,7 @@ final class SimulatedFaults implements Faults {
       case FillDisk fill -> SettingFaults.fillDisk(cluster, fill);
       case SlowDisk slow -> SettingFaults.slowDisk(cluster, slow);
       case Skew skew -> SettingFaults.skew(cluster, skew);
-      case ExpireCertificate _, RotateCertificate _, RevokeAccess _, UserFault _ ->
+      case ExpireCertificate _, RotateCertificate _, RevokeAccess _, UserFault _, BrokenDisk _ ->
           throw new FaultUnavailable(
               fault.yamlName() + " cannot be simulated; run the scenario in containers");
     };

@@ -11,6 +11,7 @@ import dev.ordeal.live.application.BoundedOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -52,6 +53,15 @@ public final class ContainerScript implements Command.Running {
           ended.countDown();
         }
       };
+
+  /** Starts a line of Ordeal's own as the container's user. */
+  public static ContainerScript of(
+      MemberContainer container, String line, Map<String, String> variables) {
+    return new ContainerScript(
+        container,
+        new Command(Command.Language.SHELL, List.of(line), Optional.empty(), Optional.empty()),
+        variables);
+  }
 
   /** Starts it. */
   public ContainerScript(

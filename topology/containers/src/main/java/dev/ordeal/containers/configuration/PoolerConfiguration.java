@@ -18,7 +18,7 @@ public final class PoolerConfiguration {
   private static final String SETTINGS =
       """
       [databases]
-      ordeal = host=127.0.0.1 port=%d
+      * = host=127.0.0.1 port=%d
       [pgbouncer]
       listen_addr = 0.0.0.0
       listen_port = %d

@@ -5,10 +5,8 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import java.util.Map;
 
 /**
- * The data volume of a node: a tmpfs of a fixed size, so that a full disk is a real ENOSPC and
- * needs no privilege. Its contents last only while a container mounts it, which is why the
- * Toxiproxy container mounts every volume. It cannot show the latency of a real disk, the effect of
- * fsync, or what a power failure leaves of a write.
+ * The data volume of a member. By default it is a tmpfs of a fixed size, so that a full disk is a
+ * real ENOSPC and needs no privilege.
  */
 public record DataVolume(ContainerEngine engine, String name) {
   /** The user that owns it, {@code postgres} in the image. */
@@ -30,6 +28,20 @@ public record DataVolume(ContainerEngine engine, String name) {
   public static DataVolume createForAnyImage(
       ContainerEngine engine, String name, int megabytes, Map<String, String> labels) {
     return create(engine, name, megabytes, "", labels);
+  }
+
+  /** A volume that mounts {@code disk}. */
+  public static DataVolume createOn(
+      ContainerEngine engine, String name, BlockDisk disk, Map<String, String> labels) {
+    engine
+        .client()
+        .createVolumeCmd()
+        .withName(name)
+        .withDriver("local")
+        .withLabels(labels)
+        .withDriverOpts(Map.of("type", "ext4", "device", disk.device()))
+        .exec();
+    return new DataVolume(engine, name);
   }
 
   /** An ordinary volume on the engine's disk, without a limit. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +33,27 @@ public final class KeptShell implements AutoCloseable {
       done
       """;
 
-  private final DockerClient client;
-  private final Supplier<String> container;
+  private final BiConsumer<InputStream, ResultCallback<Frame>> connect;
   private volatile @Nullable Attachment attachment;
 
   KeptShell(DockerClient client, Supplier<String> container) {
-    this.client = client;
-    this.container = container;
+    this((input, output) -> {
+      String exec =
+          client
+              .execCreateCmd(container.get())
+              .withUser("root")
+              .withAttachStdin(true)
+              .withAttachStdout(true)
+              .withCmd("bash", "-c", LOOP)
+              .exec()
+              .getId();
+      client.execStartCmd(exec).withStdIn(input).exec(output);
+    });
+  }
+
+  /** For another program that answers as the shell does. */
+  KeptShell(BiConsumer<InputStream, ResultCallback<Frame>> connect) {
+    this.connect = connect;
   }
 
   /**
@@ -66,18 +81,10 @@ public final class KeptShell implements AutoCloseable {
       return kept;
     }
     close();
-    String exec =
-        client
-            .execCreateCmd(container.get())
-            .withUser("root")
-            .withAttachStdin(true)
-            .withAttachStdout(true)
-            .withCmd("bash", "-c", LOOP)
-            .exec()
-            .getId();
     var opened = new Attachment();
     attachment = opened;
-    return client.execStartCmd(exec).withStdIn(opened.input()).exec(opened);
+    connect.accept(opened.input(), opened);
+    return opened;
   }
 
   @Override

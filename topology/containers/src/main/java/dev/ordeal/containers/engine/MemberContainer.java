@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
@@ -30,6 +31,7 @@ public final class MemberContainer implements Machine {
   private final OwnNetwork network;
   private final NodeName name;
   private final GenericContainer<?> container;
+  private volatile Optional<BlockDisk> disk = Optional.empty();
 
   MemberContainer(
       ContainerEngine engine, OwnNetwork network, NodeName name, GenericContainer<?> container) {
@@ -94,7 +96,25 @@ public final class MemberContainer implements Machine {
 
   @Override
   public void kill() {
+    // A process that waits for a frozen disk cannot exit.
+    disk.ifPresent(BlockDisk::thaw);
     network.lock().leave(this::killLocked);
+    disk.ifPresent(BlockDisk::recover);
+  }
+
+  @Override
+  public boolean dropUnsyncedWrites() {
+    disk.ifPresent(BlockDisk::losePower);
+    return disk.isPresent();
+  }
+
+  /** Empty unless its data is on block storage. */
+  public Optional<BlockDisk> disk() {
+    return disk;
+  }
+
+  public void useDisk(BlockDisk mounted) {
+    disk = Optional.of(mounted);
   }
 
   /**
@@ -140,8 +160,12 @@ public final class MemberContainer implements Machine {
 
   @Override
   public void start() {
-    if (status().equals("paused")) {
+    String status = status();
+    if (status.equals("paused")) {
       resume();
+    } else if (status.equals("exited")) {
+      disk.ifPresent(BlockDisk::requireAttached);
+      disk.ifPresent(BlockDisk::recover);
     }
     network.lock().join(this::startLocked);
   }
@@ -160,12 +184,14 @@ public final class MemberContainer implements Machine {
    */
   @Override
   public void stop(Duration limit) {
+    disk.ifPresent(BlockDisk::thaw);
     try {
       client().stopContainerCmd(id()).withTimeout((int) limit.toSeconds()).exec();
     } catch (NotModifiedException e) {
       // It has stopped already.
     }
     network.lock().markEnding(id());
+    disk.ifPresent(BlockDisk::recover);
   }
 
   /**
@@ -205,11 +231,14 @@ public final class MemberContainer implements Machine {
 
   @Override
   public void write(String path, String text) {
+    // For a copy, the engine mounts the volumes of a stopped container.
+    disk.ifPresent(BlockDisk::requireAttached);
     container.copyFileToContainer(Transferable.of(text), path);
   }
 
   /** Replaces a file in an existing folder; no process sees it half written. */
   public void replace(String path, ContainerFile file) {
+    disk.ifPresent(BlockDisk::requireAttached);
     boolean runs = status().equals("running");
     String written = runs ? path + ".new" : path;
     ContainerFile.copy(client(), id(), MemberContainerPlan.folderOf(path), Map.of(written, file));

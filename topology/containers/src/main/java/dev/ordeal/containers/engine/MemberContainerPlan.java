@@ -21,7 +21,7 @@ import org.testcontainers.utility.DockerImageName;
  *
  * @param hosts the entries of its hosts file, addresses by name
  * @param files by path, copied in before it starts
- * @param volumes volume names by mount point
+ * @param volumes volume names by mount point; one that ends in {@code :ro} is read-only
  * @param user empty for the user of the image
  */
 public record MemberContainerPlan(
@@ -225,7 +225,8 @@ public record MemberContainerPlan(
   private static Mount mount(Map.Entry<String, String> volume) {
     return new Mount()
         .withType(MountType.VOLUME)
-        .withSource(volume.getValue())
+        .withSource(volume.getValue().replace(":ro", ""))
+        .withReadOnly(volume.getValue().endsWith(":ro"))
         .withTarget(volume.getKey())
         .withVolumeOptions(new VolumeOptions().withNoCopy(true));
   }

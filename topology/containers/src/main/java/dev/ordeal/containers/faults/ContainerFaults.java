@@ -2,6 +2,7 @@ package dev.ordeal.containers.faults;
 
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.fault.BrokenDisk;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.DisturbCalls;
@@ -77,6 +78,7 @@ public final class ContainerFaults implements Faults {
       case Fault.OnLinks links -> context.network().disturb(links);
       case FillDisk fillDisk -> DiskFilling.apply(context, fillDisk);
       case SlowDisk slowDisk -> DiskSlowing.apply(context, slowDisk);
+      case BrokenDisk broken -> DiskBreaking.apply(context, broken);
       case Skew skew -> ClockSkewing.apply(context, skew);
       case PromoteServer promote -> ServerPromoting.apply(context, promote);
       case RevokeLease revoke -> LeaseRevoking.apply(context, revoke);

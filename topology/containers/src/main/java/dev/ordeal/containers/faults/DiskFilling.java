@@ -2,7 +2,6 @@ package dev.ordeal.containers.faults;
 
 import static dev.ordeal.environment.running.InjectedFault.effectIf;
 
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.fault.FillDisk;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
@@ -13,8 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Fills a node's volume with a ballast file. The Toxiproxy container, which mounts the volume too,
- * writes it, so that the disk of a paused or dead node can be filled.
+ * Fills a node's volume with a ballast file. Another container, which mounts the volume too, writes
+ * it, so that the disk of a paused or dead node can be filled.
  */
 final class DiskFilling {
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -26,15 +25,25 @@ final class DiskFilling {
       "[[ $(stat -f -c %T \"${1%/*}\") == tmpfs ]] || exit \"$2\"; exec dd if=/dev/zero of=\"$1\""
           + " bs=1M";
 
+  /** Allocates without writing. A sync releases the blocks that ext4 had only reserved. */
+  private static final String FILL_EXT4 =
+      """
+      mountpoint -q "${1%/*}" || exit "$2"
+      fallocate --length 2T "$1" 2>/dev/null
+      sync --file-system "$1"
+      dd if=/dev/zero of="$1" bs=4k oflag=append conv=notrunc
+      sync "$1"
+      """;
+
   private DiskFilling() {}
 
   static AppliedFault apply(FaultContext context, FillDisk fault)
       throws IOException, FaultUnavailable {
-    MemberContainer toxiproxy = context.links().toxiproxy();
+    String fill = context.machine(fault.node()).disk().isPresent() ? FILL_EXT4 : FILL;
     String ballast = context.volumeFolder().apply(fault.node()) + "/ballast";
     ExecAnswer written =
-        toxiproxy.exec(
-            "root", LIMIT, "bash", "-c", FILL, "fill", ballast, Integer.toString(SHARED));
+        context.execOnVolume(
+            fault.node(), LIMIT, "bash", "-c", fill, "fill", ballast, Integer.toString(SHARED));
     if (written.exitCode() == SHARED) {
       throw new FaultUnavailable(
           "cannot fill the disk of "
@@ -52,10 +61,21 @@ final class DiskFilling {
         "ballast file",
         () -> seen,
         () -> {
-          ExecAnswer answer = toxiproxy.exec("root", LIMIT, "rm", "-f", ballast);
-          if (!answer.ok()) {
-            throw new IOException(answer.describe());
-          }
+          context.repeatUntilDone(
+              LIMIT,
+              () -> {
+                ExecAnswer answer =
+                    context.execOnVolume(
+                        fault.node(),
+                        LIMIT,
+                        "sh",
+                        "-c",
+                        "rm -f \"$0\" && sync \"${0%/*}\"",
+                        ballast);
+                if (!answer.ok()) {
+                  throw new IOException(answer.describe());
+                }
+              });
           return "ballast removed";
         });
   }

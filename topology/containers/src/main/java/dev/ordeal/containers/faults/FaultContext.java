@@ -9,6 +9,7 @@ import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.live.faults.FaultTargets;
 import dev.ordeal.live.faults.MemberNetwork;
 import dev.ordeal.live.faults.Processes;
+import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.probes.AgentKeys;
 import dev.ordeal.live.probes.StoreProbes;
@@ -28,7 +29,7 @@ import java.util.function.Function;
  *
  * @param keys the agents' keys in the store, if they have any there
  * @param member the container of a node, store member or proxy
- * @param volumeFolder where the Toxiproxy container mounts a node's data volume; throws an
+ * @param volumeFolder where {@link #execOnVolume} finds a node's data volume; throws an
  *     IllegalArgumentException when the node has none
  * @param superuser empty if its login is unknown
  * @param secrets empty unless Ordeal has generated certificates and accounts
@@ -103,5 +104,13 @@ public record FaultContext(
   @Override
   public MemberContainer machine(NodeName name) {
     return member.apply(name);
+  }
+
+  /** Runs a program as root in the container that has {@link #volumeFolder}, which always runs. */
+  ExecAnswer execOnVolume(NodeName node, Duration limit, String... command) {
+    return machine(node)
+        .disk()
+        .map(disk -> disk.keeper().exec(limit, command))
+        .orElseGet(() -> links.toxiproxy().exec("root", limit, command));
   }
 }

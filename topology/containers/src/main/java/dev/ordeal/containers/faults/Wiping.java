@@ -1,5 +1,6 @@
 package dev.ordeal.containers.faults;
 
+import dev.ordeal.containers.engine.BlockDisk;
 import dev.ordeal.environment.fault.Wipe;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
@@ -34,21 +35,19 @@ final class Wiping {
     life.kill();
     if (isNode) {
       ExecAnswer deleted =
-          context
-              .links()
-              .toxiproxy()
-              .exec(
-                  "root",
-                  LIMIT,
-                  "find",
-                  context.volumeFolder().apply(member),
-                  "-mindepth",
-                  "1",
-                  "-delete");
+          context.execOnVolume(
+              member,
+              LIMIT,
+              "find",
+              context.volumeFolder().apply(member),
+              "-mindepth",
+              "1",
+              "-delete");
       if (!deleted.ok()) {
         life.start();
         throw new IOException(deleted.describe());
       }
+      context.machine(member).disk().ifPresent(BlockDisk::sync);
     } else {
       context.machine(member).markFresh();
       noteWiped(member);

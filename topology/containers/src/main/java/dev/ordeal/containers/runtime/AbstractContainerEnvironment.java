@@ -32,6 +32,7 @@ import dev.ordeal.evidence.Recorder;
 import dev.ordeal.live.Endpoints;
 import dev.ordeal.live.LiveStores;
 import dev.ordeal.live.Logins;
+import dev.ordeal.live.audit.IntegrityAudit;
 import dev.ordeal.live.faults.Processes;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.probes.ProxyProbe;
@@ -247,6 +248,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
 
   private void awaitSteady(Wait wait) {
     steady.await(this, containers().addresses(), clients(), routeCheckTime(), wait);
+    Waiting.during("the disks to be synced", containers()::syncDisks);
     cpuTime.ifPresent(CpuAccount::close);
     cpuTime =
         Optional.of(
@@ -359,6 +361,15 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   public void inspect(Inspection inspection, Recorder recorder) {
     if (inspection instanceof Inspection.ProxyCounters) {
       clients().probes().recordProxyCounters(recorder);
+    } else if (inspection instanceof Inspection.Integrity(var subject)) {
+      new IntegrityAudit(
+              world,
+              plan.nodes(),
+              containers().addresses(),
+              clients().logins(),
+              new UserAccess(plan, containers(), clients())::run,
+              recorder)
+          .run(subject, probes().cluster(CALL_LIMIT).leader());
     }
   }
 

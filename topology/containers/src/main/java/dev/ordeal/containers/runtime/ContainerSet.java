@@ -48,6 +48,9 @@ public interface ContainerSet {
     return List.of();
   }
 
+  /** Called when the members have become steady. */
+  default void syncDisks() {}
+
   /** Removes containers, volumes and networks. */
   void remove();
 }

@@ -19,6 +19,7 @@ import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -90,6 +91,19 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
               + containers.member(member).status(),
           e);
     }
+  }
+
+  /** Runs a script on a node, and stops it after {@code limit}. */
+  Command.Result run(NodeName node, String script, Duration limit) {
+    Command.Running running =
+        start(
+            new Command(
+                Command.Language.SHELL, List.of(script), Optional.empty(), Optional.empty()),
+            node,
+            Map.of());
+    return running
+        .await(limit)
+        .orElseGet(() -> Command.Result.none("timed out; " + running.stop()));
   }
 
   private Login mightiest() {

@@ -18,8 +18,12 @@ public final class PoweringOff {
       throws IOException, FaultUnavailable {
     MemberNetwork.Isolation isolation = context.network().isolate(fault.node());
     MemberLifecycle life = MemberLifecycle.of(context, fault.node());
+    boolean dropped;
     try {
-      life.kill();
+      synchronized (life.machine()) {
+        dropped = life.machine().dropUnsyncedWrites();
+        life.kill();
+      }
     } catch (RuntimeException e) {
       isolation.end(() -> "");
       throw e;
@@ -27,7 +31,7 @@ public final class PoweringOff {
     return InjectedFault.lasting(
         context.world(),
         fault,
-        "packet drop, then SIGKILL",
+        "packet drop, " + (dropped ? "loss of unsynced writes, " : "") + "then SIGKILL",
         () -> life.machine().status().equals("exited") ? isolation.observe() : Optional.empty(),
         () -> {
           context.probes().disconnect(fault.node());

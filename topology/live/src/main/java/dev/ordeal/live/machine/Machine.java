@@ -33,6 +33,11 @@ public interface Machine {
   /** Ends all its processes at once; does nothing when it is not running. */
   void kill();
 
+  /** Discards what it has not synced, ahead of {@link #kill}; false if its disk cannot do that. */
+  default boolean dropUnsyncedWrites() {
+    return false;
+  }
+
   /** Freezes all its processes. */
   void pause();
 

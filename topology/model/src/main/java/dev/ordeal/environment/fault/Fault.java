@@ -41,7 +41,15 @@ public sealed interface Fault {
 
   /** Acts on a whole member or on one of its processes. */
   sealed interface OnComponent extends Fault
-      permits Kill, Stop, Restart, Pause, SlowDisk, ExpireCertificate, RotateCertificate, Wipe {
+      permits Kill,
+          Stop,
+          Restart,
+          Pause,
+          SlowDisk,
+          ExpireCertificate,
+          RotateCertificate,
+          Wipe,
+          BrokenDisk {
     Component component();
 
     @Override

@@ -64,7 +64,12 @@ public enum FaultType {
       "store-snapshot",
       "In simulation, a snapshot of the store is taken or restored.",
       "",
-      End.AGENTS);
+      End.AGENTS),
+  @Internal
+  HANG_DISK("hang-disk", "Every write to the disk of a node or store member blocks.", "", End.HEAL),
+  @Internal
+  FAIL_DISK(
+      "fail-disk", "The disk of a node or store member answers with I/O errors.", "", End.HEAL);
 
   /** What ends a fault. */
   public enum End {
@@ -123,6 +128,7 @@ public enum FaultType {
     return switch (this) {
       case POWER_OFF, KILL, STOP, RESTART, PAUSE -> Capability.PROCESS_CONTROL;
       case CUT, SLOW, THROTTLE, RESET, SLICE -> Capability.NETWORK_CONTROL;
+      case HANG_DISK, FAIL_DISK -> Capability.BLOCK_STORAGE;
       case FILL_DISK -> Capability.DISK_SPACE;
       case SLOW_DISK, SKEW, WIPE -> Capability.INSTRUMENTED_MEMBERS;
       case PROMOTE_SERVER -> Capability.SERVERS;

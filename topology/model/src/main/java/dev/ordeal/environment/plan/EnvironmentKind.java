@@ -59,7 +59,9 @@ public enum EnvironmentKind {
       case INSTRUMENTED_MEMBERS, MANAGED_SETTINGS -> own;
       case KNOWN_NAMES, KNOWN_CONNECTIONS, FULL_ACCESS -> own;
       case STORE_DATA, RECYCLING, BOTH_AGENTS -> by(BUILT);
-      case VOLATILE_CACHE -> by();
+      case BLOCK_STORAGE ->
+          by(BUILT).when(plan -> plan.storage().medium() == StoragePlan.Medium.BLOCK);
+      case DATA -> by(BUILT).when(plan -> plan.storage().data().isPresent());
       case NO_LOCAL_OVERRIDE -> by(COPY, SIMULATED);
       case REAL_PROGRAMS -> real;
       case SIMULATION -> by(SIMULATED);

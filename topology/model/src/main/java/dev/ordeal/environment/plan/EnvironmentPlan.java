@@ -40,10 +40,44 @@ public record EnvironmentPlan(
     Optional<ComposePlan> compose,
     Images images,
     ConnectionSecurity security,
-    Optional<PoolerPlan> pooler) {
+    Optional<PoolerPlan> pooler,
+    @Internal StoragePlan storage) {
+  @Internal
   public EnvironmentPlan {
     nodes = List.copyOf(nodes);
     parameters = new TreeMap<>(parameters);
+  }
+
+  /** A plan without data, in memory. */
+  public EnvironmentPlan(
+      String name,
+      List<NodeName> nodes,
+      Replication replication,
+      StorePlan store,
+      ClientRoute route,
+      AgentPlan agent,
+      SortedMap<String, String> parameters,
+      int diskMegabytes,
+      boolean skewableClocks,
+      Optional<ComposePlan> compose,
+      Images images,
+      ConnectionSecurity security,
+      Optional<PoolerPlan> pooler) {
+    this(
+        name,
+        nodes,
+        replication,
+        store,
+        route,
+        agent,
+        parameters,
+        diskMegabytes,
+        skewableClocks,
+        compose,
+        images,
+        security,
+        pooler,
+        StoragePlan.USUAL);
   }
 
   /**
@@ -239,7 +273,8 @@ public record EnvironmentPlan(
         compose,
         images,
         security,
-        pooler);
+        pooler,
+        storage);
   }
 
   /** The same plan with other images. */
@@ -266,6 +301,7 @@ public record EnvironmentPlan(
         compose,
         images,
         security,
-        pooler);
+        pooler,
+        storage);
   }
 }

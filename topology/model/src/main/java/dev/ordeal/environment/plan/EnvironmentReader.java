@@ -230,7 +230,8 @@ public final class EnvironmentReader {
             base.compose(),
             images(base.images(), store.kind(), values),
             SecurityForm.read(base.security(), values),
-            pooler);
+            pooler,
+            base.storage().changed(values));
     EnvironmentRules.check(plan, values, problems);
     return values
         .get(COMPOSE)

@@ -88,6 +88,7 @@ final class EnvironmentRules {
       checkTiming(plan.agent(), file, problems);
     }
     checkExceptions(plan, file, problems);
+    plan.storage().check(plan.diskMegabytes(), file, problems);
     plan.images().versions().noteUnused(plan, problems);
     FastFailoverSetting.obstacle(plan)
         .ifPresent(reason -> problems.note("`fast_failover` has no effect: " + reason));
@@ -132,6 +133,8 @@ final class EnvironmentRules {
             keys.stream(),
             Stream.of(
                 EnvironmentForm.ARCHIVE,
+                StoragePlan.STORAGE,
+                StoragePlan.DATA,
                 PoolerPlan.POOLER,
                 SecurityForm.SECURITY,
                 Versions.VERSIONS))

@@ -1,5 +1,6 @@
 package dev.ordeal.environment.running;
 
+import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
 import dev.ordeal.environment.EnvironmentFailed;
@@ -9,6 +10,7 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Recorder;
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
 import java.util.List;
@@ -106,6 +108,16 @@ public interface Environment extends AutoCloseable {
    */
   default Command.Running start(Command command, NodeName member, Map<String, String> variables) {
     throw new EnvironmentFailed("a simulated environment cannot run commands");
+  }
+
+  /**
+   * Starts background work, after a short attempt of each job.
+   *
+   * @throws UnsupportedProject if one of them fails
+   */
+  @Internal
+  default BackgroundJob.Running startBackground(List<BackgroundJob> jobs) {
+    throw new EnvironmentFailed("this environment cannot run background work");
   }
 
   /** Every link of the environment, in a fixed order. */

@@ -1,5 +1,7 @@
 package dev.ordeal.environment.running;
 
+import dev.ordeal.evidence.Event;
+import dev.ordeal.names.Internal;
 import java.util.Optional;
 
 /** A test or a reading of a running environment, beyond what the sensors sample. */
@@ -15,4 +17,8 @@ public sealed interface Inspection {
 
   /** Reads the counters of every proxy. */
   record ProxyCounters() implements Inspection {}
+
+  /** Reads all stored data of a settled cluster. */
+  @Internal
+  record Integrity(Event.IntegrityChecked.Subject subject) implements Inspection {}
 }

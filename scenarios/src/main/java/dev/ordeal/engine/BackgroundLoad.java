@@ -1,0 +1,49 @@
+package dev.ordeal.engine;
+
+import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.environment.BackgroundJob;
+import java.util.List;
+
+/** The background work of a run. Its notes say how much of it was done. */
+final class BackgroundLoad {
+  private final RunContext run;
+  private BackgroundJob.Running running = List::of;
+
+  BackgroundLoad(RunContext run) {
+    this.run = run;
+  }
+
+  void start(List<BackgroundJob> jobs) {
+    if (!jobs.isEmpty()) {
+      running = run.environment().startBackground(jobs);
+    }
+  }
+
+  /** Idempotent. */
+  void stop() {
+    BackgroundJob.Running started = running;
+    running = List::of;
+    started.stop().forEach(job -> run.note(describe(job)));
+  }
+
+  static String describe(BackgroundJob.Summary job) {
+    if (job.count() == 0) {
+      return CoverageNotes.notTested(
+          "a complete `%s` (%s)"
+              .formatted(
+                  job.kind(),
+                  job.failures().stream().findFirst().orElse("none ended during the run")));
+    }
+    return "background `%s`: %s %d, failed attempts %d%s"
+        .formatted(
+            job.kind(),
+            switch (job.kind()) {
+              case "pgbench" -> "transactions about";
+              case "long-query", "base-backup" -> "begun";
+              default -> "completed";
+            },
+            job.count(),
+            job.failures().size(),
+            job.failures().isEmpty() ? "" : " (first: " + job.failures().getFirst() + ")");
+  }
+}

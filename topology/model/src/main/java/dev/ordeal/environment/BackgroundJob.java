@@ -1,0 +1,33 @@
+package dev.ordeal.environment;
+
+import dev.ordeal.names.Internal;
+import dev.ordeal.yaml.Position;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Work that is repeated beside the judged clients.
+ *
+ * @param kind its key in the scenario language
+ * @param settings the variables for {@code docker/postgres/background-work}
+ */
+@Internal
+public record BackgroundJob(Position position, String kind, Map<String, String> settings) {
+  public BackgroundJob {
+    settings = new TreeMap<>(settings);
+  }
+
+  /**
+   * What a job has done.
+   *
+   * @param count transactions for pgbench, otherwise repetitions
+   */
+  public record Summary(String kind, long count, List<String> failures) {}
+
+  /** Jobs that have been started. */
+  public interface Running {
+    /** Ends them; to be called once. */
+    List<Summary> stop();
+  }
+}
