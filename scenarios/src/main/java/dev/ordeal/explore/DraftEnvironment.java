@@ -2,6 +2,7 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
@@ -11,6 +12,7 @@ import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
+import dev.ordeal.yaml.Scalars;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +38,25 @@ record DraftEnvironment(
   /** With the reference agent in place of Patroni, and the same times. */
   static DraftEnvironment simulated(String name, Optional<StoreKind> store) {
     EnvironmentPlan plan = new DraftEnvironment(name, Optional.empty()).plan();
-    var agent = group("kind", "reference", "except", group());
-    agent.put("ttl", Quantity.text(plan.agent().timeToLive()));
-    agent.put("loop-wait", Quantity.text(plan.agent().loopWait()));
-    agent.put("retry-timeout", Quantity.text(plan.agent().retryTimeout()));
     return new DraftEnvironment(
-        name, store, plan.offers(Capability.PATRONI) ? group("agent", agent) : group());
+        name,
+        store,
+        plan.offers(Capability.PATRONI)
+            ? group("agent", agent("reference", plan.agent()))
+            : group());
+  }
+
+  /** With the kind and the times of {@code agent} on every node. */
+  DraftEnvironment under(AgentPlan agent) {
+    return with("agent", agent(Scalars.word(agent.kind()), agent));
+  }
+
+  private static SequencedMap<String, Object> agent(String kind, AgentPlan times) {
+    var agent = group("kind", kind, "except", group());
+    agent.put("ttl", Quantity.text(times.timeToLive()));
+    agent.put("loop-wait", Quantity.text(times.loopWait()));
+    agent.put("retry-timeout", Quantity.text(times.retryTimeout()));
+    return agent;
   }
 
   /** Another environment on the same store, with the same changes. */

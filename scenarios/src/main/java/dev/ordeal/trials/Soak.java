@@ -118,8 +118,11 @@ public final class Soak implements AutoCloseable {
   private Environment environment(Scenario scenario) {
     Environment current = environment;
     if (current == null) {
-      // A later round may skew a clock, which must be prepared at the start.
-      current = Environments.of(scenario.plan().withSkewableClocks(), world);
+      // A later round may skew a clock, which must be prepared at the start. Busy schedules
+      // have no such fault, and it would slow their servers down.
+      boolean isBusy = !scenario.workload().background().isEmpty();
+      current =
+          Environments.of(isBusy ? scenario.plan() : scenario.plan().withSkewableClocks(), world);
       environment = current;
     }
     return current;

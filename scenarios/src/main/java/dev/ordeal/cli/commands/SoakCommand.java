@@ -5,10 +5,13 @@ import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.cli.output.SoakPrinter;
+import dev.ordeal.explore.BusySchedules;
 import dev.ordeal.explore.Exploration;
+import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
+import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.Soak;
 import dev.ordeal.trials.SoakRound;
 import dev.ordeal.yaml.Problems;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,6 +66,17 @@ public final class SoakCommand extends Subcommand {
   @Option(names = "--keep-going", description = "Continues after a broken promise.")
   private boolean keepGoing;
 
+  @Option(
+      names = "--busy",
+      description = "Adds block storage, data, background work and integrity checks.")
+  private boolean busy;
+
+  @Option(
+      names = AgentChoice.OPTION,
+      paramLabel = "AGENT",
+      description = "With --busy: reference or patroni, optionally with times, as for `run`.")
+  private @Nullable String agent;
+
   @Override
   ExitCode run() {
     var problems = new Problems();
@@ -78,27 +93,43 @@ public final class SoakCommand extends Subcommand {
     }
     runs.check(errors);
     InputErrors.checkPositive("--rounds", rounds, errors);
+    if (agent != null && !busy) {
+      errors.add(AgentChoice.OPTION + ": `soak` takes an agent only with --busy; add that option");
+    }
+    if (busy && chosen.filter(found -> !found.plan().offers(Capability.REPLICA)).isPresent()) {
+      errors.add("--busy: the environment has no replica; use one with several nodes");
+    }
     requireValidInput();
+    String name = chosen.orElseThrow().reference().value();
+    LongFunction<Scenario> scenarios =
+        busy
+            ? busySchedules(name)::scenario
+            : each -> Exploration.randomScenario(List.of(name), each);
     long first = Seeds.orRandom(seed);
     Path folder = runs.newFolder("soak", first);
     PrintWriter out = out();
     out.println("environment: " + environment + ", first seed: " + first + ", folder: " + folder);
     out.flush();
     var printer = new SoakPrinter(out);
-    List<String> environments = List.of(chosen.orElseThrow().reference().value());
     var soak =
         new Soak(
-            new Soak.Settings(
-                each -> Exploration.randomScenario(environments, each),
-                first,
-                limit.orElseThrow(),
-                rounds,
-                keepGoing,
-                folder));
+            new Soak.Settings(scenarios, first, limit.orElseThrow(), rounds, keepGoing, folder));
     try (var _ = SignalHandler.install(soak::interrupt, soak::close);
         soak) {
       List<SoakRound> rounds = soak.run(printer::line, out::println);
       return printer.print(rounds);
     }
+  }
+
+  private BusySchedules busySchedules(String name) {
+    var own = new BusySchedules(name, Optional.empty());
+    if (agent == null) {
+      return own;
+    }
+    var problems = new Problems();
+    Optional<Scenario> sample = AgentChoice.under(Optional.of(agent), own.scenario(0), problems);
+    InputErrors.addAll(problems, errors);
+    requireValidInput();
+    return new BusySchedules(name, sample.map(scenario -> scenario.plan().agent()));
   }
 }
