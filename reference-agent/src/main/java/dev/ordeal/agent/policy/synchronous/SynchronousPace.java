@@ -47,11 +47,22 @@ public final class SynchronousPace {
     return seen.store().sync().standbys().equals(names.set());
   }
 
-  /** Whether the key could contain more standbys. */
+  /**
+   * Whether the key could contain more standbys. Once it has as many as commits need, only those
+   * count that have connected: the member key of a dead leader remains for a whole lease after a
+   * fast failover.
+   */
   private static boolean isShort(Observation seen) {
+    boolean hasEnough =
+        seen.store().sync().standbys().size()
+            >= Math.max(1, seen.settings().synchronous().nodeCount());
     long possible =
         seen.store().membersBut(seen.me()).stream()
             .filter(member -> member.isRunning() && !member.tags().noSync())
+            .filter(member ->
+                !hasEnough
+                    || seen.server().replication().standbys().stream()
+                        .anyMatch(standby -> standby.name().equalsIgnoreCase(member.name())))
             .count();
     long wanted =
         seen.settings().isQuorum()

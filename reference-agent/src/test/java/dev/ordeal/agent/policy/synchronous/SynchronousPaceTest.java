@@ -40,9 +40,14 @@ class SynchronousPaceTest {
   }
 
   @Test
-  void every_standby_is_wanted_as_a_voter() {
-    Seen quorum = leader("ANY 1 (node2)", "node2").mode(SynchronousMode.QUORUM, false, 1);
-    assertThat(SynchronousPace.of(quorum.now())).contains(Duration.ofMillis(100));
+  void every_connected_standby_is_wanted_as_a_voter() {
+    Seen quorum =
+        leader("ANY 1 (node2)", "node2")
+            .mode(SynchronousMode.QUORUM, false, 1)
+            .standby("node2", "quorum", 0);
+    assertThat(SynchronousPace.of(quorum.now())).isEmpty();
+    assertThat(SynchronousPace.of(quorum.standby("node3", "async", 0).now()))
+        .contains(Duration.ofMillis(100));
   }
 
   @Test
