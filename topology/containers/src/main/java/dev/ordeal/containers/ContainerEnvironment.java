@@ -303,8 +303,15 @@ public final class ContainerEnvironment
     probes()
         .cluster(CALL_LIMIT)
         .leader()
-        .ifPresent(
-            leader -> OldWal.remove(leader, plan.nodes(), containers().addresses(), superuser));
+        .ifPresent(leader -> {
+          var wal = new OldWal(containers().addresses(), superuser);
+          // A busy server has spare segments anyway, and a user may want to keep some.
+          if (plan.offers(Capability.DATA) || plan.parameters().containsKey("wal_keep_size")) {
+            wal.remove(leader, plan.nodes());
+          } else {
+            wal.removeAll(leader, plan.nodes());
+          }
+        });
   }
 
   @Override

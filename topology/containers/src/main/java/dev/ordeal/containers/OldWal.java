@@ -4,39 +4,105 @@ import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.live.machine.Parallel;
+import dev.ordeal.live.sessions.JdbcConnector;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
-import dev.ordeal.live.sessions.SingleStatement;
 import dev.ordeal.names.NodeName;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
  * Removes WAL that a running cluster no longer needs. Every new leader begins a segment of its own
- * timeline, and trials write too little to leave the old ones behind: pg_rewind copies them all,
- * and after some fifty failovers they fill the disk.
+ * timeline, and trials write too little to leave the old ones behind: pg_rewind copies them all, so
+ * a reused cluster would recover more slowly than a new one, and in the end fill its disks.
  */
-final class OldWal {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+record OldWal(AddressPlan addresses, Login superuser) {
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final String RELOAD = "select pg_reload_conf()";
 
-  private OldWal() {}
+  /** Two seconds at most: a standby that lags keeps its WAL until the next trial. */
+  private static final String AWAIT_STANDBYS =
+      """
+      do $$ declare goal pg_lsn := pg_current_wal_flush_lsn(); begin
+        for attempt in 1..200 loop
+          exit when not exists (select from pg_stat_replication where replay_lsn < goal);
+          perform pg_sleep(0.01);
+        end loop;
+      end $$
+      """;
+
+  /** As the agent does in its next cycle, or is doing now. */
+  private static final String ADVANCE_SLOTS =
+      """
+      do $$ begin
+        perform pg_replication_slot_advance(slot_name, '%1$s') from pg_replication_slots
+        where slot_name in ('%2$s') and not active and restart_lsn < '%1$s';
+      exception when object_in_use or object_not_in_prerequisite_state then null;
+      end $$
+      """;
 
   /**
-   * Begins a new segment on {@code leader}; then every node removes the older segments, a standby
-   * possibly only at the next call.
+   * Begins a new segment on {@code leader}; then every node removes the older ones.
    *
    * @throws EnvironmentFailed when a server does not answer
    */
-  static void remove(
-      NodeName leader, List<NodeName> nodes, AddressPlan addresses, Login superuser) {
-    execute(leader, addresses, superuser, "select pg_switch_wal(); checkpoint");
-    List<NodeName> standbys = nodes.stream().filter(node -> !node.equals(leader)).toList();
-    Parallel.forEach(standbys, node -> execute(node, addresses, superuser, "checkpoint"));
+  void remove(NodeName leader, List<NodeName> nodes) {
+    String flushed =
+        execute(
+            leader,
+            "select pg_switch_wal()",
+            AWAIT_STANDBYS,
+            "checkpoint",
+            AWAIT_STANDBYS,
+            "select coalesce(min(flush_lsn), '0/0') from pg_stat_replication");
+    String slots =
+        nodes.stream()
+            .map(node -> node.value().replaceAll("\\W", "_"))
+            .collect(Collectors.joining("', '"));
+    Parallel.forEach(
+        nodes.stream().filter(node -> !node.equals(leader)).toList(),
+        node -> execute(node, ADVANCE_SLOTS.formatted(flushed, slots), "checkpoint"));
   }
 
-  private static void execute(NodeName node, AddressPlan addresses, Login superuser, String sql) {
-    try {
-      SingleStatement.execute(addresses.of(node, ServicePorts.POSTGRESQL), superuser, sql, LIMIT);
+  /** The same, without keeping or recycling any segment. All nodes must be streaming. */
+  void removeAll(NodeName leader, List<NodeName> nodes) {
+    Parallel.forEach(
+        nodes,
+        node ->
+            execute(
+                node,
+                "alter system set wal_keep_size = 0",
+                "alter system set wal_recycle = off",
+                RELOAD));
+    remove(leader, nodes);
+    Parallel.forEach(
+        nodes,
+        node ->
+            execute(
+                node,
+                "alter system reset wal_keep_size",
+                "alter system reset wal_recycle",
+                RELOAD));
+  }
+
+  /** Returns the value of the last query. */
+  private String execute(NodeName node, String... statements) {
+    try (Connection connection =
+            JdbcConnector.open(
+                addresses.of(node, ServicePorts.POSTGRESQL), superuser, new Properties(), LIMIT);
+        Statement statement = connection.createStatement()) {
+      connection.setNetworkTimeout(Runnable::run, (int) LIMIT.toMillis());
+      String value = "";
+      for (String sql : statements) {
+        if (statement.execute(sql) && statement.getResultSet().next()) {
+          value = statement.getResultSet().getString(1);
+        }
+      }
+      return value;
     } catch (SQLException e) {
       throw new EnvironmentFailed(
           "could not remove old WAL on %s: %s".formatted(node, e.getMessage()), e);
