@@ -25,6 +25,7 @@ final class LeaderHistory implements Consumer<Event> {
   private final Set<Integer> applied = new HashSet<>();
   private @Nullable NodeName latest;
   private @Nullable NodeName first;
+  private int keyChanges;
 
   /**
    * A fault or an operation.
@@ -42,6 +43,11 @@ final class LeaderHistory implements Consumer<Event> {
   /** Remembers the current leader as the first one; called before any fault. */
   synchronized void rememberFirst() {
     first = latest;
+  }
+
+  /** How often the watch has reported the leader key. */
+  synchronized int keyChanges() {
+    return keyChanges;
   }
 
   synchronized Optional<NodeName> first() {
@@ -69,8 +75,10 @@ final class LeaderHistory implements Consumer<Event> {
   @Override
   public synchronized void accept(Event event) {
     switch (event) {
-      case Event.LeaderKeyChanged key ->
-          key.leader().map(NodeName::new).ifPresent(this::leaderSeen);
+      case Event.LeaderKeyChanged key -> {
+        keyChanges++;
+        key.leader().map(NodeName::new).ifPresent(this::leaderSeen);
+      }
       case Event.FaultMarked mark -> marked(mark);
       default -> {}
     }

@@ -125,8 +125,16 @@ final class StepRunner implements AutoCloseable {
 
   private StepResult await(StepAction.Expect expect) throws UnresolvedTarget {
     var wanted = expectations.condition(expect.expectation(), run.nowNs());
+    var pace = new QueryPace();
+    boolean needsNoQuery = expect.expectation() instanceof StepAction.Expectation.Writes;
     boolean isMet =
-        run.interruption().await(() -> wanted.check().isMet(), POLL_INTERVAL, expect.within());
+        run.interruption()
+            .await(
+                () ->
+                    (needsNoQuery || pace.isDue(run.nowNs(), run.leaders().keyChanges()))
+                        && wanted.check().isMet(),
+                POLL_INTERVAL,
+                expect.within());
     // The condition may have become true after the last poll.
     StepResult result = isMet || !expect.needed() ? StepResult.met() : wanted.check();
     String missed = result instanceof StepResult.Unknown ? "not observed" : "not as expected";
