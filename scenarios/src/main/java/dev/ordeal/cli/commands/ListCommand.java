@@ -1,13 +1,10 @@
 package dev.ordeal.cli.commands;
 
-import dev.ordeal.checks.Expected;
 import dev.ordeal.cli.options.LibraryNames;
-import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
-import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.language.ScenarioSummary;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
-import dev.ordeal.yaml.Problems;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,27 +28,28 @@ public final class ListCommand extends Subcommand {
       throw invalidInput(folder + ":1:1: there is no such folder; check the path");
     }
     PrintWriter out = out();
+    boolean isLibrary = folder.equals(LibraryNames.library());
     for (Path file : ScenarioFiles.in(folder)) {
       out.println(LibraryNames.of(file));
       out.println(
           "    "
-              + ScenarioReader.read(file, new Problems())
+              + (isLibrary ? ScenarioSummary.ofShipped(file) : ScenarioSummary.of(file))
                   .map(ListCommand::describe)
                   .orElse("(invalid; run `ordeal validate` to see the errors)"));
     }
     return ExitCode.HELD;
   }
 
-  private static String describe(Scenario scenario) {
-    String expectedBreaks = expectedBreaks(scenario.expectedOf("patroni"));
+  private static String describe(ScenarioSummary scenario) {
+    String expectedBreaks = expectedBreaks(scenario);
     return TerminalText.line(scenario.title())
         + " ("
-        + scenario.plan().name()
+        + scenario.environment()
         + ")"
         + (expectedBreaks.isEmpty() ? "" : "; Patroni is expected to break " + expectedBreaks);
   }
 
-  private static String expectedBreaks(Expected expected) {
+  private static String expectedBreaks(ScenarioSummary expected) {
     return Stream.concat(
             expected.breaks().stream(),
             expected.mayBreak().stream().map(name -> name + " (possibly)"))
