@@ -186,6 +186,9 @@ steps:
   - await: { leader: another-node }
     within: 5s
   - remember: { old: leader }
+  - limit-cpu: { member: leader, to: 10% }
+  - limit-memory: { member: leader, spare: 64MB }
+  - cut-dns: leader
   - hang-disk: leader
   - fail-disk: dcs-leader
   - wipe: $old

@@ -14,6 +14,7 @@ public enum Capability {
   DISK_SPACE("disks of limited size"),
   BLOCK_STORAGE("block storage", "set `storage: block` in the environment"),
   DATA("a database with `data`", "set `data: { size: 100MB }` in the environment"),
+  OWN_CONTAINERS("containers that Ordeal configures"),
   STORE_DATA("the files of the store"),
   REAL_PROGRAMS("real programs"),
   SIMULATION("the simulation", "use --world simulated"),

@@ -5,6 +5,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.BrokenDisk;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
+import dev.ordeal.environment.fault.CutDns;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.ExpireCertificate;
@@ -12,6 +13,8 @@ import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.fault.FillDisk;
 import dev.ordeal.environment.fault.Kill;
+import dev.ordeal.environment.fault.LimitCpu;
+import dev.ordeal.environment.fault.LimitMemory;
 import dev.ordeal.environment.fault.Pause;
 import dev.ordeal.environment.fault.PowerOff;
 import dev.ordeal.environment.fault.PromoteServer;
@@ -90,6 +93,18 @@ final class FaultSyntax {
 
   private static final Field<Duration> EXPIRES_IN =
       Field.required("in", Scalars.DURATION, "The time until it expires, rounded up to a second.");
+  private static final Field<Double> CPU_SHARE =
+      Field.required(
+          "to",
+          Scalars.PERCENT.that(
+              share -> share >= 0.05, "the share is too small", "use at least 5%, or `pause`"),
+          "The share of one CPU.");
+  private static final Field<Long> SPARE =
+      Field.required(
+          "spare",
+          Scalars.SIZE.that(
+              size -> size >= 16L << 20 && size <= 1L << 40, "invalid size", "use 16MB to 1TB"),
+          "How much more memory the member may use than it does now.");
   private static final Field<Target> MEMBER =
       Field.required("member", TargetSyntax.TARGET, "The node, store member or proxy.");
 
@@ -179,14 +194,10 @@ final class FaultSyntax {
       case SKEW -> onNodes(type, (node, values) -> new Skew(node, values.need(OFFSET)), OFFSET);
       case PROMOTE_SERVER -> onNodes(type, PromoteServer::new);
       case REVOKE_LEASE -> onNodes(type, RevokeLease::new);
-      case EXPIRE_CERTIFICATE ->
-          Form.of("`" + type.yamlName() + "`", MEMBER, EXPIRES_IN)
-              .partly()
-              .map(values ->
-                  onMembers(
-                      type,
-                      values.need(MEMBER),
-                      member -> new ExpireCertificate(member, values.need(EXPIRES_IN))));
+      case EXPIRE_CERTIFICATE -> onMembers(type, EXPIRES_IN, ExpireCertificate::new);
+      case LIMIT_CPU -> onMembers(type, CPU_SHARE, LimitCpu::new);
+      case LIMIT_MEMORY -> onMembers(type, SPARE, LimitMemory::new);
+      case CUT_DNS -> onNodes(type, CutDns::new);
       case ROTATE_CERTIFICATE ->
           TargetSyntax.TARGET.map(target -> onMembers(type, target, RotateCertificate::new));
       case REVOKE_ACCESS ->
@@ -225,6 +236,15 @@ final class FaultSyntax {
   private static StepAction onMembers(
       FaultType type, Target target, Function<Component, Fault> fault) {
     return new StepAction.OnComponents(type, StepAction.Part.WHOLE, target, fault);
+  }
+
+  private static <T> Shape<StepAction> onMembers(
+      FaultType type, Field<T> parameter, BiFunction<Component, T, Fault> fault) {
+    return Form.of("`" + type.yamlName() + "`", MEMBER, parameter)
+        .partly()
+        .map(values ->
+            onMembers(
+                type, values.need(MEMBER), member -> fault.apply(member, values.need(parameter))));
   }
 
   /** A fault written with its target alone. */

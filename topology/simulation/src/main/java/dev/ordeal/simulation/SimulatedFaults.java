@@ -7,12 +7,15 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.BrokenDisk;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
+import dev.ordeal.environment.fault.CutDns;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
 import dev.ordeal.environment.fault.Kill;
+import dev.ordeal.environment.fault.LimitCpu;
+import dev.ordeal.environment.fault.LimitMemory;
 import dev.ordeal.environment.fault.Pause;
 import dev.ordeal.environment.fault.PowerOff;
 import dev.ordeal.environment.fault.PromoteServer;
@@ -84,7 +87,14 @@ final class SimulatedFaults implements Faults {
       case FillDisk fill -> SettingFaults.fillDisk(cluster, fill);
       case SlowDisk slow -> SettingFaults.slowDisk(cluster, slow);
       case Skew skew -> SettingFaults.skew(cluster, skew);
-      case ExpireCertificate _, RotateCertificate _, RevokeAccess _, UserFault _, BrokenDisk _ ->
+      case ExpireCertificate _,
+          RotateCertificate _,
+          RevokeAccess _,
+          UserFault _,
+          BrokenDisk _,
+          LimitCpu _,
+          LimitMemory _,
+          CutDns _ ->
           throw new FaultUnavailable(
               fault.yamlName() + " cannot be simulated; run the scenario in containers");
     };

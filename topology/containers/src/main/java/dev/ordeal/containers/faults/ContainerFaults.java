@@ -4,12 +4,15 @@ import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.fault.BrokenDisk;
 import dev.ordeal.environment.fault.CutArchive;
+import dev.ordeal.environment.fault.CutDns;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
 import dev.ordeal.environment.fault.Kill;
+import dev.ordeal.environment.fault.LimitCpu;
+import dev.ordeal.environment.fault.LimitMemory;
 import dev.ordeal.environment.fault.Pause;
 import dev.ordeal.environment.fault.PowerOff;
 import dev.ordeal.environment.fault.PromoteServer;
@@ -44,11 +47,13 @@ import java.util.List;
 public final class ContainerFaults implements Faults {
   private final FaultContext context;
   private final Wiping wiping;
+  private final ResourceLimits limits;
   private final List<AppliedFault> applied = new ArrayList<>();
 
   public ContainerFaults(FaultContext context) {
     this.context = context;
     wiping = new Wiping(context);
+    limits = new ResourceLimits(context);
   }
 
   @Override
@@ -79,6 +84,9 @@ public final class ContainerFaults implements Faults {
       case FillDisk fillDisk -> DiskFilling.apply(context, fillDisk);
       case SlowDisk slowDisk -> DiskSlowing.apply(context, slowDisk);
       case BrokenDisk broken -> DiskBreaking.apply(context, broken);
+      case LimitCpu cpu -> limits.apply(cpu);
+      case LimitMemory memory -> limits.apply(memory);
+      case CutDns dns -> NameHiding.apply(context, dns);
       case Skew skew -> ClockSkewing.apply(context, skew);
       case PromoteServer promote -> ServerPromoting.apply(context, promote);
       case RevokeLease revoke -> LeaseRevoking.apply(context, revoke);

@@ -30,7 +30,8 @@ public sealed interface Fault {
           CutArchive,
           SlowArchive,
           DisturbCalls,
-          UserFault {
+          UserFault,
+          CutDns {
     NodeName node();
 
     @Override
@@ -49,7 +50,9 @@ public sealed interface Fault {
           ExpireCertificate,
           RotateCertificate,
           Wipe,
-          BrokenDisk {
+          BrokenDisk,
+          LimitCpu,
+          LimitMemory {
     Component component();
 
     @Override

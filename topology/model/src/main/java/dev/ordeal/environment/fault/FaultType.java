@@ -69,7 +69,14 @@ public enum FaultType {
   HANG_DISK("hang-disk", "Every write to the disk of a node or store member blocks.", "", End.HEAL),
   @Internal
   FAIL_DISK(
-      "fail-disk", "The disk of a node or store member answers with I/O errors.", "", End.HEAL);
+      "fail-disk", "The disk of a node or store member answers with I/O errors.", "", End.HEAL),
+  @Internal
+  LIMIT_CPU("limit-cpu", "A member gets at most this share of one CPU.", "", End.HEAL),
+  @Internal
+  LIMIT_MEMORY(
+      "limit-memory", "The kernel kills a process if a member needs more memory.", "", End.HEAL),
+  @Internal
+  CUT_DNS("cut-dns", "A node cannot resolve the names of other members.", "", End.HEAL);
 
   /** What ends a fault. */
   public enum End {
@@ -129,6 +136,7 @@ public enum FaultType {
       case POWER_OFF, KILL, STOP, RESTART, PAUSE -> Capability.PROCESS_CONTROL;
       case CUT, SLOW, THROTTLE, RESET, SLICE -> Capability.NETWORK_CONTROL;
       case HANG_DISK, FAIL_DISK -> Capability.BLOCK_STORAGE;
+      case LIMIT_CPU, LIMIT_MEMORY, CUT_DNS -> Capability.OWN_CONTAINERS;
       case FILL_DISK -> Capability.DISK_SPACE;
       case SLOW_DISK, SKEW, WIPE -> Capability.INSTRUMENTED_MEMBERS;
       case PROMOTE_SERVER -> Capability.SERVERS;

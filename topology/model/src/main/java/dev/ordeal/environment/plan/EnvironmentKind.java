@@ -58,7 +58,7 @@ public enum EnvironmentKind {
       case PROCESS_CONTROL, NETWORK_CONTROL, DISK_SPACE -> each;
       case INSTRUMENTED_MEMBERS, MANAGED_SETTINGS -> own;
       case KNOWN_NAMES, KNOWN_CONNECTIONS, FULL_ACCESS -> own;
-      case STORE_DATA, RECYCLING, BOTH_AGENTS -> by(BUILT);
+      case OWN_CONTAINERS, STORE_DATA, RECYCLING, BOTH_AGENTS -> by(BUILT);
       case BLOCK_STORAGE ->
           by(BUILT).when(plan -> plan.storage().medium() == StoragePlan.Medium.BLOCK);
       case DATA -> by(BUILT).when(plan -> plan.storage().data().isPresent());
