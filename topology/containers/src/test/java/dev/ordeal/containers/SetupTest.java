@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SetupTest {
   private static final String TOOLS =
       "awk bash cat cut dirname env flock grep gzip head id mkdir sed sha256sum sort tail tar"
-          + " timeout touch tr base64 rm";
+          + " timeout touch tr base64 rm nice";
 
   @TempDir Path folder;
 

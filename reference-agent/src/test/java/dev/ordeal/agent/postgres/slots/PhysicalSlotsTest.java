@@ -218,7 +218,7 @@ final class PhysicalSlotsTest {
       PhysicalSlots.Slot... present) {
     return PhysicalSlots.steps(List.of(present), wanted, slot -> false, replayed).stream()
         .map(step ->
-            step.sql().replaceAll("SELECT pg_|physical_|replication_slot|\\(.*", "").strip()
+            step.sql().replaceAll("SELECT .*?pg_|physical_|replication_slot|\\(.*", "").strip()
                 + String.join(",", step.values()))
         .toList();
   }
