@@ -153,7 +153,8 @@ public final class CertificationReport {
             ? "Real servers: PostgreSQL, the store, the proxy, network and disks were simulated."
             : hasBlockStorage
                 ? "Torn pages and real networks: all nodes ran on one machine, and shared its disk."
-                : "Real disks and networks: all nodes ran on one machine, with their data in memory.");
+                : "Real disks and networks: all nodes ran on one machine, with their data in"
+                      + " memory.");
     return sentences;
   }
 

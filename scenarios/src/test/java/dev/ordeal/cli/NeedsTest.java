@@ -388,7 +388,10 @@ class NeedsTest {
         .isNotEmpty()
         .allSatisfy(file -> {
           Scenario scenario = read(file.toString());
-          assertThat(Applicability.of(scenario, false).decision()).isEqualTo(Decision.RUN);
+          // This canary has to show a loss; a run without one would prove nothing.
+          boolean canOnlyBreak = file.endsWith("blackout-without-fsync.yaml");
+          assertThat(Applicability.of(scenario, false).decision())
+              .isEqualTo(canOnlyBreak ? Decision.INCONCLUSIVE : Decision.RUN);
           assertThat(Applicability.of(scenario, true).decision())
               .isNotEqualTo(Decision.INCONCLUSIVE);
         });

@@ -35,6 +35,13 @@ final class SimulatedLibraryTest {
       // left open; the canary breaks its promise only under an agent without a guardian.
       Map.of("canaries/sessions-left-open", List.of("old-sessions-closed"));
 
+  private static final List<String> CANARIES_OF_CONTAINERS =
+      List.of(
+          "canaries/unprotected",
+          "canaries/blackout-without-fsync",
+          "canaries/damaged-data",
+          "canaries/strict-mode-without-dns");
+
   @TestFactory
   List<DynamicTest> every_scenario_comes_out_as_expected() throws IOException {
     List<Path> files = files();
@@ -81,7 +88,8 @@ final class SimulatedLibraryTest {
             .filter(file -> !file.startsWith("library/production") || isSimulated(file))
             .filter(file -> !file.startsWith("library/health") || isSimulated(file))
             .filter(file -> !file.startsWith("library/commands"))
-            .filter(file -> !file.endsWith("canaries/unprotected.yaml"))
+            .filter(file -> !file.startsWith("library/busy"))
+            .filter(file -> !CANARIES_OF_CONTAINERS.contains(name(file)))
             .filter(file -> !file.endsWith("archive-hangs-at-promotion.yaml"))
             .forEach(files::add);
       }

@@ -30,6 +30,7 @@ class LibraryTest {
         .filter(file -> !file.startsWith(LIBRARY.resolve("production")))
         .filter(file -> !file.startsWith(LIBRARY.resolve("commands")))
         .filter(file -> !file.startsWith(LIBRARY.resolve("health")))
+        .filter(file -> !file.startsWith(LIBRARY.resolve("busy")))
         .filter(file -> !file.startsWith(LIBRARY.resolve("fast-failover")))
         .map(file ->
             dynamicTest(

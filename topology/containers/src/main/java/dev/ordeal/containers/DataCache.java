@@ -109,7 +109,7 @@ final class DataCache {
     if (data instanceof StoragePlan.Generated size && size.megabytes() > capacity()) {
       throw tooLarge();
     }
-    var cache = DataVolume.createOnDisk(engine, volume, Map.of("dev.ordeal.data", source));
+    var cache = DataVolume.createOnDisk(engine, volume, Map.of("ordeal-data", source));
     boolean isMissing = false;
     try (var _ = Waiting.begin("the data to be loaded")) {
       MemberContainer loader = containers.startTools(plan, LOADER, Map.of(FOLDER, volume));

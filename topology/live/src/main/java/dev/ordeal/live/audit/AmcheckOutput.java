@@ -16,8 +16,9 @@ final class AmcheckOutput {
   /** A damaged tuple, or words of the errors that the server and amcheck raise for damage. */
   private static final Pattern CORRUPTION =
       Pattern.compile(
-          ", block \\d+|corrupt|invariant|lacks|invalid page|zero page|could not read block"
-              + "|could not open file|not a btree|mismatch|not in agreement|downlink|down-link|missing chunk|could not access status");
+          ", block \\d+|corrupt|invariant|lacks|invalid page|zero page|could not read block|could"
+              + " not open file|not a btree|mismatch|not in agreement|downlink|down-link|missing"
+              + " chunk|could not access status");
 
   private static final int MOST_TEXT = 300;
 

@@ -146,7 +146,8 @@ public record IntegrityAudit(
         () ->
             chain.missingIn(
                 server.column(
-                    "SELECT left(name, -3) FROM pg_ls_dir('/var/lib/wal-archive') AS name WHERE name LIKE '%.gz'"));
+                    "SELECT left(name, -3) FROM pg_ls_dir('/var/lib/wal-archive') AS name WHERE"
+                        + " name LIKE '%.gz'"));
     if (await(() -> missing.get().isEmpty())) {
       return Optional.empty();
     }
