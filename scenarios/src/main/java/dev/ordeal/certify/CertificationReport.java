@@ -148,13 +148,14 @@ public final class CertificationReport {
               .formatted(TrialSeries.TRIALS_ON_ONE_CLUSTER));
     }
     sentences.add("Faults other than those of " + String.join(", ", plan.scenarios()) + ".");
+    String ofContainers =
+        hasBlockStorage
+            ? "Torn pages and real networks: all nodes shared one machine and its disk."
+            : "Real disks and networks: all nodes ran on one machine, with their data in memory.";
     sentences.add(
         plan.world().equals("simulated")
             ? "Real servers: PostgreSQL, the store, the proxy, network and disks were simulated."
-            : hasBlockStorage
-                ? "Torn pages and real networks: all nodes ran on one machine, and shared its disk."
-                : "Real disks and networks: all nodes ran on one machine, with their data in"
-                      + " memory.");
+            : ofContainers);
     return sentences;
   }
 
