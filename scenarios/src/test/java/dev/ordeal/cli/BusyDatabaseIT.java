@@ -31,12 +31,8 @@ class BusyDatabaseIT {
     LeftoverResources remains;
     List<Path> devices;
     try (var ordeal = CommandLineProcess.start(folder, "run", file)) {
-      await()
-          .atMost(LIMIT)
-          .failFast(() -> assertThat(ordeal.isAlive()).as(ordeal.printed()).isTrue())
-          .until(() -> ordeal.printed().contains("step 2"));
-      assertThat(ordeal.printed())
-          .contains(fault + " of node1 applied", fault + " of etcd1 applied");
+      ordeal.awaitPrinted(fault + " of node1 took effect", LIMIT);
+      ordeal.awaitPrinted(fault + " of etcd1 took effect", LIMIT);
       var volumes =
           engine.listVolumesCmd().withFilter("name", List.of("small-busy")).exec().getVolumes();
       devices =
