@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Removes the other members from a node's hosts file, which the engine writes anew at a restart.
+ * Removes the other members from a node's hosts file, which the engine regenerates at a restart.
  */
 final class NameHiding {
   private static final Duration LIMIT = Duration.ofSeconds(20);
