@@ -189,6 +189,8 @@ steps:
   - limit-cpu: { member: leader, to: 10% }
   - limit-memory: { member: leader, spare: 64MB }
   - cut-dns: leader
+  - change-address: leader
+  - configure-agent: { node: leader, settings: { tags: { nosync: true } } }
   - hang-disk: leader
   - fail-disk: dcs-leader
   - wipe: $old

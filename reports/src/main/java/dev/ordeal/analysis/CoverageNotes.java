@@ -17,6 +17,9 @@ public final class CoverageNotes {
   /** The key among the versions of a run whose data was not in memory. */
   public static final String STORAGE = "storage";
 
+  /** The entry among the versions of a run that describes its {@code data}. */
+  public static final String DATA = "data";
+
   private CoverageNotes() {}
 
   /** A step that the scenario allows to be skipped. */

@@ -36,6 +36,8 @@ public final class Silences {
       case Event.StoreProbe probe -> Optional.of(new SensorTarget(Sensor.STORE, probe.member()));
       case Event.ProxySample sample -> Optional.of(new SensorTarget(Sensor.PROXY, sample.proxy()));
       case Event.ProxySilent silent -> Optional.of(new SensorTarget(Sensor.PROXY, silent.proxy()));
+      case Event.AddressSample sample ->
+          Optional.of(new SensorTarget(Sensor.ADDRESS, sample.member()));
       default -> Optional.empty();
     };
   }

@@ -9,6 +9,9 @@ import java.util.OptionalDouble;
 
 /** How busy the database was. */
 public final class WalRate {
+  /** Its name among the figures of a verdict. */
+  public static final String FIGURE = "WAL per second";
+
   private WalRate() {}
 
   /**

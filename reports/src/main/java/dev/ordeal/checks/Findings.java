@@ -122,7 +122,7 @@ final class Findings {
                   switch (silence.sensor()) {
                     case COMMIT -> "test write on";
                     case AGENT -> "answer from the agent of";
-                    case SERVER, STORE, PROXY, LEADER_KEY -> "answer from";
+                    case SERVER, STORE, PROXY, LEADER_KEY, ADDRESS -> "answer from";
                   },
                   CheckText.either(targets));
       gap(sentence + " " + CheckText.from(silence.fromNs(), silence.toNs()));

@@ -1,9 +1,12 @@
 package dev.ordeal.checks;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.EarlyFailure;
 import dev.ordeal.analysis.Outage;
+import dev.ordeal.analysis.RecoveryTimes;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
+import dev.ordeal.analysis.WalRate;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.world.DurationText;
@@ -98,6 +101,10 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     for (Outage.Part part : outage.phases()) {
       double seconds = part.known() ? (part.toNs() - part.fromNs()) / 1e9 : Double.NaN;
       findings.figure(part.name(), seconds, "s");
+    }
+    RecoveryTimes.of(run, outage).forEach(findings::seconds);
+    if (run.evidence().run().versions().containsKey(CoverageNotes.DATA)) {
+      WalRate.of(run).ifPresent(rate -> findings.figure(WalRate.FIGURE, Math.rint(rate), "B"));
     }
     long triedNs = checkSchedule(run, outage, findings);
     String sentence = describe(run, outage) + ignoredOutage(run, outage);

@@ -307,6 +307,22 @@ public sealed interface Event {
     }
   }
 
+  /** Whether a member has the virtual address; empty if that could not be read. */
+  @Internal
+  record AddressSample(long atNs, long sentNs, String member, Optional<Boolean> held)
+      implements Event {}
+
+  /** Accompanies a {@link ServerSample} of the same instant whose server has WAL to apply. */
+  @Internal
+  record RecoverySample(long atNs, String node, Work work) implements Event {
+    public enum Work {
+      /** It refuses logins until it is consistent. */
+      CRASH_RECOVERY,
+      /** It is a standby that has received more than it has replayed. */
+      REPLAY
+    }
+  }
+
   /** The proxy sees {@code session} come from {@code address}. */
   record ClientAddress(long atNs, String session, String address) implements Event {}
 

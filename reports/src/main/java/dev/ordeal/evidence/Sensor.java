@@ -1,5 +1,7 @@
 package dev.ordeal.evidence;
 
+import dev.ordeal.names.Internal;
+
 /** The sensors that sample an environment during a run. */
 public enum Sensor {
   SERVER,
@@ -7,5 +9,7 @@ public enum Sensor {
   AGENT,
   LEADER_KEY,
   STORE,
-  PROXY
+  PROXY,
+  @Internal
+  ADDRESS
 }

@@ -2,6 +2,7 @@ package dev.ordeal.promises;
 
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.checks.AcknowledgedWritesLost;
+import dev.ordeal.checks.AddressShared;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.ApplicationWrites.Kind;
 import dev.ordeal.checks.Availability;
@@ -272,7 +273,13 @@ public final class Promises {
               "whether the archive has all WAL that leads to the final primary",
               new Breach(Topic.LOST_WRITE, "the WAL archive has a gap"),
               needs("", Capability.REAL_PROGRAMS, Capability.ARCHIVE, Capability.STORAGE),
-              form(_ -> new Integrity(Subject.ARCHIVE))));
+              form(_ -> new Integrity(Subject.ARCHIVE))),
+          new PromiseType(
+              "address-shared",
+              "the longest time in which two members had the virtual address",
+              new Breach(Topic.MISROUTED, "two members had the virtual address for too long"),
+              needs("", Capability.VIRTUAL_ADDRESS),
+              one(AT_MOST_TIME, AddressShared::new)));
 
   private Promises() {}
 

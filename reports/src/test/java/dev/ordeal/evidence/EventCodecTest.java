@@ -73,6 +73,8 @@ class EventCodecTest {
           new Event.ProxyTotals(18, "proxy", "primary", new TreeMap<>(Map.of("stot", 9L))),
           new Event.ClientAddress(18, "s1", "198.19.0.1"),
           new Event.IdleClients(18, 50, 49),
+          new Event.AddressSample(18, 17, "proxy1", Optional.of(true)),
+          new Event.RecoverySample(18, "node2", Event.RecoverySample.Work.REPLAY),
           new Event.ClientInterrupted(18, 1, 3, 9, true, 2, "08001"),
           new Event.ApplicationCall(18, 1, 17, Optional.of("hung")),
           new Event.ApplicationRows(18, List.of(new Range(1, 9)), List.of(4L)),

@@ -71,6 +71,9 @@ public final class ObservedEnvironment {
     text.put("nodes", text.names(services(observed.nodes())));
     store();
     route();
+    observed
+        .virtualAddress()
+        .ifPresent(address -> text.put("virtual-address", Map.of("address", address)));
     replication();
     agent();
     draft.ifPresent(text::keepSettingsOf);

@@ -27,6 +27,10 @@ record ObservedSummary(ObservedProject observed, UnaryOperator<String> name) {
     observed.route().through().forEach(hop -> lines.add(member("proxy", hop)));
     lines.add(new Line("writes", writes()));
     lines.add(new Line("reads", reads()));
+    observed
+        .virtualAddress()
+        .ifPresent(address ->
+            lines.add(new Line("address", "clients enter at the virtual address " + address)));
     lines.add(new Line("agent", agent()));
     lines.add(new Line("replication", replication()));
     lines.add(

@@ -1,6 +1,7 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.analysis.WalRate;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.certificate.Certification.Plan;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -148,6 +150,21 @@ public final class CertificationReport {
               .formatted(TrialSeries.TRIALS_ON_ONE_CLUSTER));
     }
     sentences.add("Faults other than those of " + String.join(", ", plan.scenarios()) + ".");
+    var rates =
+        trials.stream()
+            .flatMap(trial -> trial.figures().values().stream())
+            .flatMap(List::stream)
+            .filter(figure -> figure.name().equals(WalRate.FIGURE))
+            .mapToDouble(figure -> figure.value() / (1 << 20))
+            .summaryStatistics();
+    if (rates.getCount() > 0) {
+      sentences.add(
+          String.format(
+              Locale.ROOT,
+              "A busier database: it wrote %.2f to %.2f MB of WAL per second before the faults.",
+              rates.getMin(),
+              rates.getMax()));
+    }
     String ofContainers =
         hasBlockStorage
             ? "Torn pages and real networks: all nodes shared one machine and its disk."

@@ -117,6 +117,8 @@ final class Masking {
           Event.CommitProbe _,
           Event.AgentSample _,
           Event.FastFailoverSample _,
+          Event.AddressSample _,
+          Event.RecoverySample _,
           Event.LeaderKeyChanged _,
           Event.StoreProbe _,
           Event.ProxySample _,

@@ -3,6 +3,7 @@ package dev.ordeal.engine;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.VirtualAddressPlan;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.environment.running.Probes.ClusterView;
 import dev.ordeal.evidence.Reach;
@@ -211,6 +212,8 @@ final class TargetResolver {
       case POSTMASTER -> new Component.Postmaster(node);
       case REPLAY -> new Component.Replay(node);
       case CHECKPOINTER -> new Component.Checkpointer(node);
+      case POOLER -> new Component.Daemon(node, Component.Daemon.Program.POOLER);
+      case CONSUL_AGENT -> new Component.Daemon(node, Component.Daemon.Program.CONSUL_AGENT);
       case BACKEND -> new Component.Backend(node);
     };
   }
@@ -287,6 +290,11 @@ final class TargetResolver {
           names(firstOf(followersFirst().reversed(), plan.store().members().size() / 2 + 1));
       case EVERY_DCS_MEMBER -> names(plan.store().members());
       case PROXY -> names(plan.route().calledProxy());
+      case ADDRESS_HOLDER ->
+          names(
+              VirtualAddressPlan.candidates(plan).stream()
+                  .filter(member -> probes.holdsAddress(member).equals(Optional.of(true)))
+                  .toList());
       case CLIENTS -> List.of(Link.CLIENTS);
       case EVERYTHING_ELSE -> everythingBut(otherEnd);
     };

@@ -41,6 +41,7 @@ public record Applicability(
           Capability.BLOCK_STORAGE,
           Capability.DATA,
           Capability.POOLER,
+          Capability.VIRTUAL_ADDRESS,
           Capability.DIRECT_ROUTE,
           Capability.SEVERAL_PROXIES,
           Capability.PROXY_PROTOCOL);

@@ -1,8 +1,10 @@
 package dev.ordeal.language;
 
+import dev.ordeal.environment.fault.ConfigureAgent;
 import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.PoolerPlan;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Locale;
@@ -67,11 +69,17 @@ public record ConfiguredSetting(String path, String value) {
     return flat("", DynamicConfiguration.of(plan, Map.of()));
   }
 
+  private static Stream<ConfiguredSetting> of(Map<String, String> keys) {
+    return keys.entrySet().stream()
+        .flatMap(key -> flat(key.getKey(), DynamicConfiguration.scalar(key.getValue())));
+  }
+
   static Stream<ConfiguredSetting> of(StepAction action) {
     return switch (action) {
-      case StepAction.Reconfigure(var keys) ->
-          keys.entrySet().stream()
-              .flatMap(key -> flat(key.getKey(), DynamicConfiguration.scalar(key.getValue())));
+      case StepAction.Reconfigure(var keys) -> of(keys);
+      case StepAction.OnNodes each
+          when each.fault().apply(new NodeName("any")) instanceof ConfigureAgent local ->
+          of(local.settings());
       case StepAction.RunCommand step ->
           SET.matcher(step.command().text())
               .results()

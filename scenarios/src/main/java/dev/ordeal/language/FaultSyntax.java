@@ -3,6 +3,8 @@ package dev.ordeal.language;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.BrokenDisk;
+import dev.ordeal.environment.fault.ChangeAddress;
+import dev.ordeal.environment.fault.ConfigureAgent;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.CutDns;
@@ -38,9 +40,11 @@ import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
+import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.Values;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -140,6 +144,18 @@ final class FaultSyntax {
                   "the leader key cannot be written",
                   "use `delete-keys` or `failover`"),
           "The key, relative to the cluster's path.");
+  private static final Field<SortedMap<String, String>> SETTINGS =
+      Field.required(
+          "settings",
+          Shapes.mapOf("local settings", Shapes.ANYTHING)
+              .that(
+                  keys ->
+                      !keys.isEmpty()
+                          && List.of("postgresql", "tags", "restapi", "watchdog", "log")
+                              .containsAll(keys.keySet()),
+                  "only postgresql, tags, restapi, watchdog and log can be set here",
+                  "use `reconfigure` for dynamic settings"),
+          "Sections of patroni.yml, which are merged into the node's.");
   private static final Field<String> VALUE =
       Field.required("value", Scalars.TEXT, "Its new value.");
 
@@ -197,6 +213,11 @@ final class FaultSyntax {
       case EXPIRE_CERTIFICATE -> onMembers(type, EXPIRES_IN, ExpireCertificate::new);
       case LIMIT_CPU -> onMembers(type, CPU_SHARE, LimitCpu::new);
       case LIMIT_MEMORY -> onMembers(type, SPARE, LimitMemory::new);
+      case CHANGE_ADDRESS ->
+          TargetSyntax.TARGET.map(target -> onMembers(type, target, ChangeAddress::new));
+      case CONFIGURE_AGENT ->
+          onNodes(
+              type, (node, values) -> new ConfigureAgent(node, values.need(SETTINGS)), SETTINGS);
       case CUT_DNS -> onNodes(type, CutDns::new);
       case ROTATE_CERTIFICATE ->
           TargetSyntax.TARGET.map(target -> onMembers(type, target, RotateCertificate::new));

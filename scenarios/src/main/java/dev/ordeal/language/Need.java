@@ -15,6 +15,7 @@ import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problem;
+import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Values;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,10 +100,19 @@ public record Need(Position place, String word, Capability capability, String no
                 .anyMatch(member -> members.of(target).contains(member.value()))) {
           needs.add(new Need(step.position(), "wipe: " + word, Capability.STORE_DATA));
         }
-        if (fault.part() == StepAction.Part.GUARDIAN) {
-          String node = target instanceof Target.Named ? word : "";
-          needs.add(
-              new Need(written.key("guardian"), "guardian", Capability.REFERENCE_AGENT, node));
+        String part = Scalars.word(fault.part());
+        switch (fault.part()) {
+          case GUARDIAN ->
+              needs.add(
+                  new Need(
+                      written.key(part),
+                      part,
+                      Capability.REFERENCE_AGENT,
+                      target instanceof Target.Named ? word : ""));
+          case POOLER -> needs.add(new Need(written.key(part), part, Capability.POOLER));
+          case CONSUL_AGENT ->
+              needs.add(new Need(written.key(part), part, Capability.CONSUL_AGENTS));
+          default -> {}
         }
       }
     }
@@ -134,6 +144,7 @@ public record Need(Position place, String word, Capability capability, String no
       case DCS_LEADER, DCS_MAJORITY, EVERY_DCS_MEMBER -> Capability.STORE;
       case DCS_FOLLOWER, DCS_MINORITY -> Capability.REPLICATED_STORE;
       case PROXY -> Capability.PROXY;
+      case ADDRESS_HOLDER -> Capability.VIRTUAL_ADDRESS;
       case CLIENTS, EVERYTHING_ELSE -> Capability.NETWORK_CONTROL;
     };
   }

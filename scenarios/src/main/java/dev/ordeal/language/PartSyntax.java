@@ -51,16 +51,32 @@ final class PartSyntax {
           "checkpointer",
           TargetSyntax.TARGET,
           "The checkpointer of that node: as in a slow checkpoint, it does not reload.");
+  private static final Field<Target> POOLER =
+      Field.optional("pooler", TargetSyntax.TARGET, "PgBouncer on that node.");
+  private static final Field<Target> CONSUL_AGENT =
+      Field.optional("consul-agent", TargetSyntax.TARGET, "Consul's client agent on that node.");
   private static final Field<Target> BACKEND_OF =
       Field.optional("backend-of", TargetSyntax.TARGET, "One client backend of that node.");
 
-  static final List<Field<Target>> KILLABLE = List.of(MEMBER, AGENT, GUARDIAN, SERVER, BACKEND_OF);
+  static final List<Field<Target>> KILLABLE =
+      List.of(MEMBER, AGENT, GUARDIAN, SERVER, BACKEND_OF, POOLER, CONSUL_AGENT);
   static final List<Field<Target>> PAUSABLE =
-      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY, CHECKPOINTER);
-  static final List<Field<Target>> STOPPABLE = List.of(MEMBER, AGENT, SERVER);
-  static final List<Field<Target>> RESTARTABLE = List.of(MEMBER, AGENT);
+      List.of(
+          MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY, CHECKPOINTER, POOLER, CONSUL_AGENT);
+  static final List<Field<Target>> STOPPABLE = List.of(MEMBER, AGENT, SERVER, POOLER, CONSUL_AGENT);
+  static final List<Field<Target>> RESTARTABLE = List.of(MEMBER, AGENT, POOLER, CONSUL_AGENT);
   private static final List<Field<Target>> ALL =
-      List.of(MEMBER, AGENT, GUARDIAN, SERVER, POSTMASTER, REPLAY, CHECKPOINTER, BACKEND_OF);
+      List.of(
+          MEMBER,
+          AGENT,
+          GUARDIAN,
+          SERVER,
+          POSTMASTER,
+          REPLAY,
+          CHECKPOINTER,
+          BACKEND_OF,
+          POOLER,
+          CONSUL_AGENT);
 
   private PartSyntax() {}
 
@@ -151,7 +167,7 @@ final class PartSyntax {
     return switch (key.name()) {
       case "member" -> StepAction.Part.WHOLE;
       case "backend-of" -> StepAction.Part.BACKEND;
-      default -> StepAction.Part.valueOf(key.name().toUpperCase(Locale.ROOT));
+      default -> StepAction.Part.valueOf(key.name().toUpperCase(Locale.ROOT).replace('-', '_'));
     };
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.language;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.VirtualAddressPlan;
 import dev.ordeal.names.NodeName;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ record PossibleMembers(EnvironmentPlan plan, EarlierFaults before) {
       case DCS_LEADER, DCS_MAJORITY, EVERY_DCS_MEMBER, DCS_FOLLOWER, DCS_MINORITY ->
           names(plan.store().members());
       case PROXY -> names(plan.route().calledProxy());
+      case ADDRESS_HOLDER -> names(VirtualAddressPlan.candidates(plan));
       case CLIENTS -> List.of(Link.CLIENTS);
       case EVERYTHING_ELSE -> everyMember();
     };

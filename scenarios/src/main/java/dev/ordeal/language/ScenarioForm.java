@@ -143,6 +143,7 @@ final class ScenarioForm {
                   Capability.SECURITY,
                   Capability.POOLER,
                   Capability.BLOCK_STORAGE,
+                  Capability.VIRTUAL_ADDRESS,
                   Capability.SEVERAL_PROXIES,
                   Capability.DIRECT_ROUTE,
                   Capability.REAL_PROGRAMS))

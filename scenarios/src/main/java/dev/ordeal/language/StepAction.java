@@ -39,7 +39,11 @@ public sealed interface StepAction {
     @Internal
     REPLAY,
     @Internal
-    CHECKPOINTER
+    CHECKPOINTER,
+    @Internal
+    POOLER,
+    @Internal
+    CONSUL_AGENT
   }
 
   /** Injects a fault into whatever matches its target when the step runs. */

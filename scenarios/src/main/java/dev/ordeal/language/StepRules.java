@@ -71,6 +71,12 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
       }
       case StepAction.OnComponents fault when fault.type() == FaultType.WIPE ->
           noProxy(fault.target(), written, "a proxy has no data to lose", "use `kill`");
+      case StepAction.OnComponents fault when fault.type() == FaultType.CHANGE_ADDRESS ->
+          noProxy(
+              fault.target(),
+              written,
+              "no member looks up the name of a proxy",
+              "use a node or a store member");
       case StepAction.OnComponents fault when fault.type().need() == Capability.BLOCK_STORAGE ->
           noProxy(
               fault.target(),

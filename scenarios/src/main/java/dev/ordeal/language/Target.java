@@ -1,6 +1,7 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.fault.FaultType;
+import dev.ordeal.names.Internal;
 import java.util.List;
 
 /** The target of a step, resolved when the step runs. */
@@ -54,6 +55,9 @@ public sealed interface Target {
     /** The clients, as an end of links. */
     CLIENTS,
     /** All members except the other end, as an end of links. */
-    EVERYTHING_ELSE
+    EVERYTHING_ELSE,
+    /** The members that have the virtual address. */
+    @Internal
+    ADDRESS_HOLDER
   }
 }

@@ -77,6 +77,7 @@ class ObservedEnvironmentTest {
             nodes,
             new ObservedProject.Store(kind, store, gateways),
             route,
+            Optional.empty(),
             agent,
             replication,
             new ObservedProject.Clients("postgres", database),

@@ -40,6 +40,11 @@ final class SimulatedLibraryTest {
           "canaries/unprotected",
           "canaries/blackout-without-fsync",
           "canaries/damaged-data",
+          "canaries/proxies-do-not-hear-each-other",
+          "canaries/only-disk-breaks",
+          "canaries/standbys-locked-out",
+          "canaries/crash-on-a-starved-node",
+          "consul/consul-agent-of-the-primary-dies",
           "canaries/strict-mode-without-dns");
 
   @TestFactory

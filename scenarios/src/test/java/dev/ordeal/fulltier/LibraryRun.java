@@ -35,12 +35,19 @@ public record LibraryRun(String file, String store, String agent) {
           "canaries/two-writers.yaml",
           "commands/standbys-return-during-a-checkpoint.yaml",
           "busy/blackout.yaml",
+          "busy/replica-is-tagged-before-a-failover.yaml",
           "busy/primary-loses-power-while-busy.yaml",
           "server-crashes.yaml");
 
-  /** Their lease is shorter than Consul's elections; the folder {@code consul} has its versions. */
+  /**
+   * They need `change-address`, or have a lease shorter than Consul's elections; the folder {@code
+   * consul} has versions of the latter.
+   */
   public static final Set<String> NOT_ON_CONSUL =
-      Set.of("store-leader-flaps.yaml", "store-restarted-member-by-member.yaml");
+      Set.of(
+          "canaries/standbys-locked-out.yaml",
+          "store-leader-flaps.yaml",
+          "store-restarted-member-by-member.yaml");
 
   /** Every run that tests something of its own. */
   public static List<LibraryRun> matrix(Path library) throws IOException {

@@ -1,6 +1,8 @@
 package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Outage;
+import dev.ordeal.analysis.RecoveryTimes;
+import dev.ordeal.analysis.Run;
 import dev.ordeal.pages.Html;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
@@ -14,7 +16,7 @@ final class OutageBlock {
   /**
    * @param limit the longest promised outage; empty if none was promised
    */
-  static String html(Optional<Outage> outage, Optional<Duration> limit, PhaseText text) {
+  static String html(Run run, Optional<Outage> outage, Optional<Duration> limit, PhaseText text) {
     if (outage.isEmpty()) {
       return "";
     }
@@ -29,6 +31,12 @@ final class OutageBlock {
     html.append("</p>\n");
     bar(html, found, limit);
     phases(html, found, text);
+    RecoveryTimes.of(run, found)
+        .forEach((work, lengthNs) ->
+            html.append(
+                "<p>This includes <b>%s</b> of %s on %s.</p>\n"
+                    .formatted(
+                        DurationText.of(lengthNs), work, Html.text(found.backAt().orElseThrow()))));
     return html.append("</section>\n").toString();
   }
 

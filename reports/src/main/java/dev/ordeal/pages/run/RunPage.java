@@ -94,7 +94,7 @@ public final class RunPage {
     Explanation.service(verdicts)
         .filter(_ -> !explainsService)
         .ifPresent(service -> html.append(JudgedFigure.html(service)));
-    html.append(OutageBlock.html(outage, limit, phases));
+    html.append(OutageBlock.html(run, outage, limit, phases));
     html.append(PageFrame.resource(RunPage.class, "timeline.html"));
     promises();
     html.append(ProxyTable.html(evidence));

@@ -5,12 +5,14 @@ import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.live.application.ConnectionVariables;
+import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
@@ -73,7 +75,12 @@ record BackgroundWork(EnvironmentContainers containers, List<BackgroundJob> jobs
   public List<BackgroundJob.Summary> stop() {
     try {
       MemberContainer tools = containers.member(NAME);
-      String log = tools.exec("postgres", LIMIT, "cat", "/tmp/log").output();
+      ExecAnswer file = tools.exec("postgres", LIMIT, "cat", "/tmp/log");
+      if (!file.ok()) {
+        throw new EnvironmentFailed(
+            "could not read the log of the background work: " + file.describe());
+      }
+      String log = file.output();
       // While it has its network, so that the servers see the connections close.
       tools.kill();
       return jobs.stream()

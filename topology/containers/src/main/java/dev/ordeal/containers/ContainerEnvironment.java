@@ -25,9 +25,7 @@ import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.fault.DeleteKeys;
-import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.running.Access;
@@ -51,17 +49,13 @@ import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.lifecycle.Startables;
@@ -128,24 +122,8 @@ public final class ContainerEnvironment
                 plan.images().haproxy(),
                 connections,
                 "the proxy's " + connections + " `maximum-connections`"));
-    buildImages();
+    new MemberImages(plan).build();
     super.start();
-  }
-
-  private void buildImages() {
-    Images images = plan.images();
-    Set<AgentPlan.Kind> agents =
-        plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet());
-    ReferenceImage.buildIfNeeded(agents, images);
-    StoreImages.buildIfNeeded(plan.store().kind(), images);
-    if (plan.offers(Capability.BLOCK_STORAGE)) {
-      StoreImages.buildDiskKeeper();
-    }
-    var members = new MemberImages(plan);
-    members.derived(agents).forEach(StoreImages::buildIfNeeded);
-    EnvironmentContainers.storeLaunch(plan, Optional.empty())
-        .derivedImages(agents.stream().sorted().map(members::node).toList())
-        .forEach(StoreImages::buildIfNeeded);
   }
 
   @Override
@@ -422,21 +400,8 @@ public final class ContainerEnvironment
 
   @Override
   public SortedMap<String, String> versions() {
-    Images images = plan.images();
-    var members = new MemberImages(plan);
-    List<String> names =
-        new ArrayList<>(List.of(images.toxiproxy(), members.store(), images.haproxy()));
-    plan.nodes().stream()
-        .map(plan.agent()::imageOf)
-        .distinct()
-        .forEach(kind -> names.add(members.node(kind)));
-    ContainerEngine engine = ContainerEngine.connect();
-    SortedMap<String, String> versions = new TreeMap<>();
-    names.forEach(image -> versions.putAll(engine.versions(image)));
-    if (plan.pooler().isEmpty()) {
-      versions.remove("pgbouncer");
-    }
-    data.ifPresent(text -> versions.put("data", text));
+    SortedMap<String, String> versions = new MemberImages(plan).versions();
+    data.ifPresent(text -> versions.put(CoverageNotes.DATA, text));
     if (plan.offers(Capability.BLOCK_STORAGE)) {
       versions.put(CoverageNotes.STORAGE, "ext4 on loop devices");
     }

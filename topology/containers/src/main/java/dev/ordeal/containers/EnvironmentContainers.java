@@ -44,6 +44,7 @@ public final class EnvironmentContainers implements ContainerSet {
   private final Optional<Secrets> secrets;
   private final Optional<CertificateFiles> certificates;
   private final StoreLaunch store;
+  private final Keepalived keepalived;
 
   /** Creates the network and the volumes; the containers are created when they start. */
   EnvironmentContainers(
@@ -67,6 +68,7 @@ public final class EnvironmentContainers implements ContainerSet {
     }
     toxiproxy = toxiproxyPlan(plan.images()).on(engine, network, id);
     store = storeLaunch(plan, secrets);
+    keepalived = new Keepalived(engine, plan, network, addresses);
     for (NodeName member : plan.store().members()) {
       members.put(
           member,
@@ -223,6 +225,11 @@ public final class EnvironmentContainers implements ContainerSet {
     return container;
   }
 
+  @Override
+  public MemberContainer enterNetwork(NodeName member) {
+    return keepalived.startBeside(member(member));
+  }
+
   /** All containers but Toxiproxy's. */
   List<MemberContainer> members() {
     return List.copyOf(members.values());
@@ -230,6 +237,7 @@ public final class EnvironmentContainers implements ContainerSet {
 
   List<MemberContainer> all() {
     List<MemberContainer> all = new ArrayList<>(members.values());
+    all.addAll(keepalived.containers());
     all.add(toxiproxy);
     return all;
   }

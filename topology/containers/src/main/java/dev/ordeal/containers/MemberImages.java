@@ -1,13 +1,21 @@
 package dev.ordeal.containers;
 
+import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.store.DerivedImage;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.Versions;
+import dev.ordeal.promises.Capability;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The images of an environment's members, with the versions that its plan asks for. */
@@ -63,5 +71,41 @@ record MemberImages(EnvironmentPlan plan) {
   /** An image with the nodes' version of PostgreSQL. */
   String tools() {
     return node(plan.agent().imageOf(plan.nodes().getFirst()));
+  }
+
+  /** Builds those that are missing or outdated. */
+  void build() {
+    Images images = plan.images();
+    Set<AgentPlan.Kind> agents =
+        plan.nodes().stream().map(plan.agent()::imageOf).collect(Collectors.toSet());
+    ReferenceImage.buildIfNeeded(agents, images);
+    StoreImages.buildIfNeeded(plan.store().kind(), images);
+    plan.virtualAddress().ifPresent(_ -> StoreImages.buildKeepalived());
+    if (plan.offers(Capability.BLOCK_STORAGE)) {
+      StoreImages.buildDiskKeeper();
+    }
+
+    derived(agents).forEach(StoreImages::buildIfNeeded);
+    EnvironmentContainers.storeLaunch(plan, Optional.empty())
+        .derivedImages(agents.stream().sorted().map(this::node).toList())
+        .forEach(StoreImages::buildIfNeeded);
+  }
+
+  /** The versions of their programs. */
+  SortedMap<String, String> versions() {
+    Images images = plan.images();
+
+    List<String> names = new ArrayList<>(List.of(images.toxiproxy(), store(), images.haproxy()));
+    plan.nodes().stream()
+        .map(plan.agent()::imageOf)
+        .distinct()
+        .forEach(kind -> names.add(node(kind)));
+    ContainerEngine engine = ContainerEngine.connect();
+    SortedMap<String, String> versions = new TreeMap<>();
+    names.forEach(image -> versions.putAll(engine.versions(image)));
+    if (plan.pooler().isEmpty()) {
+      versions.remove("pgbouncer");
+    }
+    return versions;
   }
 }

@@ -4,15 +4,12 @@ import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.live.machine.Parallel;
-import dev.ordeal.live.sessions.JdbcConnector;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.live.sessions.SingleStatement;
 import dev.ordeal.names.NodeName;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
@@ -53,12 +50,13 @@ record OldWal(AddressPlan addresses, Login superuser) {
   void remove(NodeName leader, List<NodeName> nodes) {
     String flushed =
         execute(
-            leader,
-            "select pg_switch_wal()",
-            AWAIT_STANDBYS,
-            "checkpoint",
-            AWAIT_STANDBYS,
-            "select coalesce(min(flush_lsn), '0/0') from pg_stat_replication");
+                leader,
+                "select pg_switch_wal()",
+                AWAIT_STANDBYS,
+                "checkpoint",
+                AWAIT_STANDBYS,
+                "select coalesce(min(flush_lsn), '0/0') from pg_stat_replication")
+            .getLast();
     String slots =
         nodes.stream()
             .map(node -> node.value().replaceAll("\\W", "_"))
@@ -70,39 +68,32 @@ record OldWal(AddressPlan addresses, Login superuser) {
 
   /** The same, without keeping or recycling any segment. All nodes must be streaming. */
   void removeAll(NodeName leader, List<NodeName> nodes) {
-    Parallel.forEach(
-        nodes,
-        node ->
-            execute(
-                node,
-                "alter system set wal_keep_size = 0",
-                "alter system set wal_recycle = off",
-                RELOAD));
-    remove(leader, nodes);
-    Parallel.forEach(
-        nodes,
-        node ->
-            execute(
-                node,
-                "alter system reset wal_keep_size",
-                "alter system reset wal_recycle",
-                RELOAD));
+    try {
+      Parallel.forEach(
+          nodes,
+          node ->
+              execute(
+                  node,
+                  "alter system set wal_keep_size = 0",
+                  "alter system set wal_recycle = off",
+                  RELOAD));
+      remove(leader, nodes);
+    } finally {
+      Parallel.forEach(
+          nodes,
+          node ->
+              execute(
+                  node,
+                  "alter system reset wal_keep_size",
+                  "alter system reset wal_recycle",
+                  RELOAD));
+    }
   }
 
-  /** Returns the value of the last query. */
-  private String execute(NodeName node, String... statements) {
-    try (Connection connection =
-            JdbcConnector.open(
-                addresses.of(node, ServicePorts.POSTGRESQL), superuser, new Properties(), LIMIT);
-        Statement statement = connection.createStatement()) {
-      connection.setNetworkTimeout(Runnable::run, (int) LIMIT.toMillis());
-      String value = "";
-      for (String sql : statements) {
-        if (statement.execute(sql) && statement.getResultSet().next()) {
-          value = statement.getResultSet().getString(1);
-        }
-      }
-      return value;
+  private List<String> execute(NodeName node, String... statements) {
+    try {
+      return SingleStatement.column(
+          addresses.of(node, ServicePorts.POSTGRESQL), superuser, List.of(statements), LIMIT);
     } catch (SQLException e) {
       throw new EnvironmentFailed(
           "could not remove old WAL on %s: %s".formatted(node, e.getMessage()), e);

@@ -50,6 +50,10 @@ public final class StoreImages {
     build(SCRIPT, DiskKeeper.IMAGE, List.of("disks"));
   }
 
+  static void buildKeepalived() {
+    build(SCRIPT, Keepalived.IMAGE, List.of("keepalived"));
+  }
+
   private static void requireOwn(String image) {
     ContainerEngine engine = ContainerEngine.connect();
     try {

@@ -6,6 +6,7 @@ import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.running.Access.Endpoint;
+import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.HttpService;
 import dev.ordeal.live.sessions.ClientAddresses;
@@ -25,6 +26,11 @@ public record Endpoints(EnvironmentPlan plan, Addresses addresses) {
     List<Endpoint> all = new ArrayList<>();
     plan.writeLinks().forEach(link -> all.add(client("writes", "primary", link)));
     plan.readLinks().forEach(link -> all.add(client("reads", "replica", link)));
+    addresses
+        .virtualEndpoint(plan, new Sessions.Entry.Primary())
+        .ifPresent(virtual ->
+            all.add(
+                new Endpoint(Link.CLIENTS, "writes, at the virtual address", virtual.toString())));
     for (NodeName node : plan.nodes()) {
       all.add(
           new Endpoint(

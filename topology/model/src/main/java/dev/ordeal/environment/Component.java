@@ -2,6 +2,7 @@ package dev.ordeal.environment;
 
 import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.yaml.Scalars;
 
 /** A part of an environment that can be killed, stopped or paused on its own. */
 public sealed interface Component {
@@ -77,6 +78,20 @@ public sealed interface Component {
     @Override
     public String toString() {
       return host + "/backend";
+    }
+  }
+
+  /** A further program of a node, which nothing restarts. */
+  @Internal
+  record Daemon(NodeName host, Program program) implements Component {
+    public enum Program {
+      POOLER,
+      CONSUL_AGENT
+    }
+
+    @Override
+    public String toString() {
+      return host + "/" + Scalars.word(program);
     }
   }
 

@@ -20,7 +20,7 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
     return () -> {
       long sent = clock.nowNs();
       var view = probes.server(node, silence);
-      return List.of(
+      var sample =
           new Event.ServerSample(
               clock.nowNs(),
               sent,
@@ -29,7 +29,11 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
               view.role().map(Enum::name),
               view.timeline(),
               view.lsn().map(Lsn::toString),
-              view.reach() == Reach.ANSWERED ? Optional.of(view.streaming()) : Optional.empty()));
+              view.reach() == Reach.ANSWERED ? Optional.of(view.streaming()) : Optional.empty());
+      return view.recovery().isEmpty()
+          ? List.of(sample)
+          : List.of(
+              sample, new Event.RecoverySample(sample.atNs(), node.value(), view.recovery().get()));
     };
   }
 
@@ -110,6 +114,14 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
                   line.sessions(),
                   line.totalSessions()))
           .toList();
+    };
+  }
+
+  SensorProbe address(NodeName member) {
+    return () -> {
+      long sent = clock.nowNs();
+      Optional<Boolean> held = probes.holdsAddress(member);
+      return List.of(new Event.AddressSample(clock.nowNs(), sent, member.value(), held));
     };
   }
 }

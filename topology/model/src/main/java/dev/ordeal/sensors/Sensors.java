@@ -1,6 +1,7 @@
 package dev.ordeal.sensors;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.VirtualAddressPlan;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Recorder;
@@ -59,6 +60,11 @@ public final class Sensors {
         node -> sensorProbes.agent(node, this::raise));
     schedule(Sensor.STORE, plan.store().members(), intervals.store(), sensorProbes::store);
     schedule(Sensor.PROXY, plan.proxyNames(), intervals.proxy(), sensorProbes::proxy);
+    schedule(
+        Sensor.ADDRESS,
+        VirtualAddressPlan.candidates(plan),
+        intervals.proxy(),
+        sensorProbes::address);
   }
 
   /**

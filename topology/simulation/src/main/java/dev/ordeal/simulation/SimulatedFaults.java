@@ -5,6 +5,8 @@ import static dev.ordeal.environment.running.InjectedFault.effectIf;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.fault.BrokenDisk;
+import dev.ordeal.environment.fault.ChangeAddress;
+import dev.ordeal.environment.fault.ConfigureAgent;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.CutDns;
@@ -94,7 +96,9 @@ final class SimulatedFaults implements Faults {
           BrokenDisk _,
           LimitCpu _,
           LimitMemory _,
-          CutDns _ ->
+          CutDns _,
+          ChangeAddress _,
+          ConfigureAgent _ ->
           throw new FaultUnavailable(
               fault.yamlName() + " cannot be simulated; run the scenario in containers");
     };

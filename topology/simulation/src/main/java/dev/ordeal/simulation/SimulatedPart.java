@@ -40,6 +40,7 @@ record SimulatedPart(
       case Component.Guardian _ -> guardian(cluster.node(host).guardian());
       case Component.StoreMember _ -> storeMember(cluster.store(), host);
       case Component.Proxy _ -> proxy(cluster.proxy(host));
+      case Component.Daemon _ -> throw new FaultUnavailable(component + " is not simulated");
       case Component.Backend _ ->
           throw new FaultUnavailable("a client backend can only be killed: " + host);
     };

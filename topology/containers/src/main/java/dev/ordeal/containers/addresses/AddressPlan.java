@@ -19,6 +19,7 @@ import javax.net.ssl.SSLContext;
  */
 public final class AddressPlan implements Addresses {
   private static final int TOXIPROXY = 2;
+  private static final int VIRTUAL = 7;
   private static final int FIRST_OF_ROUTE = 10;
   private static final int FIRST_STORE_MEMBER = 20;
   private static final int FIRST_NODE = 40;
@@ -30,6 +31,7 @@ public final class AddressPlan implements Addresses {
 
   private final List<NodeName> nodes;
   private final Optional<SSLContext> tls;
+  private final Optional<String> virtualAddress;
 
   private record Pair(String source, String destination) {}
 
@@ -45,6 +47,7 @@ public final class AddressPlan implements Addresses {
     this.nodes = plan.nodes();
     this.tls = tls;
     this.subnet = subnet;
+    this.virtualAddress = plan.virtualAddress().map(_ -> subnet.container(VIRTUAL));
     this.links = LinkList.of(plan);
     if (plan.route().members().size() > FIRST_STORE_MEMBER - FIRST_OF_ROUTE) {
       throw new IllegalArgumentException(
@@ -141,5 +144,10 @@ public final class AddressPlan implements Addresses {
 
   private static Pair pairOf(Link link) {
     return new Pair(link.source(), link.destination());
+  }
+
+  @Override
+  public Optional<String> virtualAddress() {
+    return virtualAddress;
   }
 }

@@ -2,12 +2,14 @@ package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.LinkList;
 import dev.ordeal.environment.plan.PortPurposes;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.VirtualAddressPlan;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.names.NodeName;
@@ -60,6 +62,7 @@ final class CopyAddresses implements Addresses {
     this.dependencies = new Dependencies(model);
     this.ranges = ranges;
     ranges.forEach((network, range) -> assign(model.path("services"), network, range));
+    virtualAddress().ifPresent(this::requireInCopy);
     for (Link link : LinkList.of(plan)) {
       networksOf(link).stream()
           .findFirst()
@@ -72,6 +75,7 @@ final class CopyAddresses implements Addresses {
 
   private void assign(JsonNode model, String network, Ipv4Range range) {
     Set<String> taken = new TreeSet<>(Set.of(range.address(1)));
+    virtualAddress().ifPresent(taken::add);
     List<String> without = new ArrayList<>();
     model
         .properties()
@@ -270,5 +274,21 @@ final class CopyAddresses implements Addresses {
         .filter(member -> of(member.getValue().service()).containsValue(address))
         .map(Map.Entry::getKey)
         .findFirst();
+  }
+
+  @Override
+  public Optional<String> virtualAddress() {
+    return plan.virtualAddress().flatMap(VirtualAddressPlan::address);
+  }
+
+  /** Otherwise the clients would connect to this machine, or to the user's real cluster. */
+  private void requireInCopy(String address) {
+    if (ranges.values().stream()
+        .noneMatch(range ->
+            range.overlaps(Ipv4Range.parse(address)) && !range.address(1).equals(address))) {
+      throw new UnsupportedProject(
+          "the virtual address %s is not in a network of the copy; give its network a `subnet` in the Compose file, and stop whatever uses that subnet"
+              .formatted(address));
+    }
   }
 }

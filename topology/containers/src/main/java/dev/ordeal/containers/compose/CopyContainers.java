@@ -169,6 +169,11 @@ final class CopyContainers implements ContainerSet {
         networkOwner(member.value()), member.value(), new CopyRules(addresses));
   }
 
+  @Override
+  public MemberContainer enterNetwork(NodeName member) {
+    return networkOwner(member.value());
+  }
+
   private MemberContainer networkOwner(String member) {
     return container(new NodeName(member + "-network"));
   }

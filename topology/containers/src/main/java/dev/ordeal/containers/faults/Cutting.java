@@ -2,6 +2,7 @@ package dev.ordeal.containers.faults;
 
 import dev.ordeal.containers.faults.LinkCheck.Response;
 import dev.ordeal.containers.links.Toxics;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.running.AppliedFault;
@@ -59,14 +60,19 @@ final class Cutting {
     }
     Object holder = new Object();
     context.links().filter().hold(holder, flows);
-    return new Interruption(
-        "packet drop",
-        Response.SILENT,
-        "silence",
+    InjectedFault.Healing end =
         () -> {
           context.links().filter().release(holder);
+          context.virtualAddress().cut(holder, List.of());
           return "packets pass again";
-        });
+        };
+    try {
+      context.virtualAddress().cut(holder, flows);
+    } catch (EnvironmentFailed e) {
+      end.heal();
+      throw e;
+    }
+    return new Interruption("packet drop", Response.SILENT, "silence", end);
   }
 
   /** Holds all data back for an hour. None is lost, and connections are accepted. */

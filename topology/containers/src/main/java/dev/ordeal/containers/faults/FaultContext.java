@@ -2,6 +2,7 @@ package dev.ordeal.containers.faults;
 
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.links.Links;
+import dev.ordeal.containers.links.VirtualAddress;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.Probes;
@@ -39,6 +40,7 @@ public record FaultContext(
     World world,
     Addresses addresses,
     Links links,
+    VirtualAddress virtualAddress,
     Probes probes,
     StoreProbes store,
     Optional<AgentKeys> keys,

@@ -1,6 +1,7 @@
 package dev.ordeal.containers.faults;
 
 import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.environment.Component;
 import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.live.faults.Processes;
 import dev.ordeal.live.machine.ExecAnswer;
@@ -88,11 +89,28 @@ public record NodeProcesses(MemberContainer node) implements Processes {
     return "agent started";
   }
 
+  @Override
+  public Restartable daemon(Component.Daemon.Program program) throws NoFaultTarget {
+    boolean isPooler = program == Component.Daemon.Program.POOLER;
+    String name = isPooler ? "pgbouncer" : "consul";
+    String find = "grep -slx " + name + " /proc/[0-9]*/comm | grep -o '[0-9]*'";
+    String start = isPooler ? "start-pooler" : "consul-node --client-agent";
+    return new Restartable(
+        processId("no " + name + " runs", "sh", "-c", find),
+        () -> {
+          if (node.status().equals("exited")) {
+            return name + " starts with its node";
+          }
+          checked(run("sh", "-c", find + " || " + start));
+          return name + " started";
+        });
+  }
+
   ExecAnswer run(String... command) {
     return node.exec(USER, LIMIT, command);
   }
 
-  private String processId(String problem, String command) throws NoFaultTarget {
+  private String processId(String problem, String... command) throws NoFaultTarget {
     if (!node.status().equals("running")) {
       throw new NoFaultTarget(problem + " in " + node.name() + ", which is " + node.status());
     }

@@ -65,10 +65,12 @@ record ToxiproxyNetwork(FaultContext context) implements MemberNetwork {
   @Override
   public void down(NodeName member) {
     context.links().down(List.of(member));
+    context.virtualAddress().down(member);
   }
 
   @Override
   public void up(NodeName member) {
     context.links().up(List.of(member));
+    context.virtualAddress().up(member);
   }
 }

@@ -29,6 +29,7 @@ public final class Links implements AutoCloseable {
   private final MemberContainer toxiproxy;
   private final Toxiproxy api;
   private final PacketFilter filter;
+  private final MovedLinks moved;
   private final World world;
   private final RefusingLinks refusals = new RefusingLinks(this);
   private final Set<Toxics.Toxic> toxics = new LinkedHashSet<>();
@@ -43,6 +44,7 @@ public final class Links implements AutoCloseable {
     this.world = world;
     this.api = api;
     this.filter = new PacketFilter(toxiproxy, addresses::listen);
+    this.moved = new MovedLinks(filter, addresses);
   }
 
   public Toxiproxy api() {
@@ -51,6 +53,10 @@ public final class Links implements AutoCloseable {
 
   public PacketFilter filter() {
     return filter;
+  }
+
+  public MovedLinks moved() {
+    return moved;
   }
 
   public RefusingLinks refusals() {
@@ -111,6 +117,7 @@ public final class Links implements AutoCloseable {
   public void down(Collection<NodeName> members) {
     try {
       filter.refuse(upstreams(members));
+      moved.forget(members);
     } catch (IOException e) {
       throw new EnvironmentFailed(
           "could not close the links to "

@@ -121,7 +121,7 @@ public final class PacketFilter {
     run("[[ -e " + MISSING + " ]] || nft '" + script() + "'");
   }
 
-  private void run(String command) throws IOException {
+  void run(String command) throws IOException {
     ExecAnswer answer = shell.run(command, LIMIT);
     if (!answer.ok()) {
       throw new IOException("nft: " + answer.describe());

@@ -8,6 +8,7 @@ import dev.ordeal.containers.engine.FileDescriptors;
 import dev.ordeal.containers.faults.FaultContext;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.links.Links;
+import dev.ordeal.containers.links.VirtualAddress;
 import dev.ordeal.containers.store.LateListeners;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
@@ -85,7 +86,8 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private volatile Optional<CpuAccount> cpuTime = Optional.empty();
   private volatile boolean abandoned;
 
-  private record Running<C>(C containers, Links links, StoreProbes store) {}
+  private record Running<C>(
+      C containers, Links links, StoreProbes store, VirtualAddress virtualAddress) {}
 
   /**
    * @param startLimit the time in which the members must become steady
@@ -165,7 +167,8 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
           new Running<>(
               containers,
               new Links(addresses, containers.toxiproxy(), world),
-              LiveStores.of(plan.store().kind()).probes(plan, addresses));
+              LiveStores.of(plan.store().kind()).probes(plan, addresses),
+              new VirtualAddress(plan, addresses, containers::enterNetwork));
       explaining(this::startAll);
     } finally {
       creating.unlock();
@@ -177,6 +180,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     Waiting.during("the containers to be created", this::createMembers);
     Wait wait = within(startLimit);
     Waiting.during("the members to start", () -> startMembers(wait, false));
+    virtualAddress().open();
     clients = EnvironmentClients.of(this);
     awaitSteady(wait);
   }
@@ -212,9 +216,11 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
       Wait wait = within(startLimit);
       endTrial();
       clearMembers();
+      virtualAddress().clear();
       toxiproxyLinks().reset();
       explaining(() -> {
         startMembers(wait, true);
+        virtualAddress().open();
         awaitSteady(wait);
       });
     } finally {
@@ -248,6 +254,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
 
   private void awaitSteady(Wait wait) {
     steady.await(this, containers().addresses(), clients(), routeCheckTime(), wait);
+    virtualAddress().awaitHolder(wait, () -> probes().cluster(CALL_LIMIT).leader());
     Waiting.during("the disks to be synced", containers()::syncDisks);
     cpuTime.ifPresent(CpuAccount::close);
     cpuTime =
@@ -422,6 +429,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
       }
       if (current != null) {
         current.links().close();
+        current.virtualAddress().close();
         current.store().close();
         current.containers().remove();
       }
@@ -451,6 +459,10 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
 
   protected final Links toxiproxyLinks() {
     return present(running).links();
+  }
+
+  final VirtualAddress virtualAddress() {
+    return present(running).virtualAddress();
   }
 
   protected final StoreProbes store() {

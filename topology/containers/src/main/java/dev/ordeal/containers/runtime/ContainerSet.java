@@ -43,6 +43,12 @@ public interface ContainerSet {
     return failure;
   }
 
+  /**
+   * A container with nftables in the network namespace of a member that can hold the virtual
+   * address, and has just started.
+   */
+  MemberContainer enterNetwork(NodeName member);
+
   /** The passwords of a user's project. */
   default List<String> passwords() {
     return List.of();

@@ -43,13 +43,22 @@ public record EnvironmentClients(
         environment.keyPrefix().map(prefix -> new AgentKeys(prefix, names::of));
     var probes =
         new LiveProbes(
-            world, plan, addresses, store, keys, names, logins.probes(), environment.proxyProbes());
+            world,
+            plan,
+            addresses,
+            store,
+            keys,
+            names,
+            logins.probes(),
+            environment.proxyProbes(),
+            environment.virtualAddress()::isHeldBy);
     var context =
         new FaultContext(
             plan,
             world,
             addresses,
             environment.toxiproxyLinks(),
+            environment.virtualAddress(),
             probes,
             store,
             keys,

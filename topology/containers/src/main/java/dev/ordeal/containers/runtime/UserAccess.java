@@ -32,9 +32,15 @@ record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClie
                     ? addresses.upstream(link)
                     : addresses.listen(link))
                 .toString();
+    Function<Sessions.Entry, List<String>> hosts =
+        entry ->
+            addresses
+                .virtualEndpoint(plan, entry)
+                .map(virtual -> List.of(virtual.toString()))
+                .orElseGet(() -> entry.links(plan).stream().map(host).toList());
     return new Database(
-        plan.writeLinks().stream().map(host).toList(),
-        plan.readLinks().stream().map(host).toList(),
+        hosts.apply(new Sessions.Entry.Primary()),
+        hosts.apply(new Sessions.Entry.Replicas()),
         plan.route() instanceof ClientRoute.Direct,
         new Sessions.Entry.Primary().database(plan).orElse(login.database()),
         login.user(),

@@ -92,7 +92,8 @@ class LeaderOfCopyTest {
             Optional.of(new AgentKeys("/", names::of)),
             names,
             new Login("postgres", "postgres", ""),
-            Map.of());
+            Map.of(),
+            _ -> Optional.empty());
   }
 
   private static <T> T fake(Class<T> type, InvocationHandler handler) {

@@ -1,23 +1,18 @@
 package dev.ordeal.live.audit;
 
 import dev.ordeal.live.network.Endpoint;
-import dev.ordeal.live.sessions.JdbcConnector;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
-import java.sql.Connection;
-import java.sql.ResultSet;
+import dev.ordeal.live.sessions.SingleStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads one server's data as the superuser. */
 record StoredData(Endpoint server, Login login) {
   static final Duration LIMIT = Duration.ofMinutes(30);
-  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(30);
 
   /**
    * A query for each logged table, except that of the sensors, which still write. The sum does not
@@ -61,21 +56,9 @@ record StoredData(Endpoint server, Login login) {
 
   /** The first column of all rows of these statements. */
   List<String> column(String... statements) throws SQLException {
-    List<String> values = new ArrayList<>();
-    try (Connection connection = JdbcConnector.open(server, login, new Properties(), LOGIN_LIMIT);
-        Statement statement = connection.createStatement()) {
-      connection.setNetworkTimeout(Runnable::run, (int) LIMIT.toMillis());
-      statement.execute(
-          "SET max_parallel_workers_per_gather = 0; SET jit = off; SET statement_timeout = 0");
-      for (String sql : statements) {
-        if (statement.execute(sql)) {
-          ResultSet rows = statement.getResultSet();
-          while (rows.next()) {
-            values.add(rows.getString(1));
-          }
-        }
-      }
-    }
-    return values;
+    String settings =
+        "SET max_parallel_workers_per_gather = 0; SET jit = off; SET statement_timeout = 0";
+    return SingleStatement.column(
+        server, login, Stream.concat(Stream.of(settings), Stream.of(statements)).toList(), LIMIT);
   }
 }

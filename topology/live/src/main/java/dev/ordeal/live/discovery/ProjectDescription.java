@@ -51,6 +51,7 @@ record ProjectDescription(List<SeenService> services, Cluster cluster, RouteChoi
         cluster.nodes().stream().map(each -> node(each, store)).toList(),
         store(store),
         route(hops),
+        virtualAddress(),
         settings.agent(),
         settings.replication(),
         clients(),
@@ -230,7 +231,8 @@ record ProjectDescription(List<SeenService> services, Cluster cluster, RouteChoi
   /** What the user's clients may pass, but those of a run do not. */
   private List<String> untested(List<SeenService> others) {
     List<String> parts = new ArrayList<>();
-    if (services.stream().anyMatch(ProjectDescription::hasVirtualAddress)) {
+    if (virtualAddress().isEmpty()
+        && services.stream().anyMatch(ProjectDescription::hasVirtualAddress)) {
       parts.add("client connections to the virtual address");
     }
     for (SeenService service : services) {
@@ -248,6 +250,30 @@ record ProjectDescription(List<SeenService> services, Cluster cluster, RouteChoi
       }
     }
     return parts;
+  }
+
+  /**
+   * The only one of the project, if it is on one of several entries, in the /24 of an address of
+   * that entry.
+   */
+  private Optional<String> virtualAddress() {
+    List<String> all =
+        services.stream().flatMap(each -> each.virtualAddresses().stream()).distinct().toList();
+    if (all.size() != 1 || route.writes().size() == 1) {
+      return Optional.empty();
+    }
+    String address = all.getFirst();
+    String network = address.substring(0, address.lastIndexOf('.') + 1);
+    Stream<SeenService> entries =
+        route.isDirect()
+            ? Stream.of(cluster.primary())
+            : route.writes().stream().map(route.graph()::service);
+    return entries
+        .filter(each -> each.virtualAddresses().contains(address))
+        .flatMap(each -> each.state().definition().addresses().stream())
+        .filter(own -> own.startsWith(network))
+        .findAny()
+        .map(_ -> address);
   }
 
   /** Its program may be unable to add the address in a copy. */

@@ -36,6 +36,13 @@ public final class Killing {
         processes.signal("KILL", pid);
         yield InjectedFault.lasting(context.world(), fault, "SIGKILL", gone, processes::startAgent);
       }
+      case Component.Daemon daemon -> {
+        Processes processes = context.processes(host);
+        var running = processes.daemon(daemon.program());
+        InjectedFault.Check gone = goneFromNow(processes, running.pid());
+        processes.signal("KILL", running.pid());
+        yield InjectedFault.lasting(context.world(), fault, "SIGKILL", gone, running.start());
+      }
       case Component.Server _ -> {
         Processes processes = context.processes(host);
         String pid = processes.server();

@@ -86,6 +86,11 @@ public final class Pausing {
         Processes processes = context.processes(host);
         yield process(context, fault, "SIGSTOP", processes, processes.guardian());
       }
+      case Component.Daemon daemon -> {
+        Processes processes = context.processes(host);
+        yield process(
+            context, fault, "SIGSTOP", processes, processes.daemon(daemon.program()).pid());
+      }
       case Component.Backend _ ->
           throw new FaultUnavailable(
               "a client backend cannot be paused alone: " + host + "; target `server` instead");

@@ -1,8 +1,11 @@
 package dev.ordeal.live.faults;
 
+import dev.ordeal.environment.Component;
 import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.InjectedFault;
 import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.live.machine.Machine;
+import dev.ordeal.yaml.Scalars;
 import java.io.IOException;
 
 /**
@@ -52,4 +55,15 @@ public interface Processes {
 
   /** Starts the agent again, which ended; does nothing if one runs. Returns a description. */
   String startAgent();
+
+  /** A running program, and the way to start it again if it has ended. */
+  record Restartable(String pid, InjectedFault.Healing start) {}
+
+  /**
+   * @throws NoFaultTarget when it does not run
+   */
+  default Restartable daemon(Component.Daemon.Program program) throws FaultUnavailable {
+    throw new FaultUnavailable(
+        "only Ordeal's own nodes have the target `" + Scalars.word(program) + "`");
+  }
 }

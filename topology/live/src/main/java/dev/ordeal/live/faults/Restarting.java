@@ -35,7 +35,7 @@ public final class Restarting {
     return new InjectedFault(
         context.world(),
         fault,
-        "SIGTERM, a start after " + DurationText.of(fault.down()),
+        stopped.means() + ", a start after " + DurationText.of(fault.down()),
         () -> seen,
         stopped::heal,
         stopped::inForce);

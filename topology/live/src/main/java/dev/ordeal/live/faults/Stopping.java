@@ -35,6 +35,19 @@ public final class Stopping {
             () -> Killing.gone(processes, pid),
             processes::startAgent);
       }
+      case Component.Daemon daemon -> {
+        Processes processes = context.processes(host);
+        var running = processes.daemon(daemon.program());
+        // After SIGTERM, PgBouncer would wait until all clients have disconnected.
+        processes.signal("INT", running.pid());
+        awaitEnd(context, processes, running.pid());
+        yield InjectedFault.lasting(
+            context.world(),
+            fault,
+            "SIGINT",
+            () -> Killing.gone(processes, running.pid()),
+            running.start());
+      }
       case Component.Server _ -> {
         Processes processes = context.processes(host);
         String pid = processes.server();

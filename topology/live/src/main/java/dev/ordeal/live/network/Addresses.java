@@ -1,6 +1,9 @@
 package dev.ordeal.live.network;
 
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.VirtualAddressPlan;
+import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -44,5 +47,25 @@ public interface Addresses {
   /** Present if the member serves the purpose with TLS. */
   default Optional<SSLContext> tls(NodeName member, int purpose) {
     return Optional.empty();
+  }
+
+  /** The address that moves between members, if there is one. */
+  default Optional<String> virtualAddress() {
+    return Optional.empty();
+  }
+
+  /**
+   * Where clients connect for {@code entry} instead of its links, if that is the virtual address.
+   */
+  default Optional<Endpoint> virtualEndpoint(EnvironmentPlan plan, Sessions.Entry entry) {
+    return virtualAddress()
+        .filter(_ ->
+            entry instanceof Sessions.Entry.Primary
+                || (entry instanceof Sessions.Entry.Replicas
+                    && VirtualAddressPlan.takesReads(plan)))
+        .map(address -> {
+          Link first = entry.links(plan).getFirst();
+          return new Endpoint(address, of(new NodeName(first.destination()), first.port()).port());
+        });
   }
 }

@@ -52,6 +52,7 @@ public final class LiveProbes implements Probes, AutoCloseable {
   private final Addresses addresses;
   private final LeaderFinder leaders;
   private final SensorSight sight;
+  private final Function<NodeName, Optional<Boolean>> holdsAddress;
   private final Map<NodeName, ServerProbe> servers = new LinkedHashMap<>();
   private final Map<NodeName, AgentProbe> agents = new LinkedHashMap<>();
   private final Map<NodeName, ProxyProbe> proxies = new LinkedHashMap<>();
@@ -71,7 +72,9 @@ public final class LiveProbes implements Probes, AutoCloseable {
       Optional<AgentKeys> keys,
       AgentNames names,
       Login login,
-      Map<NodeName, ProxyProbe> discovered) {
+      Map<NodeName, ProxyProbe> discovered,
+      Function<NodeName, Optional<Boolean>> holdsAddress) {
+    this.holdsAddress = holdsAddress;
     this.world = world;
     this.plan = plan;
     this.store = store;
@@ -127,6 +130,11 @@ public final class LiveProbes implements Probes, AutoCloseable {
       sight.answered(Sensor.PROXY, proxy);
     }
     return view;
+  }
+
+  @Override
+  public Optional<Boolean> holdsAddress(NodeName member) {
+    return holdsAddress.apply(member);
   }
 
   /** Records the counters of every proxy that reports any. */

@@ -33,7 +33,7 @@ final class SensorSight {
     return switch (sensor) {
       case AGENT, STORE, PROXY ->
           plan.offers(Capability.FULL_ACCESS) || seen.contains(new Target(sensor, target));
-      case SERVER, COMMIT, LEADER_KEY -> true;
+      case SERVER, COMMIT, LEADER_KEY, ADDRESS -> true;
     };
   }
 

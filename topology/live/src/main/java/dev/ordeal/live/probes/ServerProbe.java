@@ -6,6 +6,7 @@ import dev.ordeal.environment.running.Probes.ServerView;
 import dev.ordeal.environment.running.RowSummary;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.Event.RecoverySample.Work;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.ClientErrors;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 /** Queries one server, bypassing the links. */
 final class ServerProbe implements AutoCloseable {
@@ -43,6 +45,14 @@ final class ServerProbe implements AutoCloseable {
    * arrives, which takes up to 15 s in an idle cluster.
    */
   private static final String VIEW = viewQuery("written_lsn");
+
+  /** The last record that a standby has received may be incomplete, and then is never replayed. */
+  private static final String BACKLOG =
+      "pg_is_in_recovery() and pg_last_wal_receive_lsn() - pg_last_wal_replay_lsn() > 65536";
+
+  /** A shutdown has the same SQLSTATE. */
+  private static final Pattern RECOVERING =
+      Pattern.compile("system is (starting up|in recovery mode|not yet accepting)");
 
   private static final int FIRST_VERSION_WITH_WRITTEN_LSN = 13;
   private static final String OLDER_VIEW = viewQuery("received_lsn");
@@ -75,19 +85,27 @@ final class ServerProbe implements AutoCloseable {
         + ", exists (select from pg_stat_wal_receiver"
         + " where coalesce(status, 'streaming') = 'streaming' and coalesce(greatest("
         + received
-        + ", pg_last_wal_receive_lsn()) >= pg_last_wal_replay_lsn(), true))";
+        + ", pg_last_wal_receive_lsn()) >= pg_last_wal_replay_lsn(), true)), "
+        + BACKLOG;
   }
 
   ServerView view(Duration limit) {
     try {
       return views.executeWithRetry(limit, ServerProbe::readView);
     } catch (SQLException | TimeoutException e) {
-      return noView(ReachRules.of(e));
+      return noView(e);
     }
   }
 
-  private static ServerView noView(Reach reach) {
-    return new ServerView(reach, Optional.empty(), Optional.empty(), Optional.empty(), false);
+  private static ServerView noView(Exception error) {
+    return new ServerView(
+        ReachRules.of(error),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        Optional.of(Work.CRASH_RECOVERY)
+            .filter(_ -> RECOVERING.matcher(String.valueOf(error.getMessage())).find()));
   }
 
   private static ServerView readView(Connection connection) throws SQLException {
@@ -102,7 +120,8 @@ final class ServerProbe implements AutoCloseable {
           Optional.of(row.getBoolean(1) ? Role.REPLICA : Role.PRIMARY),
           Optional.ofNullable(row.getObject(2, Integer.class)),
           Optional.ofNullable(lsn).map(Lsn::parse),
-          row.getBoolean(4));
+          row.getBoolean(4),
+          row.getBoolean(5) ? Optional.of(Work.REPLAY) : Optional.empty());
     }
   }
 

@@ -80,6 +80,10 @@ public final class JdbcSessions implements Sessions {
       Function<Entry, HostList> hostsOf =
           entry -> {
             Login usual = onRoute(plan, entry, login);
+            Optional<Endpoint> virtual = addresses.virtualEndpoint(plan, entry);
+            if (virtual.isPresent()) {
+              return new HostList(List.of(virtual.get()), Target.ANY, usual);
+            }
             return new HostList(
                 entry.links(plan).stream().map(endpoints).toList(),
                 target(plan, entry),

@@ -7,6 +7,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 
@@ -22,15 +25,28 @@ public final class SingleStatement {
    */
   public static Optional<String> execute(Endpoint server, Login login, String sql, Duration limit)
       throws SQLException {
+    return column(server, login, List.of(sql), limit).stream()
+        .limit(1)
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
+
+  /** The first column of all rows of these statements, each of which is a transaction. */
+  public static List<String> column(
+      Endpoint server, Login login, List<String> statements, Duration limit) throws SQLException {
+    List<String> values = new ArrayList<>();
     try (Connection connection = JdbcConnector.open(server, login, new Properties(), limit);
         Statement statement = connection.createStatement()) {
       connection.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
-      if (!statement.execute(sql)) {
-        return Optional.empty();
-      }
-      try (ResultSet row = statement.getResultSet()) {
-        return row.next() ? Optional.ofNullable(row.getString(1)) : Optional.empty();
+      for (String sql : statements) {
+        if (statement.execute(sql)) {
+          ResultSet rows = statement.getResultSet();
+          while (rows.next()) {
+            values.add(rows.getString(1));
+          }
+        }
       }
     }
+    return values;
   }
 }

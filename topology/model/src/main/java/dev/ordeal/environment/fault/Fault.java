@@ -31,7 +31,8 @@ public sealed interface Fault {
           SlowArchive,
           DisturbCalls,
           UserFault,
-          CutDns {
+          CutDns,
+          ConfigureAgent {
     NodeName node();
 
     @Override
@@ -52,7 +53,8 @@ public sealed interface Fault {
           Wipe,
           BrokenDisk,
           LimitCpu,
-          LimitMemory {
+          LimitMemory,
+          ChangeAddress {
     Component component();
 
     @Override

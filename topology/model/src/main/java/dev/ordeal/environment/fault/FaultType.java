@@ -76,7 +76,16 @@ public enum FaultType {
   LIMIT_MEMORY(
       "limit-memory", "The kernel kills a process if a member needs more memory.", "", End.HEAL),
   @Internal
-  CUT_DNS("cut-dns", "A node cannot resolve the names of other members.", "", End.HEAL);
+  CUT_DNS("cut-dns", "A node cannot resolve the names of other members.", "", End.HEAL),
+  @Internal
+  CHANGE_ADDRESS(
+      "change-address",
+      "A node or store member gets a new address, and the old one falls silent.",
+      "",
+      End.HEAL),
+  @Internal
+  CONFIGURE_AGENT(
+      "configure-agent", "An agent reloads its local configuration with changes.", "", End.HEAL);
 
   /** What ends a fault. */
   public enum End {
@@ -136,7 +145,8 @@ public enum FaultType {
       case POWER_OFF, KILL, STOP, RESTART, PAUSE -> Capability.PROCESS_CONTROL;
       case CUT, SLOW, THROTTLE, RESET, SLICE -> Capability.NETWORK_CONTROL;
       case HANG_DISK, FAIL_DISK -> Capability.BLOCK_STORAGE;
-      case LIMIT_CPU, LIMIT_MEMORY, CUT_DNS -> Capability.OWN_CONTAINERS;
+      case LIMIT_CPU, LIMIT_MEMORY, CUT_DNS, CONFIGURE_AGENT -> Capability.OWN_CONTAINERS;
+      case CHANGE_ADDRESS -> Capability.NAMED_PEERS;
       case FILL_DISK -> Capability.DISK_SPACE;
       case SLOW_DISK, SKEW, WIPE -> Capability.INSTRUMENTED_MEMBERS;
       case PROMOTE_SERVER -> Capability.SERVERS;

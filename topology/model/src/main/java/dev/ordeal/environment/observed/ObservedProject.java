@@ -17,6 +17,7 @@ import java.util.TreeSet;
  * and none is in more than one of the lists. Contains no password.
  *
  * @param nodes the services that run a server of the cluster; at least two
+ * @param virtualAddress at which clients reach one of the entries for writes
  * @param clients the user and database with which sessions succeeded on the route
  * @param others the remaining services, each with a few words on what it was seen to do
  * @param notes what the user should know about the result, one line each
@@ -26,6 +27,7 @@ public record ObservedProject(
     List<Member> nodes,
     Store store,
     Route route,
+    Optional<String> virtualAddress,
     Agent agent,
     Replication replication,
     Clients clients,

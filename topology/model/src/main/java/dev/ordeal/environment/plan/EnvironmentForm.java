@@ -187,6 +187,7 @@ final class EnvironmentForm {
           StoragePlan.DATA,
           ARCHIVE,
           PoolerPlan.POOLER,
+          VirtualAddressPlan.KEY,
           SecurityForm.SECURITY,
           Versions.VERSIONS,
           ComposeForm.COMPOSE);
@@ -208,6 +209,7 @@ final class EnvironmentForm {
           StoragePlan.DATA,
           ARCHIVE,
           PoolerPlan.POOLER,
+          VirtualAddressPlan.KEY,
           SecurityForm.SECURITY,
           Versions.VERSIONS);
 

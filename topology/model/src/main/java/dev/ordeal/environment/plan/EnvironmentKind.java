@@ -104,6 +104,9 @@ public enum EnvironmentKind {
       case SEVERAL_PROXIES -> real.when(plan -> plan.proxyNames().size() > 1);
       case DIRECT_ROUTE -> real.when(plan -> plan.proxyNames().isEmpty());
       case POOLER -> by(BUILT).when(plan -> plan.pooler().isPresent());
+      case VIRTUAL_ADDRESS -> real.when(plan -> plan.virtualAddress().isPresent());
+      case CONSUL_AGENTS -> by(BUILT).when(plan -> plan.store().kind().clientAgent().isPresent());
+      case NAMED_PEERS -> by(BUILT).when(plan -> plan.store().kind().clientAgent().isEmpty());
       case PROXY_PROTOCOL -> by(BUILT).when(EnvironmentKind::hasProxyProtocol);
       case READ_PORT -> each.when(EnvironmentPlan::takesReads);
       case ROUTED_READS -> each.when(plan -> !(plan.route() instanceof ClientRoute.Direct));

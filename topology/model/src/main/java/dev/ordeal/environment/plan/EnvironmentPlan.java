@@ -41,7 +41,8 @@ public record EnvironmentPlan(
     Images images,
     ConnectionSecurity security,
     Optional<PoolerPlan> pooler,
-    @Internal StoragePlan storage) {
+    @Internal StoragePlan storage,
+    @Internal Optional<VirtualAddressPlan> virtualAddress) {
   @Internal
   public EnvironmentPlan {
     nodes = List.copyOf(nodes);
@@ -77,7 +78,8 @@ public record EnvironmentPlan(
         images,
         security,
         pooler,
-        StoragePlan.USUAL);
+        StoragePlan.USUAL,
+        Optional.empty());
   }
 
   /**
@@ -274,7 +276,8 @@ public record EnvironmentPlan(
         images,
         security,
         pooler,
-        storage);
+        storage,
+        virtualAddress);
   }
 
   /** The same plan with other images. */
@@ -302,6 +305,7 @@ public record EnvironmentPlan(
         images,
         security,
         pooler,
-        storage);
+        storage,
+        virtualAddress);
   }
 }

@@ -231,7 +231,10 @@ public final class EnvironmentReader {
             images(base.images(), store.kind(), values),
             SecurityForm.read(base.security(), values),
             pooler,
-            base.storage().changed(values));
+            base.storage().changed(values),
+            values
+                .get(VirtualAddressPlan.KEY, UnaryOperator.identity())
+                .apply(base.virtualAddress()));
     EnvironmentRules.check(plan, values, problems);
     return values
         .get(COMPOSE)

@@ -67,6 +67,7 @@ final class EnvironmentRules {
   static void check(EnvironmentPlan plan, Values file, Problems problems) {
     checkNames(plan, file, problems);
     RouteRules.check(plan, file, problems);
+    plan.virtualAddress().ifPresent(address -> address.check(plan, file, problems));
     if (isReadable(file, REPLICATION, MODE)) {
       checkReplication(plan, file, problems);
     }
@@ -248,7 +249,8 @@ final class EnvironmentRules {
    */
   private static int linkedPairs(EnvironmentPlan plan, int nodes) {
     int members = plan.store().members().size();
-    int ofClients = plan.route().members().size() * (nodes + 1) + nodes;
+    int proxies = plan.route().members().size();
+    int ofClients = proxies * (nodes + (plan.virtualAddress().isPresent() ? proxies : 1)) + nodes;
     int directions = plan.store().kind().clientAgent().isPresent() ? 2 : 1;
     return nodes * (nodes - 1) + directions * nodes * members + members * (members - 1) + ofClients;
   }

@@ -36,6 +36,14 @@ public final class LinkList {
         links.addAll(Link.between(proxy.value(), nodes, List.of(ServicePorts.PROXY_PRIMARY)));
       }
     }
+    if (plan.offers(Capability.VIRTUAL_ADDRESS)) {
+      // A cut of these also drops the advertisements of keepalived.
+      plan.proxyNames()
+          .forEach(proxy ->
+              links.addAll(
+                  Link.between(
+                      proxy.value(), plan.proxyNames(), List.of(ServicePorts.PROXY_STATISTICS))));
+    }
     links.addAll(plan.route().writes(nodes));
     links.addAll(plan.route().reads(nodes));
     links.addAll(Link.between(Link.CLIENTS, nodes, List.of(ServicePorts.POSTGRESQL)));

@@ -1,6 +1,7 @@
 package dev.ordeal.environment.running;
 
 import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.Range;
 import dev.ordeal.evidence.Reach;
@@ -29,6 +30,11 @@ public interface Probes {
   AgentView agent(NodeName node, Duration limit);
 
   ProxyView proxy(NodeName proxy, Duration limit);
+
+  /** Whether the member has the virtual address; empty if that is unknown. */
+  default Optional<Boolean> holdsAddress(NodeName member) {
+    return Optional.empty();
+  }
 
   /** Tries a write into the store through {@code member}. */
   Reach storeWrite(NodeName member, Duration limit);
@@ -104,7 +110,18 @@ public interface Probes {
       Optional<Role> role,
       Optional<Integer> timeline,
       Optional<Lsn> lsn,
-      boolean streaming) {
+      boolean streaming,
+      Optional<Event.RecoverySample.Work> recovery) {
+    /** A view without any sign of recovery work. */
+    public ServerView(
+        Reach reach,
+        Optional<Role> role,
+        Optional<Integer> timeline,
+        Optional<Lsn> lsn,
+        boolean streaming) {
+      this(reach, role, timeline, lsn, streaming, Optional.empty());
+    }
+
     /** Whether both positions are known, and this one is not behind the other. */
     public boolean hasReached(ServerView other) {
       return lsn.flatMap(own -> other.lsn.filter(goal -> own.compareTo(goal) >= 0)).isPresent();

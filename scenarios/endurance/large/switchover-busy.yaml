@@ -1,0 +1,16 @@
+scenario: a switchover with 2 GB of data, under pgbench
+about: A measurement for reports/FIGURES.md.
+environment: { based-on: three-nodes-synchronous, storage: block, disk: 6GB, data: { size: 2GB } }
+workload: { writes: 50/s, background: { pgbench: { rate: 200/s } } }
+warm-up: 15s
+settle: 5m
+steps:
+  - switchover: {}
+  - after: 2s
+    expect: { writes: flowing }
+    within: 2m
+promises:
+  writes-out: { at-most: 2m }
+  leaders-at-once: { at-most: 1 }
+  acknowledged-writes-lost: { exactly: 0 }
+  every-node-streams-again: { within: 5m }
