@@ -111,13 +111,13 @@ public record AddressShared(Duration atMost) implements Check {
     return spans;
   }
 
-  private static List<Span> possiblyHeld(List<Event.AddressSample> samples, Span judged) {
+  private List<Span> possiblyHeld(List<Event.AddressSample> samples, Span judged) {
     List<Span> spans = new ArrayList<>();
     long freeNs = judged.fromNs();
     boolean mayHold = false;
     for (Event.AddressSample sample : samples) {
       boolean isFree = sample.held().equals(Optional.of(false));
-      if (isFree && mayHold) {
+      if (isFree && (mayHold || sample.atNs() - freeNs > atMost.toNanos())) {
         spans.add(new Span(judged.node(), freeNs, sample.atNs()));
       }
       freeNs = isFree ? sample.sentNs() : freeNs;

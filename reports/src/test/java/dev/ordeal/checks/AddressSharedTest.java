@@ -31,6 +31,10 @@ class AddressSharedTest {
         CHECK, run("++++++++++++++++++++", "-----   ------------"), "No answer from proxy2");
     Runs.cannotSay(
         CHECK, run("--------------------", "--------------------"), "No member was seen");
+    Runs.cannotSay(
+        new AddressShared(Duration.ofMillis(50)),
+        run("+".repeat(20), "-".repeat(20)),
+        "may have had");
   }
 
   /** One character per second: held, not held, unknown, or no samples. */

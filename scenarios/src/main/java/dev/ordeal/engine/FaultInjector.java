@@ -1,6 +1,7 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.engine.FaultMaker.Planned;
+import dev.ordeal.environment.fault.ConfigureAgent;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.fault.SlowDisk;
@@ -34,6 +35,7 @@ final class FaultInjector {
   private static final Duration LAST_EFFECT_CHECK = Duration.ofSeconds(2);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration RELOAD_LIMIT = Duration.ofMinutes(1);
   private static final Duration HEAL_LIMIT = Duration.ofMinutes(2);
   private final World world;
   private final Faults faults;
@@ -147,11 +149,16 @@ final class FaultInjector {
     }
   }
 
-  /** A slow disk shows only when a write has ended, which may take two fsync calls. */
+  /**
+   * A slow disk shows only when a write has ended, which may take two fsync calls; an agent reloads
+   * in its next cycle.
+   */
   private static Duration effectLimit(FaultInForce fault) {
-    return fault.applied().fault() instanceof SlowDisk slow
-        ? EFFECT_LIMIT.plus(slow.fsync().multipliedBy(2))
-        : EFFECT_LIMIT;
+    return switch (fault.applied().fault()) {
+      case SlowDisk slow -> EFFECT_LIMIT.plus(slow.fsync().multipliedBy(2));
+      case ConfigureAgent _ -> RELOAD_LIMIT;
+      default -> EFFECT_LIMIT;
+    };
   }
 
   /** Whether an effect of the fault is observed, now or earlier. */

@@ -43,7 +43,8 @@ final class SimulatedLibraryTest {
           "canaries/proxies-do-not-hear-each-other",
           "canaries/only-disk-breaks",
           "canaries/standbys-locked-out",
-          "canaries/crash-on-a-starved-node",
+          "canaries/out-of-memory",
+          "canaries/out-of-cpu-time",
           "consul/consul-agent-of-the-primary-dies",
           "canaries/strict-mode-without-dns");
 

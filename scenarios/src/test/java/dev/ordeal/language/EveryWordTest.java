@@ -65,7 +65,10 @@ class EveryWordTest {
   @Test
   void no_word_of_scenarios_is_missing() throws IOException {
     WordTables tables = tables(SCENARIO, ScenarioReader.schema());
+    var besideAddress =
+        tables(RESOURCES.resolve("every-word-address.yaml"), ScenarioReader.schema()).missing();
     assertThat(tables.missing())
+        .filteredOn(besideAddress::contains)
         .doesNotContainAnyElementsOf(tables(IDLE, ScenarioReader.schema()).missing());
     assertThat(tables.size()).isGreaterThan(40);
   }

@@ -246,7 +246,7 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
 
   @Override
   protected SharedProcesses processes(NodeName node) {
-    return containers().processes(node);
+    return containers().processes(node, () -> virtualAddress().takeFrom(node));
   }
 
   @Override

@@ -156,8 +156,8 @@ final class CopyContainers implements ContainerSet {
     return container(name);
   }
 
-  SharedProcesses processes(NodeName node) {
-    return new SharedProcesses(member(node), processHelper(node));
+  SharedProcesses processes(NodeName node, Runnable beforeCrash) {
+    return new SharedProcesses(member(node), processHelper(node), beforeCrash);
   }
 
   private MemberContainer processHelper(NodeName node) {

@@ -17,8 +17,10 @@ import java.util.List;
  * namespace.
  *
  * @param helper that container; it ends with the node's and is started again when needed
+ * @param beforeCrash removes what would end with a network namespace of its own
  */
-record SharedProcesses(MemberContainer node, MemberContainer helper) implements Processes {
+record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable beforeCrash)
+    implements Processes {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String FIRST = "1";
 
@@ -63,6 +65,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
   @Override
   public void signal(String name, String pid) throws IOException {
     if (name.equals("KILL") && pid.equals(FIRST)) {
+      beforeCrash.run();
       node.crash();
     } else {
       kill(name, List.of(pid));
@@ -76,6 +79,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper) implements 
       throw new IOException("PostgreSQL is not running in " + node.name());
     }
     if (name.equals("KILL") && tree.getFirst().equals(FIRST)) {
+      beforeCrash.run();
       node.crash();
       return;
     }

@@ -8,6 +8,7 @@ import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
 import dev.ordeal.live.probes.StoreProbes;
+import dev.ordeal.world.Moment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,14 +44,17 @@ final class AgentConfiguring {
     String file = "/run/ordeal/patroni/3-%09d.yml".formatted(FILES.incrementAndGet());
     String memberKey = context.agentKeys().prefix() + "members/" + fault.node();
     processes.node().write(file, settings.toString());
-    processes.signal("HUP", agent);
+    context.repeatUntilDone(LIMIT, () -> reload(processes));
+    // Patroni acts on the signal in its next cycle.
+    Moment reloaded = context.world().monotonic().plus(context.plan().agent().loopWait());
     return InjectedFault.lasting(
         context.world(),
         fault,
         "a file and SIGHUP",
         () ->
             InjectedFault.effectIf(
-                isWritten(processes, settings.path("postgresql"))
+                context.world().monotonic().isAfter(reloaded)
+                    && isWritten(processes, settings.path("postgresql"))
                     && hasTags(context, memberKey, settings.path("tags"))
                     && processes.runs(agent),
                 "the agent runs, and has applied any pg_hba, parameters and tags"),

@@ -17,9 +17,7 @@ import dev.ordeal.live.probes.StoreProbes;
 import dev.ordeal.live.security.Secrets;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -78,29 +76,6 @@ public record FaultContext(
     return keys.orElseThrow(() ->
         new FaultUnavailable(
             "the agents' key prefix is unknown; set `compose.keys` in the environment file"));
-  }
-
-  /** An action that fails while a member is not ready. */
-  interface Attempt {
-    void run() throws IOException;
-  }
-
-  /**
-   * Repeats {@code attempt}, since faults are healed in parallel, and it may need another to end.
-   */
-  void repeatUntilDone(Duration limit, Attempt attempt) throws IOException {
-    Moment deadline = world.monotonic().plus(limit);
-    while (true) {
-      try {
-        attempt.run();
-        return;
-      } catch (IOException e) {
-        if (world.monotonic().isAfter(deadline)) {
-          throw e;
-        }
-        world.sleep(Duration.ofMillis(100));
-      }
-    }
   }
 
   @Override

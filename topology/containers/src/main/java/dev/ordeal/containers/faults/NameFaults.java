@@ -95,9 +95,9 @@ final class NameFaults {
     }
     InjectedFault.Healing back =
         () -> {
-          moved.remove(peers.values());
           context.repeatUntilDone(
               LIMIT, () -> point(context, name, peers, UnaryOperator.identity()));
+          moved.remove(peers.values());
           return "it has its first address again";
         };
     try {
@@ -145,7 +145,8 @@ final class NameFaults {
     return !answer.ok();
   }
 
-  private static void run(MemberContainer node, String script) throws IOException {
+  /** One at a time, since faults are applied and healed in parallel. */
+  private static synchronized void run(MemberContainer node, String script) throws IOException {
     try {
       ExecAnswer answer = node.exec("root", LIMIT, "sh", "-ec", script, node.name().value());
       if (!answer.ok()) {

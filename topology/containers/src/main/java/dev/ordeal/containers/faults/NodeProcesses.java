@@ -99,10 +99,12 @@ public record NodeProcesses(MemberContainer node) implements Processes {
         processId("no " + name + " runs", "sh", "-c", find),
         () -> {
           if (node.status().equals("exited")) {
-            return name + " starts with its node";
+            return;
+          }
+          if (node.status().equals("paused")) {
+            throw new IOException(node.name() + " is paused");
           }
           checked(run("sh", "-c", find + " || " + start));
-          return name + " started";
         });
   }
 

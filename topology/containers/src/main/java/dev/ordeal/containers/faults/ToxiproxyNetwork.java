@@ -73,4 +73,9 @@ record ToxiproxyNetwork(FaultContext context) implements MemberNetwork {
     context.links().up(List.of(member));
     context.virtualAddress().up(member);
   }
+
+  @Override
+  public void starting(NodeName member) {
+    context.virtualAddress().starting(member);
+  }
 }

@@ -106,11 +106,18 @@ public final class VirtualAddress implements AutoCloseable {
     }
   }
 
+  /** Called before a member starts: a program beside it may have taken the address again. */
+  public synchronized void starting(NodeName member) {
+    if (down.contains(member)) {
+      takeFrom(member);
+      load(member, false);
+    }
+  }
+
   /** Ends {@link #down}, once the member runs. */
   public synchronized void up(NodeName member) {
     if (down.contains(member)) {
       connect(member);
-      takeFrom(member);
       load(member, false);
       down.remove(member);
     }
@@ -140,8 +147,11 @@ public final class VirtualAddress implements AutoCloseable {
     return "ip -oneline address show to " + addresses.virtualAddress().orElseThrow();
   }
 
-  private void takeFrom(NodeName member) {
-    run(member, "ip address flush to " + addresses.virtualAddress().orElseThrow());
+  /** For a member whose container has ended, but not its network namespace. */
+  public void takeFrom(NodeName member) {
+    if (shells.containsKey(member)) {
+      run(member, "ip address flush to " + addresses.virtualAddress().orElseThrow());
+    }
   }
 
   private String run(NodeName member, String command) {

@@ -8,13 +8,12 @@ import dev.ordeal.live.network.Addresses;
 import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The nftables rules in the network namespace of a member that can hold the virtual address.
  *
- * <p>Clients find the holder by ARP. Its kernel sends their connections on through the clients'
- * link to that member, so that faults on links apply to them.
+ * <p>Clients and members find the holder by ARP. Its kernel sends each connection on through the
+ * link from its source, so that faults on links apply to it.
  */
 record VirtualAddressRules(EnvironmentPlan plan, Addresses addresses, NodeName member) {
   private static final int VRRP = 112;
@@ -64,14 +63,17 @@ record VirtualAddressRules(EnvironmentPlan plan, Addresses addresses, NodeName m
         plan.members().stream()
             .flatMap(each -> addresses.upstreams(each).stream())
             .collect(Collectors.joining(", "));
-    return Stream.concat(plan.writeLinks().stream(), plan.readLinks().stream())
+    return addresses.links().stream()
         .filter(link -> link.destination().equals(member.value()))
-        .distinct()
         .map(link ->
-            "ip daddr %s ip saddr != { %s } tcp dport %d tcp flags & (syn | ack) == syn dnat to %s;"
+            "ip daddr %s ip saddr %s tcp dport %d tcp flags & (syn | ack) == syn dnat to %s;"
                 .formatted(
                     address,
-                    members,
+                    link.source().equals(Link.CLIENTS)
+                        ? "!= { " + members + " }"
+                        : "{ "
+                            + String.join(", ", addresses.upstreams(new NodeName(link.source())))
+                            + " }",
                     addresses.of(member, link.port()).port(),
                     addresses.listen(link)))
         .collect(Collectors.joining(" "));

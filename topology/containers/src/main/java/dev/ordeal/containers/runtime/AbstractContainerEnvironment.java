@@ -461,7 +461,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     return present(running).links();
   }
 
-  final VirtualAddress virtualAddress() {
+  protected final VirtualAddress virtualAddress() {
     return present(running).virtualAddress();
   }
 

@@ -21,7 +21,7 @@ class SharedProcessesTest {
             throw new ConflictException("container is not running");
           }
         });
-    return new SharedProcesses(engine.container("east"), engine.container("helper"));
+    return new SharedProcesses(engine.container("east"), engine.container("helper"), () -> {});
   }
 
   @Test

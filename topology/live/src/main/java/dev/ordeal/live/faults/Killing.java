@@ -41,7 +41,8 @@ public final class Killing {
         var running = processes.daemon(daemon.program());
         InjectedFault.Check gone = goneFromNow(processes, running.pid());
         processes.signal("KILL", running.pid());
-        yield InjectedFault.lasting(context.world(), fault, "SIGKILL", gone, running.start());
+        yield InjectedFault.lasting(
+            context.world(), fault, "SIGKILL", gone, running.healing(context));
       }
       case Component.Server _ -> {
         Processes processes = context.processes(host);

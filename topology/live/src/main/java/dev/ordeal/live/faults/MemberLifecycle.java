@@ -32,6 +32,7 @@ public record MemberLifecycle(MemberNetwork network, Machine machine) {
 
   /** Starts it again, whatever ended it. */
   public String start() {
+    network.starting(machine.name());
     machine.start();
     network.up(machine.name());
     return "started";

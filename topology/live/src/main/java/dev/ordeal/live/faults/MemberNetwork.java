@@ -30,4 +30,7 @@ public interface MemberNetwork {
     /** Reconnects the member; {@code start} runs before its peers reach it. */
     String end(InjectedFault.Healing start) throws IOException;
   }
+
+  /** Called before the machine of {@code member} starts. */
+  default void starting(NodeName member) {}
 }

@@ -7,6 +7,7 @@ import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.live.machine.Machine;
 import dev.ordeal.yaml.Scalars;
 import java.io.IOException;
+import java.time.Duration;
 
 /**
  * Finds and signals single processes of a node's machine, by their process IDs in its own
@@ -57,7 +58,14 @@ public interface Processes {
   String startAgent();
 
   /** A running program, and the way to start it again if it has ended. */
-  record Restartable(String pid, InjectedFault.Healing start) {}
+  record Restartable(String pid, FaultTargets.Attempt start) {
+    InjectedFault.Healing healing(FaultTargets context) {
+      return () -> {
+        context.repeatUntilDone(Duration.ofSeconds(20), start);
+        return "it runs whenever its node does";
+      };
+    }
+  }
 
   /**
    * @throws NoFaultTarget when it does not run

@@ -46,7 +46,7 @@ public final class Stopping {
             fault,
             "SIGINT",
             () -> Killing.gone(processes, running.pid()),
-            running.start());
+            running.healing(context));
       }
       case Component.Server _ -> {
         Processes processes = context.processes(host);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * section's name counts too: one called {@code primary} that asks for replicas is the one for
  * writes, with a mistake that a run must find.
  */
-final class HaproxyRoles {
+public final class HaproxyRoles {
   private static final Pattern NAME_FOR_WRITES =
       Pattern.compile(".*(primary|master|leader|write|(?<![a-z])rw(?![a-z])).*");
   private static final Pattern NAME_FOR_READS =
@@ -26,7 +26,7 @@ final class HaproxyRoles {
   private HaproxyRoles() {}
 
   /** The section for writes; the first of those that fit equally. */
-  static Optional<Section> writes(List<Section> sections) {
+  public static Optional<Section> writes(List<Section> sections) {
     List<Section> candidates = candidates(sections);
     boolean anyAsksAgents =
         candidates.stream()

@@ -134,13 +134,14 @@ public record HaproxyRoute(
   /** Whether a server has PgBouncer's usual port, or it or its section is named after PgBouncer. */
   @Internal
   public boolean leadsToPooler() {
-    return sides().stream()
-        .map(Side::backend)
-        .anyMatch(backend ->
-            HaproxyServer.of(backend).stream()
-                .anyMatch(server ->
-                    server.address().port().equals(Optional.of(6432))
-                        || (backend.name() + server.name() + server.address().host())
-                            .contains("bouncer")));
+    return sides().stream().map(Side::backend).anyMatch(HaproxyRoute::leadsToPooler);
+  }
+
+  @Internal
+  public static boolean leadsToPooler(Section backend) {
+    return HaproxyServer.of(backend).stream()
+        .anyMatch(server ->
+            server.address().port().equals(Optional.of(6432))
+                || (backend.name() + server.name() + server.address().host()).contains("bouncer"));
   }
 }

@@ -3,9 +3,9 @@ package dev.ordeal.environment.configuration;
 import java.util.Set;
 
 /** The keys of Patroni's configuration, by how they are imported. */
-final class PatroniKeys {
+public final class PatroniKeys {
   /** Keys that only a local file has. */
-  static final Set<String> LOCAL =
+  public static final Set<String> LOCAL =
       Set.of("scope", "name", "namespace", "restapi", "bootstrap", "etcd", "etcd3", "consul");
 
   static final Set<String> STORES =
@@ -14,7 +14,7 @@ final class PatroniKeys {
       Set.of("scope", "name", "namespace", "restapi", "ctl", "log", "citus");
 
   /** Keys of the dynamic configuration that environment files have under other names. */
-  static final Set<String> TRANSLATED =
+  public static final Set<String> TRANSLATED =
       Set.of(
           "ttl",
           "loop_wait",
@@ -26,7 +26,7 @@ final class PatroniKeys {
           "postgresql");
 
   /** Keys of the dynamic configuration that an environment passes on. */
-  static final Set<String> PASSED_ON =
+  public static final Set<String> PASSED_ON =
       Set.of(
           "failsafe_mode",
           "fast_failover",
@@ -47,7 +47,7 @@ final class PatroniKeys {
           "permanent_replication_slots");
 
   /** Boolean keys of {@code postgresql} that decide how a node rejoins. */
-  static final Set<String> SWITCHES =
+  public static final Set<String> SWITCHES =
       Set.of(
           "use_pg_rewind",
           "use_slots",
@@ -72,7 +72,7 @@ final class PatroniKeys {
           "krbsrvname",
           "database");
 
-  static final Set<String> DECIDING_TAGS =
+  public static final Set<String> DECIDING_TAGS =
       Set.of("nofailover", "failover_priority", "nosync", "sync_priority", "noloadbalance");
 
   private PatroniKeys() {}
