@@ -36,6 +36,7 @@
     <allure.version>2.35.3</allure.version>
     <archunit.version>1.5.0</archunit.version>
     <ascii-table.version>1.12.1</ascii-table.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.83</bouncycastle.version>
@@ -176,6 +177,7 @@
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
+      <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${java-diff-utils.version}</version></dependency>
       <dependency><groupId>com.github.freva</groupId><artifactId>ascii-table</artifactId><version>${ascii-table.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
 

@@ -1,6 +1,7 @@
 package dev.ordeal.cli;
 
 import dev.ordeal.cli.commands.AdoptCommand;
+import dev.ordeal.cli.commands.AssessCommand;
 import dev.ordeal.cli.commands.CalibrateCommand;
 import dev.ordeal.cli.commands.CertifyCommand;
 import dev.ordeal.cli.commands.CompareCommand;
@@ -71,6 +72,7 @@ public final class Ordeal {
           MergeCommand.class,
           SoakCommand.class,
           CalibrateCommand.class,
+          AssessCommand.class,
           AdoptCommand.class,
           UpCommand.class,
           FaultCommand.class,

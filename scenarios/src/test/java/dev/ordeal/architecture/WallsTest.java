@@ -92,7 +92,7 @@ class WallsTest {
           .layer("explore")
           .definedBy("dev.ordeal.explore..")
           .layer("certify")
-          .definedBy("dev.ordeal.certify..")
+          .definedBy("dev.ordeal.certify..", "dev.ordeal.assess..")
           .layer("adopt")
           .definedBy("dev.ordeal.adopt..")
           .layer("terminal")

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -97,7 +96,7 @@ public final class ReportCommand extends Subcommand {
       requireValidInput();
       generate(allure.get(), results, work);
     } finally {
-      delete(work);
+      ScratchFolder.delete(work);
     }
     out().println("Report: " + output);
     return ExitCode.HELD;
@@ -152,16 +151,6 @@ public final class ReportCommand extends Subcommand {
           .filter(each -> Files.isRegularFile(new RunFolder(each).description()))
           .sorted()
           .toList();
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    List<Path> all;
-    try (var files = Files.walk(folder)) {
-      all = files.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path file : all) {
-      Files.delete(file);
     }
   }
 }

@@ -37,6 +37,10 @@ public final class ResultFiles {
       description = "Prints the results as JSON. All other text goes to standard error.")
   private boolean json;
 
+  public boolean hasFiles() {
+    return junitXml != null || metrics != null;
+  }
+
   public boolean isJson() {
     return json;
   }

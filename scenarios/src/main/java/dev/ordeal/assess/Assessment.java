@@ -1,0 +1,70 @@
+package dev.ordeal.assess;
+
+import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.failures.RecoveryObjective;
+import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.trials.SkippedScenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The content of {@value #FILE}, which is rewritten after every run.
+ *
+ * @param fingerprint of the files; an unfinished assessment continues only with the same
+ * @param planned the number of failures that apply
+ * @param advised the runs with all advice applied together
+ * @param reference the same under the reference agent
+ */
+public record Assessment(
+    int schema,
+    String ordeal,
+    String fingerprint,
+    boolean finished,
+    Tested tested,
+    RecoveryObjective objective,
+    int planned,
+    List<FailureResult> results,
+    List<SkippedScenario> skipped,
+    List<Weakness> weaknesses,
+    List<FailureResult> advised,
+    List<FailureResult> reference) {
+  public static final String FILE = "assessment.json";
+  static final int SCHEMA = 1;
+
+  /**
+   * @param notes what was imported from the files, and what was not
+   */
+  public record Tested(String cluster, List<String> assumptions, List<String> notes) {}
+
+  /**
+   * @param path the file, or its folder
+   * @throws dev.ordeal.evidence.UnreadableEvidence if it is missing or damaged
+   */
+  public static Assessment read(Path path) {
+    return StoredJson.read(
+        Files.isDirectory(path) ? path.resolve(FILE) : path,
+        StoredJson.INDENTED,
+        Assessment.class,
+        SCHEMA);
+  }
+
+  public String json() {
+    return StoredJson.INDENTED.writeValueAsString(this);
+  }
+
+  /** Of the cluster as it is. */
+  public Outcome outcome() {
+    return results.stream()
+        .map(FailureResult::outcome)
+        .reduce(results.size() < planned ? Outcome.INCONCLUSIVE : Outcome.PASS, Outcome::worse);
+  }
+
+  Optional<FailureResult> result(StandardFailure failure) {
+    return results.stream().filter(each -> each.failure() == failure).findFirst();
+  }
+}

@@ -1,0 +1,140 @@
+package dev.ordeal.assess;
+
+import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.failures.FailureScenarios;
+import dev.ordeal.assess.failures.RunReading;
+import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.assess.failures.Timings;
+import dev.ordeal.assess.input.PatchedCopy;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.Simulation;
+import dev.ordeal.trials.SimulationDelays;
+import dev.ordeal.trials.SkippedScenario;
+import dev.ordeal.trials.TrialSeries;
+import dev.ordeal.trials.TrialSet;
+import dev.ordeal.world.AtomicFile;
+import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** The standard failures on one environment: their scenario files and their runs, in one folder. */
+final class FailureSeries {
+  final SequencedMap<StandardFailure, TrialSet> sets = new LinkedHashMap<>();
+  final List<SkippedScenario> skipped = new ArrayList<>();
+  private final Path folder;
+  private final Assessor.Request request;
+  private final PatchedCopy copy;
+  private final FailureScenarios scenarios;
+
+  FailureSeries(
+      Path folder, Assessor.Request request, PatchedCopy copy, FailureScenarios scenarios) {
+    this.folder = folder;
+    this.request = request;
+    this.copy = copy;
+    this.scenarios = scenarios;
+  }
+
+  /** Writes its scenario file, or notes why it does not apply. */
+  void add(StandardFailure failure) throws IOException {
+    Path file = Files.createDirectories(folder).resolve(failure.word() + ".yaml");
+    Path environment = copy.environment().toAbsolutePath().normalize();
+    boolean isBeside =
+        environment
+            .resolveSibling(folder.getFileName())
+            .equals(folder.toAbsolutePath().normalize());
+    AtomicFile.save(
+        file,
+        scenarios.text(
+            failure,
+            isBeside ? "../" + environment.getFileName() : environment.toString(),
+            copy.reconfigure()));
+    var problems = new Problems();
+    Optional<Scenario> scenario =
+        ScenarioReader.read(file, problems)
+            .filter(each -> Simulation.suitsWorld(each, request.simulated(), problems));
+    if (scenario.isEmpty()) {
+      Files.delete(file);
+      skipped.add(new SkippedScenario(failure.word(), problems.inOrder().getFirst().message()));
+    } else {
+      sets.put(
+          failure,
+          new TrialSet(
+              file,
+              scenario.get(),
+              request.simulated() ? Optional.of(SimulationDelays.shipped()) : Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
+    }
+  }
+
+  /**
+   * Runs those that have no result yet, until an interruption.
+   *
+   * @throws EnvironmentFailed if one cannot be run
+   */
+  void run(List<FailureResult> results, Assessor.Progress progress, Runnable save) {
+    List<StandardFailure> open = new ArrayList<>(sets.keySet());
+    results.forEach(result -> open.remove(result.failure()));
+    try (var series = new TrialSeries(folder, request.seed(), true)) {
+      progress.interruptibly(
+          series,
+          () -> {
+            while (!open.isEmpty() && !series.isInterrupted()) {
+              progress.begins(
+                  open.getFirst(),
+                  results.size() + 1,
+                  sets.size(),
+                  open.stream().mapToDouble(scenarios::duration).sum());
+              run(series, open.removeFirst())
+                  .ifPresent(result -> {
+                    results.add(result);
+                    save.run();
+                    progress.ended(result);
+                  });
+            }
+          });
+    }
+  }
+
+  private Optional<FailureResult> run(TrialSeries series, StandardFailure failure) {
+    TrialSet set = Objects.requireNonNull(sets.get(failure));
+    long seed = request.seed() + failure.ordinal();
+    // An interrupted attempt may have left its folder.
+    while (Files.exists(folder.resolve(set.folder(seed)))) {
+      seed++;
+    }
+    FinishedTrial trial = series.run(set, seed, List.of());
+    if (series.isInterrupted()) {
+      return Optional.empty();
+    }
+    Judgement judgement =
+        trial
+            .judgement()
+            .orElseThrow(() ->
+                new EnvironmentFailed("could not run " + failure.word() + ": " + trial.failure()));
+    Evidence evidence = new RunFolder(trial.folder()).read();
+    Timings timings =
+        scenarios
+            .timings()
+            .with(
+                copy.reconfigure().isPresent() ? Map.of() : evidence.run().agentTiming(),
+                evidence.run().proxyChecks());
+    return Optional.of(
+        new RunReading(evidence, judgement, request.objective())
+            .result(failure, folder.getFileName() + "/" + trial.folder().getFileName(), timings));
+  }
+}

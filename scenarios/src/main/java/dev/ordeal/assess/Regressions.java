@@ -1,0 +1,89 @@
+package dev.ordeal.assess;
+
+import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.failures.Harm;
+import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.assess.failures.Timings;
+import dev.ordeal.checks.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How an assessment differs from an earlier one.
+ *
+ * @param found new harms, and outages that grew by more than two runs of the earlier settings can
+ *     differ
+ * @param unknown what could not be compared
+ */
+public record Regressions(List<String> found, List<String> unknown) {
+  public static Regressions between(Assessment baseline, Assessment now) {
+    var all = new Regressions(new ArrayList<>(), new ArrayList<>());
+    for (FailureResult before : baseline.results()) {
+      Optional<FailureResult> after = now.result(before.failure());
+      after.ifPresent(result -> all.compare(baseline, before, result));
+      if (after
+          .filter(result -> result.outcome() != Outcome.INCONCLUSIVE && result.outage().isPresent())
+          .isEmpty()) {
+        all.unknown.add(before.failure().word() + " has no conclusive result");
+      }
+    }
+    now.results().stream()
+        .filter(
+            result -> baseline.result(result.failure()).flatMap(FailureResult::outage).isEmpty())
+        .forEach(
+            result -> all.unknown.add(result.failure().word() + " has no result in the baseline"));
+    return all;
+  }
+
+  private void compare(Assessment baseline, FailureResult before, FailureResult after) {
+    String name = after.failure().word() + ": ";
+    for (Harm harm : after.harms()) {
+      boolean isNew =
+          switch (harm) {
+            case TOO_SLOW -> false;
+            // Whether a replica lacks the last commit is a matter of chance in most failures.
+            case LOST_WRITES, NOT_RECOVERED ->
+                !before.has(harm)
+                    && !(after.failure().waitsForLease()
+                        && baseline
+                            .result(StandardFailure.LAGGING_REPLICATION)
+                            .filter(lag -> lag.has(harm))
+                            .isPresent());
+            case AT_RISK -> before.rulesOut(harm);
+            default -> !before.has(harm);
+          };
+      if (isNew) {
+        found.add(name + harm.clause());
+      }
+    }
+    if (before.outage().isPresent()
+        && after.outage().isPresent()
+        && !before.has(Harm.NO_WRITES)
+        && after.outage().get() > before.outage().get() + before.timings().spread()) {
+      found.add(
+          "%s%s without writes instead of %s; runs can differ by %s"
+              .formatted(
+                  name,
+                  Timings.text(after.outage().get()),
+                  Timings.text(before.outage().get()),
+                  Timings.text(before.timings().spread())));
+    }
+  }
+
+  public Outcome outcome() {
+    return !found.isEmpty()
+        ? Outcome.FAIL
+        : unknown.isEmpty() ? Outcome.PASS : Outcome.INCONCLUSIVE;
+  }
+
+  public List<String> lines() {
+    return outcome() == Outcome.PASS
+        ? List.of("No regression against the baseline.")
+        : Stream.concat(
+                found.stream().map("Regression in "::concat),
+                unknown.stream().map("Not compared: "::concat))
+            .toList();
+  }
+}

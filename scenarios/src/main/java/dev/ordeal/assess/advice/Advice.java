@@ -1,0 +1,15 @@
+package dev.ordeal.assess.advice;
+
+import dev.ordeal.assess.input.Setting;
+import java.util.List;
+
+/**
+ * @param cause a clause that can follow "because"
+ * @param change a sentence in the imperative
+ * @param settings none if no copy could have the change
+ */
+public record Advice(String cause, String change, String price, List<Setting> settings) {
+  Advice(String cause, String change, String price, Setting... settings) {
+    this(cause, change, price, List.of(settings));
+  }
+}

@@ -1,0 +1,48 @@
+package dev.ordeal.assess.failures;
+
+import dev.ordeal.checks.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One run of a standard failure. What was not observed is empty; times are in seconds.
+ *
+ * @param run its folder, relative to that of the assessment
+ * @param recovered whether all nodes worked again after the fault had ended
+ * @param commitTime the median before the fault
+ * @param remarks why it is inconclusive, or may be distorted
+ */
+public record FailureResult(
+    StandardFailure failure,
+    String run,
+    Outcome outcome,
+    List<Harm> harms,
+    Optional<Double> outage,
+    Optional<Double> worstCase,
+    Optional<Long> lostWrites,
+    Optional<Boolean> twoPrimaries,
+    Optional<Boolean> recovered,
+    Optional<Double> commitTime,
+    Timings timings,
+    List<String> remarks,
+    List<String> notTested) {
+
+  public boolean has(Harm harm) {
+    return harms.contains(harm);
+  }
+
+  /** Whether the absence of a harm was observed. */
+  public boolean rulesOut(Harm harm) {
+    return !has(harm)
+        && switch (harm) {
+          case LOST_WRITES -> lostWrites.isPresent() && !has(Harm.NO_WRITES);
+          case TWO_PRIMARIES -> twoPrimaries.isPresent();
+          case NOT_RECOVERED -> recovered.isPresent() && !has(Harm.NO_WRITES);
+          case NO_WRITES -> outage.isPresent();
+          case TOO_SLOW, AT_RISK ->
+              outage.isPresent() && !has(Harm.NO_WRITES) && !has(Harm.TOO_SLOW);
+          case MISROUTED, FALSE_FAILOVER, HANGING_SESSIONS ->
+              remarks.stream().noneMatch(remark -> remark.startsWith(RunReading.INCONCLUSIVE));
+        };
+  }
+}

@@ -1,0 +1,180 @@
+package dev.ordeal.assess.failures;
+
+import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.Outage;
+import dev.ordeal.analysis.Overload;
+import dev.ordeal.analysis.Run;
+import dev.ordeal.certificate.ObservedFact;
+import dev.ordeal.certificate.RunSafety;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.engine.StepsCompleted;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.RunDescription;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the result of a standard failure from the evidence and the verdicts of its run. */
+public final class RunReading {
+  static final String INCONCLUSIVE = "inconclusive: ";
+  private static final String READ_ONLY = "25006";
+
+  private final Run run;
+  private final Judgement judgement;
+  private final RecoveryObjective objective;
+  private final List<Event.StepEnded> steps;
+
+  public RunReading(Evidence evidence, Judgement judgement, RecoveryObjective objective) {
+    this.run = Run.of(evidence);
+    this.judgement = judgement;
+    this.objective = objective;
+    steps = evidence.of(Event.StepEnded.class).toList();
+  }
+
+  public FailureResult result(StandardFailure failure, String folder, Timings timings) {
+    // If only a step failed, the final rows were still read from a settled cluster.
+    RunSafety safety =
+        RunSafety.of(
+            run.evidence(),
+            recovered().equals(Optional.of(true)) ? List.of() : judgement.verdicts());
+    Optional<Long> lost = boxed(safety.lostWrites()).map(Math::round);
+    Optional<Boolean> split =
+        boxed(safety.primaries())
+            .map(_ -> safety.primaries().state() == ObservedFact.State.VIOLATED);
+    Set<Harm> harms = brokenPromises();
+    if (lost.filter(count -> count > objective.allowedLoss()).isPresent()) {
+      harms.add(Harm.LOST_WRITES);
+    }
+    if (recovered().equals(Optional.of(false))) {
+      harms.add(Harm.NOT_RECOVERED);
+    }
+    if (writesBeforeFault().anyMatch(write -> write.error().equals(Optional.of(READ_ONLY)))) {
+      harms.add(Harm.MISROUTED);
+    }
+    if (isBlocked()) {
+      harms.add(Harm.NO_WRITES);
+      harms.remove(Harm.TOO_SLOW);
+    }
+    Optional<Double> worst =
+        timings.worstCase(failure).filter(_ -> !isBlocked() && areTimingsKnown(timings));
+    if (!harms.contains(Harm.TOO_SLOW)
+        && worst.flatMap(time -> objective.rto().filter(rto -> time > rto)).isPresent()) {
+      harms.add(Harm.AT_RISK);
+    }
+    Optional<Double> outage =
+        isBlocked() || harms.contains(Harm.TOO_SLOW)
+            ? Outage.longest(run).map(each -> each.lengthNs() / 1e9)
+            : boxed(safety.outage())
+                .filter(_ -> safety.outage().state() == ObservedFact.State.CLEAR);
+    List<String> remarks = new ArrayList<>();
+    judgement.verdicts().stream()
+        .filter(each -> each.outcome() == Outcome.INCONCLUSIVE)
+        .map(each -> INCONCLUSIVE + each.words())
+        .limit(1)
+        .forEach(remarks::add);
+    judgement.verdicts().stream()
+        .filter(
+            each -> each.outcome() == Outcome.FAIL && harms.stream().allMatch(Harm.AT_RISK::equals))
+        .map(Verdict::words)
+        .forEach(remarks::add);
+    safety.overload().map(Overload::explanation).ifPresent(remarks::add);
+    return new FailureResult(
+        failure,
+        folder,
+        judgement.outcome(),
+        List.copyOf(harms),
+        outage,
+        worst,
+        lost,
+        split,
+        recovered(),
+        commitTime(),
+        timings,
+        remarks,
+        safety.notTested());
+  }
+
+  private boolean areTimingsKnown(Timings timings) {
+    RunDescription description = run.evidence().run();
+    return description.agentTiming().containsKey("ttl")
+        && (description.proxies().isEmpty() || timings.checks().isPresent());
+  }
+
+  private static Optional<Double> boxed(ObservedFact fact) {
+    return fact.value().stream().boxed().findFirst();
+  }
+
+  private Set<Harm> brokenPromises() {
+    Set<Harm> harms = EnumSet.noneOf(Harm.class);
+    Map.of(
+            "acknowledged-writes-lost",
+            Harm.LOST_WRITES,
+            "leaders-at-once",
+            Harm.TWO_PRIMARIES,
+            "writes-refused",
+            Harm.MISROUTED,
+            "writes-out",
+            Harm.TOO_SLOW,
+            "leader-changes",
+            Harm.FALSE_FAILOVER,
+            "old-sessions-closed",
+            Harm.HANGING_SESSIONS)
+        .forEach((promise, harm) -> {
+          if (isBroken(promise)) {
+            harms.add(harm);
+          }
+        });
+    return harms;
+  }
+
+  private boolean isBroken(String promise) {
+    return judgement.verdicts().stream()
+        .anyMatch(each -> each.promise().equals(promise) && each.outcome() == Outcome.FAIL);
+  }
+
+  private Stream<Event.StepEnded> ended(String verb) {
+    return run.evidence()
+        .of(Event.StepStarted.class)
+        .filter(step -> step.text().startsWith(verb))
+        .flatMap(step -> steps.stream().filter(end -> end.index() == step.index()));
+  }
+
+  private boolean isBlocked() {
+    return isBroken(StepsCompleted.PROMISE) && ended("expect").anyMatch(Event.StepEnded::failed);
+  }
+
+  private Optional<Boolean> recovered() {
+    return ended("settle")
+        .filter(end -> end.done() || (end.failed() && isBroken(StepsCompleted.PROMISE)))
+        .findFirst()
+        .map(Event.StepEnded::done);
+  }
+
+  private Stream<Event.ClientOperation> writesBeforeFault() {
+    long faultNs =
+        run.faults().stream()
+            .filter(fault -> !fault.fault().equals("reconfigure"))
+            .mapToLong(FaultSpan::askedNs)
+            .min()
+            .orElse(0);
+    return run.operations().stream()
+        .filter(write -> Run.isPrimaryWrite(write) && write.atNs() < faultNs);
+  }
+
+  private Optional<Double> commitTime() {
+    List<Long> times =
+        writesBeforeFault().filter(Run::isServed).toList().reversed().stream()
+            .limit(2 * RecoveryObjective.WRITES_PER_SECOND)
+            .map(write -> write.atNs() - write.sentNs())
+            .sorted()
+            .toList();
+    return times.stream().skip(times.size() / 2).findFirst().map(time -> time / 1e9);
+  }
+}

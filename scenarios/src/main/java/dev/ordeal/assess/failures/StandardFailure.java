@@ -1,0 +1,43 @@
+package dev.ordeal.assess.failures;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.ordeal.yaml.Scalars;
+import java.util.List;
+
+/** The failures of an assessment, the most telling first. Each has a template of its name. */
+public enum StandardFailure {
+  POWER_LOSS("the primary loses power"),
+  LAGGING_REPLICATION("replication lags, then the primary loses power"),
+  STORE_OUTAGE("the store is unreachable"),
+  ISOLATED_PRIMARY("the primary is cut off"),
+  NETWORK_BLIP("the primary is cut off for 2 s"),
+  SERVER_CRASH("PostgreSQL crashes on the primary"),
+  SWITCHOVER("an operator switches over"),
+  REPLICA_LOSS("a replica loses power"),
+  HOST_LOSS("the primary and a store member fail"),
+  PROXY_LOSS("a proxy dies"),
+  FROZEN_AGENT("the agent of the primary freezes"),
+  FULL_DISK("the disk of the primary is full");
+
+  private final String title;
+
+  StandardFailure(String title) {
+    this.title = title;
+  }
+
+  /** A clause that can follow "when". */
+  public String title() {
+    return title;
+  }
+
+  @JsonValue
+  public String word() {
+    return Scalars.word(this);
+  }
+
+  /** Whether writes can resume only after the leader key has expired. */
+  public boolean waitsForLease() {
+    return List.of(POWER_LOSS, LAGGING_REPLICATION, ISOLATED_PRIMARY, HOST_LOSS, FROZEN_AGENT)
+        .contains(this);
+  }
+}

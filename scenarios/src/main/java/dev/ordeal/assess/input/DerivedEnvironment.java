@@ -1,0 +1,162 @@
+package dev.ordeal.assess.input;
+
+import dev.ordeal.assess.input.UserFile.Kind;
+import dev.ordeal.environment.configuration.HaproxyRoute;
+import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.environment.configuration.PatroniKeys;
+import dev.ordeal.world.AtomicFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The environment that follows from the files of Patroni and HAProxy, and what had to be assumed
+ * for it.
+ */
+final class DerivedEnvironment {
+  private static final Pattern VERSION =
+      Pattern.compile("(?:postgresql|pgsql|postgres|pg)[/-]?(1\\d)(?![\\d])");
+  private static final int OLDEST_VERSION = 14;
+  private static final int NEWEST_VERSION = 18;
+  private static final int USUAL_VERSION = 17;
+  private static final int MOST_STORE_MEMBERS = 5;
+
+  final ObjectNode keys = JsonMapper.shared().createObjectNode();
+  final List<String> assumptions = new ArrayList<>();
+  private final List<UserFile> nodes;
+
+  /**
+   * @param folder receives a file without passwords, if two files have to be merged
+   */
+  DerivedEnvironment(List<UserFile> files, Path folder) throws IOException {
+    nodes = UserFile.ofKind(files, Kind.PATRONI);
+    keys.putObject("agent")
+        .put(
+            ImportedFiles.KEY,
+            agentFile(UserFile.ofKind(files, Kind.DYNAMIC), folder)
+                .toAbsolutePath()
+                .normalize()
+                .toString());
+    UserFile.ofKind(files, Kind.HAPROXY).stream()
+        .findFirst()
+        .ifPresentOrElse(
+            this::proxy,
+            () -> {
+              keys.put("nodes", nodes.size() > 1 ? nodes.size() : 3);
+              assumptions.add(
+                  keys.get("nodes")
+                      + " nodes behind an HAProxy that checks every 200 ms, since no haproxy.cfg"
+                      + " was given");
+            });
+    store();
+    version();
+    for (int i = 0; i < nodes.size(); i++) {
+      if (nodes.get(i).json("tags") instanceof ObjectNode tags
+          && !tags.retain(PatroniKeys.DECIDING_TAGS)
+              .removeIf(tag -> tag.asString("false").equals("false"))
+              .isEmpty()) {
+        keys.withObject("/agent/tags").set("node" + (i + 1), tags);
+        assumptions.add("node%d has the tags of %s".formatted(i + 1, nodes.get(i).path()));
+      }
+    }
+  }
+
+  private Path agentFile(List<UserFile> dynamic, Path folder) throws IOException {
+    if (dynamic.isEmpty()) {
+      UserFile file =
+          nodes.stream()
+              .filter(each -> each.at("bootstrap.dcs").isPresent())
+              .findFirst()
+              .orElse(nodes.getFirst());
+      assumptions.add(
+          "the dynamic configuration is still `bootstrap.dcs` of %s; add the output of `patronictl show-config` to be sure"
+              .formatted(file.path()));
+      return file.path();
+    }
+    if (!(local("postgresql") instanceof ObjectNode local)) {
+      return dynamic.getFirst().path();
+    }
+    ObjectNode merged = JsonMapper.shared().createObjectNode();
+    merged.putObject("bootstrap").set("dcs", dynamic.getFirst().json(""));
+    merged.set(
+        "postgresql",
+        local.retain(
+            Stream.concat(PatroniKeys.SWITCHES.stream(), Stream.of("parameters")).toList()));
+    removeSecrets(merged);
+    return AtomicFile.save(folder.resolve("merged-patroni.yml"), Subject.yaml(merged));
+  }
+
+  /** None of these is imported. */
+  private static void removeSecrets(JsonNode node) {
+    if (node instanceof ObjectNode mapping) {
+      mapping.remove(
+          mapping.propertyNames().stream()
+              .filter(key -> key.matches(".*(command|conninfo|password)|pg_hba|callbacks"))
+              .toList());
+      mapping.forEach(DerivedEnvironment::removeSecrets);
+    }
+  }
+
+  private JsonNode local(String path) {
+    return nodes.isEmpty() ? keys.missingNode() : nodes.getFirst().json(path);
+  }
+
+  private void proxy(UserFile file) {
+    keys.putObject("proxy")
+        .put(ImportedFiles.KEY, file.path().toAbsolutePath().normalize().toString());
+    if (file.writes().filter(HaproxyRoute::leadsToPooler).isPresent()) {
+      keys.put("pooler", true);
+      assumptions.add("PgBouncer on each node, in transaction mode with Ordeal's settings");
+    }
+  }
+
+  private void store() {
+    Optional<String> section =
+        Stream.of("etcd3", "etcd", "zookeeper", "consul")
+            .filter(name -> local(name).isObject())
+            .findFirst();
+    String kind = section.orElse("etcd").replace("3", "");
+    JsonNode hosts = local(section.orElse("etcd") + ".hosts");
+    int listed =
+        local(section.orElse("etcd") + ".use_proxies").asBoolean(false)
+            ? 0
+            : hosts.isString() ? hosts.asString().split(",", -1).length : hosts.size();
+    // An even number of members tolerates no more failures than one member fewer.
+    int members = listed == 0 ? 3 : Math.min(MOST_STORE_MEMBERS, (listed - 1) | 1);
+    keys.putObject("store").put("kind", kind).put("members", members);
+    assumptions.add(
+        "%s with %d %s and Ordeal's timers, since %s"
+            .formatted(
+                kind,
+                members,
+                members == 1 ? "member" : "members",
+                section.isEmpty()
+                    ? "the files name none of etcd, ZooKeeper and Consul"
+                    : listed == 0
+                        ? "the files do not list its members"
+                        : "`hosts` lists " + listed));
+  }
+
+  private void version() {
+    Optional<Integer> named =
+        VERSION
+            .matcher(local("postgresql.bin_dir") + " " + local("postgresql.data_dir"))
+            .results()
+            .map(found -> Integer.valueOf(found.group(1)))
+            .findFirst();
+    int version = Math.clamp(named.orElse(USUAL_VERSION), OLDEST_VERSION, NEWEST_VERSION);
+    if (version != USUAL_VERSION) {
+      keys.putObject("versions").put("postgresql", version);
+    }
+    assumptions.add(
+        "PostgreSQL %d, since the paths name %s; Ordeal's versions of Patroni and HAProxy"
+            .formatted(version, named.map(String::valueOf).orElse("no version")));
+  }
+}

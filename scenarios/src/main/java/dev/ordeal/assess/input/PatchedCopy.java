@@ -1,0 +1,145 @@
+package dev.ordeal.assess.input;
+
+import dev.ordeal.assess.input.UserFile.Kind;
+import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.promises.Capability;
+import dev.ordeal.yaml.JsonWriter;
+import dev.ordeal.yaml.LocatedYaml;
+import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The environment of a patch.
+ *
+ * @param reconfigure the dynamic settings that each scenario has to set first, as YAML
+ */
+public record PatchedCopy(Path environment, Optional<String> reconfigure) {
+  /** Why no copy can have this patch. */
+  public static Optional<String> obstacle(Patch patch) {
+    EnvironmentPlan plan = patch.subject.plan();
+    if (plan.offers(Capability.MANAGED_SETTINGS)) {
+      return Optional.empty();
+    }
+    if (!plan.offers(Capability.COMPOSE_PROJECT)) {
+      return Optional.of("Ordeal does not change a cluster that already runs");
+    }
+    if (patch.elsewhere.stream().anyMatch(setting -> setting.place() == Setting.Place.TOPOLOGY)) {
+      return Optional.of("Ordeal cannot add services to a Compose project");
+    }
+    boolean changesProxy =
+        patch.settings.stream().anyMatch(setting -> setting.place() == Setting.Place.HAPROXY);
+    return Optional.of("the project does not mount a complete haproxy.cfg")
+        .filter(_ -> changesProxy && mounts(patch, patch.files).isEmpty());
+  }
+
+  /**
+   * @param folder receives copies of the user's files, with their passwords
+   */
+  public static PatchedCopy write(Patch patch, Path folder) throws IOException {
+    List<UserFile> copies = new ArrayList<>();
+    for (UserFile file : patch.files) {
+      Path copy =
+          Files.createDirectories(folder.resolve("" + copies.size()))
+              .resolve(file.path().getFileName());
+      copies.add(new UserFile(Files.writeString(copy, file.text()), file.text(), file.kind()));
+    }
+    Subject subject = patch.subject;
+    ObjectNode keys =
+        subject.isDerived() ? new DerivedEnvironment(copies, folder).keys : movable(subject);
+    ObjectNode dynamic = keys.objectNode();
+    if (subject.plan().compose().isPresent()) {
+      ArrayNode files = keys.withObjectProperty("compose").putArray("file");
+      subject
+          .plan()
+          .compose()
+          .get()
+          .files()
+          .forEach(file -> files.add(file.toAbsolutePath().toString()));
+      files.add(
+          Files.writeString(folder.resolve("override.yaml"), "services: " + mounts(patch, copies))
+              .toString());
+      patch.settings.stream()
+          .filter(each -> each.place() == Setting.Place.DYNAMIC)
+          .forEach(each -> Setting.put(dynamic, each.name(), each.value()));
+    } else {
+      copies.stream()
+          .filter(copy -> !subject.isDerived() && copy.kind() != Kind.ENVIRONMENT)
+          .forEach(copy ->
+              keys.withObjectProperty(copy.kind() == Kind.HAPROXY ? "proxy" : "agent")
+                  .put(ImportedFiles.KEY, copy.path().toString()));
+      patch.elsewhere.forEach(
+          each -> Setting.put(keys, each.environmentKey(), each.environmentValue()));
+    }
+    return new PatchedCopy(
+        Files.writeString(folder.resolve("advised.yaml"), Subject.yaml(keys)),
+        Optional.of(dynamic.toString()).filter(_ -> !dynamic.isEmpty()));
+  }
+
+  /** The keys of the environment file, with absolute paths. */
+  private static ObjectNode movable(Subject subject) throws IOException {
+    Path file = subject.environment().toAbsolutePath();
+    var keys =
+        (ObjectNode)
+            JsonMapper.shared()
+                .readTree(
+                    JsonWriter.of(
+                        LocatedYaml.read(file.toString(), Files.readString(file), new Problems())
+                            .orElseThrow()));
+    for (JsonNode group : List.of(keys.path("data"), keys.at("/compose/logins"))) {
+      group
+          .findParents("file")
+          .forEach(parent ->
+              ((ObjectNode) parent)
+                  .put("file", file.resolveSibling(parent.path("file").asString()).toString()));
+    }
+    subject
+        .plan()
+        .compose()
+        .filter(compose -> !compose.variableFiles().isEmpty())
+        .ifPresent(compose -> {
+          ArrayNode files = keys.withObjectProperty("compose").putArray("variables");
+          compose.variableFiles().forEach(each -> files.add(each.toAbsolutePath().toString()));
+        });
+    return keys;
+  }
+
+  /** The services of a Compose file that mounts each changed haproxy.cfg over the original. */
+  private static ObjectNode mounts(Patch patch, List<UserFile> copies) {
+    ObjectNode services = JsonMapper.shared().createObjectNode();
+    JsonNode model = Subject.model(patch.subject.plan().compose().orElseThrow().project());
+    for (UserFile file : UserFile.ofKind(patch.files, Kind.HAPROXY)) {
+      model
+          .path("services")
+          .forEachEntry((name, service) -> {
+            for (JsonNode mount : service.path("volumes")) {
+              Path source = Path.of(mount.path("source").asString(""));
+              if (file.path().startsWith(source) && !patch.subject.files().contains(file)) {
+                services
+                    .withObjectProperty(name)
+                    .withArrayProperty("volumes")
+                    .addObject()
+                    .put("type", "bind")
+                    .put("read_only", true)
+                    .put("source", copies.get(patch.files.indexOf(file)).path().toString())
+                    .put(
+                        "target",
+                        Path.of(mount.path("target").asString())
+                            .resolve(source.relativize(file.path()))
+                            .toString());
+              }
+            }
+          });
+    }
+    return services;
+  }
+}

@@ -1,0 +1,161 @@
+package dev.ordeal.assess.input;
+
+import dev.ordeal.assess.input.UserFile.Kind;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.compose.ComposeFailed;
+import dev.ordeal.environment.compose.ComposeFiles;
+import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.environment.configuration.HaproxyCheck;
+import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.environment.plan.Drafts;
+import dev.ordeal.environment.plan.DynamicConfiguration;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.evidence.Sha256;
+import dev.ordeal.promises.Capability;
+import dev.ordeal.world.AtomicFile;
+import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What is assessed.
+ *
+ * @param environment the user's environment file, or one that was written for their files
+ * @param files those that advice can change
+ * @param assumptions what the files did not tell
+ * @param notes what was imported, replaced and left out
+ */
+public record Subject(
+    Path environment,
+    EnvironmentPlan plan,
+    List<UserFile> files,
+    List<String> assumptions,
+    List<String> notes) {
+  public static final String FILE = "environment.yaml";
+
+  /** Of the files of Patroni and HAProxy. Writes their environment into {@code folder}. */
+  public static Optional<Subject> ofConfiguration(
+      List<UserFile> files, Path folder, Problems problems) throws IOException {
+    var derived = new DerivedEnvironment(files, folder);
+    Path file = AtomicFile.save(folder.resolve(FILE), yaml(derived.keys));
+    return Drafts.read(file, problems)
+        .map(plan -> new Subject(file, plan, files, derived.assumptions, problems.notes()));
+  }
+
+  /** Of an environment file, with the files that it names. */
+  public static Optional<Subject> ofEnvironment(UserFile file, Problems problems) {
+    return Drafts.read(file.path(), problems)
+        .map(plan -> {
+          Stream<Path> named =
+              plan.compose()
+                  .map(compose -> filesOf(compose.project()).stream())
+                  .orElseGet(() ->
+                      Stream.of("agent.", "proxy.")
+                          .map(group -> file.json(group + ImportedFiles.KEY))
+                          .filter(JsonNode::isString)
+                          .map(name -> file.path().resolveSibling(name.asString())));
+          List<UserFile> files =
+              new ArrayList<>(plan.offers(Capability.MANAGED_SETTINGS) ? List.of(file) : List.of());
+          named
+              .flatMap(path -> UserFile.read(path, new Problems()).stream())
+              .filter(each -> each.kind() != Kind.ENVIRONMENT)
+              .forEach(files::add);
+          return new Subject(file.path(), plan, files, List.of(), problems.notes());
+        });
+  }
+
+  private static SortedSet<Path> filesOf(ComposeProject project) {
+    return ComposeFiles.of(project, model(project));
+  }
+
+  static JsonNode model(ComposeProject project) {
+    try {
+      return project.read().root();
+    } catch (ComposeFailed e) {
+      throw new UnsupportedProject(project.file() + ": " + e.getMessage());
+    }
+  }
+
+  static String yaml(JsonNode keys) {
+    return new Dump(
+            DumpSettings.builder()
+                .setDefaultFlowStyle(FlowStyle.BLOCK)
+                .setSplitLines(false)
+                .build())
+        .dumpToString(JsonMapper.shared().convertValue(keys, Map.class));
+  }
+
+  /** Whether its environment was derived from the files of Patroni and HAProxy. */
+  public boolean isDerived() {
+    return !assumptions.isEmpty();
+  }
+
+  /** Changes with any file that the results depend on. */
+  public String fingerprint() throws IOException {
+    var all = new StringBuilder();
+    files.forEach(file -> all.append(file.text()));
+    for (Path file :
+        plan.compose().map(compose -> filesOf(compose.project())).orElseGet(TreeSet::new)) {
+      all.append(Sha256.of(file));
+    }
+    return Sha256.of(
+        all.append(Sha256.of(environment)).toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The value of a dynamic setting, in lower case; empty if it is absent or unknown. */
+  public Optional<String> dynamic(String path) {
+    Stream<JsonNode> values =
+        plan.offers(Capability.MANAGED_SETTINGS)
+            ? Stream.of(
+                JsonMapper.shared()
+                    .<JsonNode>valueToTree(DynamicConfiguration.of(plan, Map.of()))
+                    .at("/" + path.replace('.', '/')))
+            : UserFile.ofKind(files, Kind.PATRONI).stream()
+                .map(file -> file.json("bootstrap.dcs." + path));
+    return values
+        .filter(JsonNode::isValueNode)
+        .findFirst()
+        .map(value -> value.asString("").toLowerCase(Locale.ROOT));
+  }
+
+  /** Whether a dynamic setting is known to be on. */
+  public boolean isOn(String path) {
+    return dynamic(path).filter(List.of("true", "on", "yes", "1")::contains).isPresent();
+  }
+
+  /** Whether Patroni refuses to lead without a watchdog device. */
+  public boolean requiresWatchdog() {
+    List<UserFile> nodes = UserFile.ofKind(files, Kind.PATRONI);
+    return !nodes.isEmpty()
+        && nodes.stream()
+            .allMatch(file -> file.json("watchdog.mode").asString("").startsWith("require"));
+  }
+
+  /** Whether the proxy is known to choose the server for writes without asking the agents. */
+  public boolean checksOnlyPorts() {
+    return plan.offers(Capability.MANAGED_SETTINGS)
+        ? plan.route().proxies().stream().anyMatch(proxy -> proxy.check() == ProxyPlan.Check.TCP)
+        : UserFile.ofKind(files, Kind.HAPROXY).stream()
+            .flatMap(file -> file.writes().stream())
+            .map(section -> HaproxyCheck.of(section).kind())
+            .anyMatch(kind ->
+                !List.of(
+                        HaproxyCheck.Kind.HTTP, HaproxyCheck.Kind.EXTERNAL, HaproxyCheck.Kind.OTHER)
+                    .contains(kind));
+  }
+}

@@ -1,0 +1,120 @@
+package dev.ordeal.assess.input;
+
+import dev.ordeal.environment.configuration.HaproxyFile;
+import dev.ordeal.environment.configuration.HaproxyFile.Section;
+import dev.ordeal.environment.configuration.HaproxyRoles;
+import dev.ordeal.environment.configuration.PatroniKeys;
+import dev.ordeal.environment.configuration.PatroniYaml;
+import dev.ordeal.yaml.JsonWriter;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.TextFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A file of the user's, recognized by its content. */
+public record UserFile(Path path, String text, Kind kind) {
+  private static final Pattern PLACEHOLDER = Pattern.compile("^[^#]*?(\\{\\{|\\{%|<%)");
+  private static final Pattern HAPROXY_SECTION =
+      Pattern.compile("(?m)^\\s*(listen|backend|frontend)[ \\t]+[^:\\s]");
+
+  public enum Kind {
+    PATRONI,
+    /** The output of {@code patronictl show-config}. */
+    DYNAMIC,
+    HAPROXY,
+    COMPOSE,
+    ENVIRONMENT
+  }
+
+  /** A folder stands for its Compose project. */
+  public static Optional<UserFile> read(Path path, Problems problems) {
+    if (Files.isDirectory(path)) {
+      return Optional.of(new UserFile(path, "", Kind.COMPOSE));
+    }
+    return TextFile.read(path, problems)
+        .flatMap(text ->
+            kind(path.toString(), text, problems).map(kind -> new UserFile(path, text, kind)));
+  }
+
+  private static Optional<Kind> kind(String file, String text, Problems problems) {
+    var syntax = new Problems();
+    Optional<LocatedNode> root = PatroniYaml.read(file, text, syntax);
+    if (Pattern.compile("(?m)^(services|include):").matcher(text).find()) {
+      return Optional.of(Kind.COMPOSE);
+    }
+    if (hasAny(
+        root,
+        List.of(
+            "nodes", "agent", "store", "proxy", "compose", "replication", "route", "existing"))) {
+      return Optional.of(Kind.ENVIRONMENT);
+    }
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher found = PLACEHOLDER.matcher(lines.get(i));
+      if (found.find()) {
+        return problems.none(
+            new Position(file, i + 1, found.start(1) + 1),
+            "this is a template with placeholders",
+            "use the rendered file from one of your servers");
+      }
+    }
+    if (hasAny(root, PatroniKeys.LOCAL)) {
+      return Optional.of(Kind.PATRONI);
+    }
+    if (hasAny(root, PatroniKeys.TRANSLATED) || hasAny(root, PatroniKeys.PASSED_ON)) {
+      return Optional.of(Kind.DYNAMIC);
+    }
+    if (HAPROXY_SECTION.matcher(text).find()) {
+      return Optional.of(Kind.HAPROXY);
+    }
+    problems.addAll(syntax);
+    return syntax.isEmpty()
+        ? problems.none(
+            new Position(file, 1, 1),
+            "could not recognize this file",
+            "use patroni.yml, the output of `patronictl show-config`, haproxy.cfg, a Compose file"
+                + " or an environment file")
+        : Optional.empty();
+  }
+
+  private static boolean hasAny(Optional<LocatedNode> root, Collection<String> keys) {
+    return keys.stream().anyMatch(key -> root.flatMap(each -> each.at(key)).isPresent());
+  }
+
+  static List<UserFile> ofKind(List<UserFile> files, Kind kind) {
+    return files.stream().filter(file -> file.kind == kind).toList();
+  }
+
+  UserFile with(String otherText) {
+    return new UserFile(path, otherText, kind);
+  }
+
+  /** The node at a path of keys, as Patroni reads the file. */
+  Optional<LocatedNode> at(String keys) {
+    return PatroniYaml.read(path.toString(), text, new Problems())
+        .flatMap(root -> keys.isEmpty() ? Optional.of(root) : root.at(keys));
+  }
+
+  /** A missing node if there is none. */
+  JsonNode json(String keys) {
+    return JsonMapper.shared().readTree(at(keys).map(JsonWriter::of).orElse(""));
+  }
+
+  Position position(String keys) {
+    return at(keys).map(LocatedNode::position).orElse(new Position(path.toString(), 1, 1));
+  }
+
+  /** HAProxy's section for writes. */
+  Optional<Section> writes() {
+    return HaproxyRoles.writes(HaproxyFile.read(path.toString(), text, new Problems()));
+  }
+}

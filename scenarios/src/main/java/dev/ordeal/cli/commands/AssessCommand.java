@@ -1,0 +1,221 @@
+package dev.ordeal.cli.commands;
+
+import dev.ordeal.adopt.Adoption;
+import dev.ordeal.adopt.EnvironmentDraft;
+import dev.ordeal.assess.Assessment;
+import dev.ordeal.assess.AssessmentFiles;
+import dev.ordeal.assess.AssessmentText;
+import dev.ordeal.assess.Assessor;
+import dev.ordeal.assess.Regressions;
+import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.input.OneCluster;
+import dev.ordeal.assess.input.Subject;
+import dev.ordeal.assess.input.UserFile;
+import dev.ordeal.cli.options.AssessOptions;
+import dev.ordeal.cli.options.InputErrors;
+import dev.ordeal.cli.options.ResultFiles;
+import dev.ordeal.cli.options.RunsOption;
+import dev.ordeal.cli.options.TrialOptions;
+import dev.ordeal.cli.output.AssessmentPrinter;
+import dev.ordeal.cli.results.JudgedRun;
+import dev.ordeal.cli.results.RunResult;
+import dev.ordeal.environment.compose.ComposeFailed;
+import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.evidence.Sha256;
+import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.world.AtomicFile;
+import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Finds the weaknesses of a user's cluster, and proves the changes against them. */
+@Command(
+    name = "assess",
+    description = {
+      "Finds the weaknesses of your cluster, and tries the changes that fix them.",
+      "Runs twelve standard failures on a copy. Your files are never changed. After an"
+          + " interruption, the same command continues."
+    })
+public final class AssessCommand extends Subcommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description =
+          "patroni.yml, the output of `patronictl show-config` and haproxy.cfg; or a Compose"
+              + " project; or an environment file.")
+  private List<Path> paths = List.of();
+
+  @Mixin private AssessOptions options = new AssessOptions();
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "FILE",
+      description = "An earlier assessment.json. Only a regression against it then fails.")
+  private @Nullable Path baseline;
+
+  @Option(
+      names = "--markdown",
+      paramLabel = "FILE",
+      description = "Also writes the result as Markdown, for a pull request.")
+  private @Nullable Path markdown;
+
+  @Mixin private ResultFiles resultFiles = new ResultFiles();
+  @Mixin private RunsOption runs = new RunsOption();
+
+  @Override
+  boolean startsContainers() {
+    return options.usesContainers();
+  }
+
+  @Override
+  ExitCode run() throws IOException {
+    Assessor.Request request = options.request(errors);
+    Optional<Assessment> earlier = baseline();
+    errors.addAll(resultFiles.problems());
+    ResultFiles.problem("--markdown", markdown).ifPresent(errors::add);
+    runs.check(errors);
+    var problems = new Problems();
+    List<UserFile> files =
+        paths.stream().distinct().flatMap(path -> UserFile.read(path, problems).stream()).toList();
+    if (problems.isEmpty()) {
+      OneCluster.check(files, problems);
+    }
+    requireNone(problems);
+
+    var printer = new AssessmentPrinter(resultFiles.textOut(spec.commandLine()));
+    Path folder = Files.createDirectories(folder(files));
+    Assessor assessor;
+    try {
+      Optional<Subject> subject = subject(files, folder, problems);
+      requireNone(problems);
+      assessor = new Assessor(subject.orElseThrow(), request, folder, printer);
+      if (assessor.sets().isEmpty()) {
+        throw invalidInput(
+            paths.getFirst()
+                + ":1:1: no failure applies. "
+                + String.join(" ", new AssessmentText(assessor.state(false), List.of()).skipped()));
+      }
+      TrialOptions.checkCopies(assessor.sets(), errors, problems);
+      requireNone(problems);
+    } catch (RuntimeException e) {
+      if (!Files.exists(folder.resolve(Assessment.FILE))) {
+        ScratchFolder.delete(folder);
+      }
+      throw e;
+    }
+    printer.printPlan(assessor.state(false), folder);
+    try (var scratch = new ScratchFolder()) {
+      return report(assessor.run(scratch.path()), earlier, folder, printer);
+    } catch (CancellationException interrupted) {
+      return ExitCode.COULD_NOT_RUN;
+    }
+  }
+
+  private void requireNone(Problems problems) {
+    InputErrors.addAll(problems, errors);
+    requireValidInput();
+  }
+
+  private Optional<Assessment> baseline() {
+    try {
+      return Optional.ofNullable(baseline).map(Assessment::read);
+    } catch (UnreadableEvidence e) {
+      errors.add("--baseline: " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** That of an unfinished assessment with the same files and options, or else a new one. */
+  private Path folder(List<UserFile> files) {
+    String identity =
+        files.stream().map(file -> file.path().toAbsolutePath().normalize() + file.text()).toList()
+            + options.identity();
+    String name =
+        "assess-" + Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "-";
+    return Stream.iterate(1, number -> number + 1)
+        .map(number -> runs.path().resolve(name + number))
+        .filter(folder ->
+            !Files.exists(folder.resolve(Assessment.FILE)) || !Assessment.read(folder).finished())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Optional<Subject> subject(List<UserFile> files, Path folder, Problems problems)
+      throws IOException {
+    return switch (files.getFirst().kind()) {
+      case PATRONI, DYNAMIC, HAPROXY -> Subject.ofConfiguration(files, folder, problems);
+      case ENVIRONMENT -> Subject.ofEnvironment(files.getFirst(), problems);
+      case COMPOSE ->
+          Subject.ofEnvironment(adopt(folder.toAbsolutePath().normalize(), problems), problems);
+    };
+  }
+
+  private UserFile adopt(Path folder, Problems problems) throws IOException {
+    if (!options.usesContainers()) {
+      throw invalidInput("--world: a Compose project cannot be simulated; remove this option");
+    }
+    Path file = folder.resolve(Subject.FILE);
+    String draft;
+    try {
+      ComposeProject project =
+          ComposeProject.asComposeUp(
+              paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(),
+              List.of(),
+              List.of());
+      project.read();
+      draft = EnvironmentDraft.empty(project, folder, Optional.empty());
+    } catch (ComposeFailed refusal) {
+      throw invalidInput(paths.getFirst() + ": " + refusal.getMessage());
+    }
+    Optional<EnvironmentPlan> plan =
+        EnvironmentReader.read(EnvironmentReader.nameOf(file), file.toString(), draft, problems);
+    requireNone(problems);
+    Adoption observed = Surveys.observe(file, draft, plan.orElseThrow());
+    Surveys.print(observed.summary(), resultFiles.textOut(spec.commandLine()));
+    return new UserFile(
+        AtomicFile.save(file, observed.text()), observed.text(), UserFile.Kind.ENVIRONMENT);
+  }
+
+  private ExitCode report(
+      Assessment assessment, Optional<Assessment> earlier, Path folder, AssessmentPrinter printer)
+      throws IOException {
+    Optional<Regressions> regressions =
+        earlier.map(before -> Regressions.between(before, assessment));
+    List<String> comparison = regressions.map(Regressions::lines).orElse(List.of());
+    AssessmentFiles.write(assessment, comparison, folder);
+    printer.print(new AssessmentText(assessment, comparison), folder);
+    if (resultFiles.isJson()) {
+      out().println(assessment.json());
+    }
+    if (markdown != null) {
+      Files.createDirectories(markdown.toAbsolutePath().resolveSibling(""));
+      Files.writeString(markdown, Files.readString(folder.resolve(AssessmentFiles.MARKDOWN)));
+    }
+    List<RunResult> results = new ArrayList<>();
+    for (FailureResult result :
+        resultFiles.hasFiles() ? assessment.results() : List.<FailureResult>of()) {
+      JudgedRun.of(folder.resolve(result.run()), Optional.empty(), errors)
+          .ifPresent(run ->
+              results.add(
+                  RunResult.of(run.folder(), run.evidence(), run.judgement(), run.safety())));
+    }
+    requireValidInput();
+    resultFiles.write(results, assessment.skipped());
+    return ExitCode.of(regressions.map(Regressions::outcome).orElseGet(assessment::outcome));
+  }
+}

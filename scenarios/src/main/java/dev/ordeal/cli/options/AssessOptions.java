@@ -1,0 +1,117 @@
+package dev.ordeal.cli.options;
+
+import dev.ordeal.assess.Assessor;
+import dev.ordeal.assess.failures.RecoveryObjective;
+import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.yaml.Quantity;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** What {@code assess} runs, and by what it judges. */
+public final class AssessOptions {
+  private static final int QUICK = 4;
+
+  @Option(
+      names = "--rto",
+      paramLabel = "TIME",
+      description = "The longest time without writes, such as 20s.")
+  private @Nullable String rto;
+
+  @Option(
+      names = "--rpo",
+      paramLabel = "TIME",
+      description = "The longest time whose acknowledged writes may be lost, such as 0.")
+  private @Nullable String rpo;
+
+  @Option(names = "--quick", description = "Runs only the first four failures that apply.")
+  private boolean quick;
+
+  @Option(
+      names = "--only",
+      split = ",",
+      paramLabel = "FAILURE",
+      description = "Runs only these failures, such as power-loss.")
+  private List<String> only = List.of();
+
+  @Option(
+      names = "--without",
+      split = ",",
+      paramLabel = "FAILURE",
+      description = "Leaves out failures whose risk you accept.")
+  private List<String> without = List.of();
+
+  @Option(names = "--no-proof", description = "Gives advice without trying it.")
+  private boolean noProof;
+
+  @Option(
+      names = "--world",
+      paramLabel = "WORLD",
+      description =
+          "containers (default), or simulated for an environment with the reference agent.")
+  private String world = TrialOptions.CONTAINERS;
+
+  @Option(names = "--seed", paramLabel = "N", description = "First random seed (default: random).")
+  private @Nullable Long seed;
+
+  public boolean usesContainers() {
+    return world.equals(TrialOptions.CONTAINERS);
+  }
+
+  /** The same for the same options. */
+  public String identity() {
+    return Arrays.asList(rto, rpo, quick, only, without, noProof, world, seed).toString();
+  }
+
+  public Assessor.Request request(List<String> errors) {
+    var objective =
+        new RecoveryObjective(
+            seconds("--rto", rto, Duration.ofMillis(500), Duration.ofDays(1), errors),
+            seconds("--rpo", rpo, Duration.ZERO, Duration.ofMinutes(15), errors));
+    List<String> names = Stream.of(StandardFailure.values()).map(StandardFailure::word).toList();
+    Stream.concat(only.stream(), without.stream())
+        .filter(name -> !names.contains(name))
+        .forEach(name ->
+            errors.add(
+                "%s: there is no failure `%s`; use %s"
+                    .formatted(
+                        only.contains(name) ? "--only" : "--without",
+                        TerminalText.line(name),
+                        String.join(", ", names))));
+    List<StandardFailure> failures =
+        Stream.of(StandardFailure.values())
+            .filter(each ->
+                (only.isEmpty() || only.contains(each.word())) && !without.contains(each.word()))
+            .toList();
+    return new Assessor.Request(
+        objective,
+        failures,
+        quick ? QUICK : names.size(),
+        !noProof,
+        TrialOptions.isSimulated(world, errors),
+        Seeds.orRandom(seed));
+  }
+
+  private static Optional<Double> seconds(
+      String option, @Nullable String text, Duration least, Duration most, List<String> errors) {
+    if (text == null) {
+      return Optional.empty();
+    }
+    Optional<Duration> time =
+        text.matches("0(m?s)?") ? Optional.of(Duration.ZERO) : Quantity.duration(text);
+    if (time.isEmpty()) {
+      errors.add(option + ": " + InputErrors.invalidTime(text));
+    } else if (time.get().compareTo(least) < 0 || time.get().compareTo(most) > 0) {
+      errors.add(
+          "%s: %s cannot be tested; use %s to %s"
+              .formatted(
+                  option, text, least.isZero() ? "0" : Quantity.text(least), Quantity.text(most)));
+    }
+    return time.map(each -> each.toMillis() / 1e3);
+  }
+}

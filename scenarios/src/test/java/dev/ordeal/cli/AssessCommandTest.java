@@ -1,0 +1,167 @@
+package dev.ordeal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.ordeal.assess.Assessment;
+import dev.ordeal.assess.PlantedWeakness;
+import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.yaml.Scalars;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** In simulation, under the reference agent. */
+class AssessCommandTest {
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {"SINGLE_STORE_MEMBER", "ONE_SYNCHRONOUS_STANDBY"},
+      mode = EnumSource.Mode.EXCLUDE)
+  void a_planted_weakness_is_named_and_cured_without_a_change_of_the_files(PlantedWeakness planted)
+      throws IOException {
+    planted.writeInto(folder);
+    String before =
+        Files.readString(folder.resolve("patroni.yml"))
+            + Files.readString(folder.resolve("haproxy.cfg"));
+    var called = assess("--only=" + planted.failure, "--rto=" + planted.rto, "--rpo=0");
+    assertThat(result(called).weaknesses())
+        .as(called.error())
+        .extracting(Weakness::rule, Weakness::confirmed)
+        .containsExactly(tuple(Scalars.word(planted), true));
+    assertThat(called.exitCode()).isOne();
+    assertThat(
+            Files.readString(folder.resolve("patroni.yml"))
+                + Files.readString(folder.resolve("haproxy.cfg")))
+        .isEqualTo(before);
+  }
+
+  @Test
+  void a_sound_configuration_meets_its_objective_and_can_be_certified() throws IOException {
+    PlantedWeakness.write(folder);
+    var called =
+        assess(
+            "--rto=45s",
+            "--rpo=0",
+            "--without=proxy-loss",
+            "--junit-xml=" + folder + "/junit.xml",
+            "--markdown=" + folder + "/new/result.md");
+    assertThat(called.exitCode()).as(called.error()).isZero();
+    assertThat(folder.resolve("new/result.md"))
+        .content()
+        .startsWith("## Objective (RTO 45 s, RPO 0 s) met in 11 failures\n");
+    assertThat(folder.resolve("junit.xml"))
+        .content()
+        .contains("power-loss", "proxy-loss", "not selected");
+    var validated = Called.with("validate", assessmentFolder() + "/objective.yaml");
+    assertThat(validated.exitCode()).as(validated.error()).isZero();
+  }
+
+  @Test
+  void advice_that_does_not_reach_the_objective_is_not_confirmed() throws IOException {
+    PlantedWeakness.write(folder);
+    assertThat(result(assess("--only=power-loss", "--rto=1s")).weaknesses())
+        .singleElement()
+        .satisfies(weakness -> {
+          assertThat(weakness.confirmed()).isFalse();
+          assertThat(weakness.proof()).contains("later than the RTO even so");
+        });
+  }
+
+  @Test
+  void an_unfinished_assessment_continues() throws IOException {
+    PlantedWeakness.write(folder);
+    Assessment whole = result(assess("--only=server-crash,switchover"));
+    var state = (ObjectNode) StoredJson.INDENTED.readTree(whole.json());
+    state.put("finished", false).withArrayProperty("results").remove(1);
+    Files.writeString(assessmentFolder().resolve(Assessment.FILE), state.toString());
+    var called = assess("--only=server-crash,switchover");
+    assertThat(called.error()).contains("2/2").doesNotContain("1/2");
+    assertThat(result(called).results()).hasSize(2).startsWith(whole.results().getFirst());
+  }
+
+  @Test
+  void with_a_baseline_only_a_regression_fails() throws IOException {
+    PlantedWeakness.write(folder);
+    String baseline =
+        "--baseline="
+            + Files.writeString(
+                folder.resolve("before.json"),
+                assess("--only=power-loss", "--rto=5s", "--no-proof").output());
+    assertThat(assess("--only=power-loss", "--rto=5s", "--no-proof", baseline).exitCode()).isZero();
+    assertThat(assess("--only=switchover", baseline).exitCode()).isEqualTo(3);
+    PlantedWeakness.LONG_LEASE.writeInto(folder);
+    var slower = assess("--only=power-loss", baseline);
+    assertThat(slower.exitCode()).isOne();
+    assertThat(slower.error()).contains("Regression in power-loss");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ttl: 20          | ttl: {{ ttl }}   | --quick     | patroni.yml:10:10: this is a template
+          ttl: 20          | ttl: ${TTL}      | --quick     | patroni.yml:10:10:
+          db1 198.18.0.11  | db1 198.18.7.11  | --quick     | 198.18.0.11 is not among the servers
+          scope: shop      | scope: depot     | ORIGINAL    | another cluster than `depot`
+          shop             | shop             | --rto=1ms   | --rto: 1ms cannot be tested
+          shop             | shop             | --only=fire | there is no failure `fire`
+          """)
+  void invalid_input_gets_one_line_and_leaves_nothing(
+      String old, String text, String argument, String message) throws IOException {
+    PlantedWeakness.write(folder, old, text);
+    var called =
+        Called.with(
+            "assess",
+            "--runs=" + folder,
+            folder + "/patroni.yml",
+            folder + "/haproxy.cfg",
+            argument.replace(
+                "ORIGINAL",
+                System.getProperty("ordeal.home")
+                    + "/scenarios/src/test/resources/assess/patroni.yml"));
+    assertThat(called.exitCode()).isEqualTo(2);
+    assertThat(called.error()).hasLineCount(1).contains(message);
+    assertThat(folder).isDirectoryNotContaining(Files::isDirectory);
+  }
+
+  private Path assessmentFolder() throws IOException {
+    try (var all = Files.list(folder.resolve("runs"))) {
+      return all.findFirst().orElseThrow();
+    }
+  }
+
+  private Called assess(String... options) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("shop.yaml"),
+            "agent: { kind: reference, configuration-file: patroni.yml }\n"
+                + "proxy: { configuration-file: haproxy.cfg }\n");
+    return Called.with(
+        Stream.concat(
+                Stream.of(
+                    "assess",
+                    file.toString(),
+                    "--world=simulated",
+                    "--seed=1",
+                    "--json",
+                    "--runs=" + folder.resolve("runs")),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  static Assessment result(Called called) {
+    assertThat(called.output()).as(called.error()).isNotBlank();
+    return StoredJson.INDENTED.readValue(called.output(), Assessment.class);
+  }
+}
