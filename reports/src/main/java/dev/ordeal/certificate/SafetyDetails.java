@@ -101,11 +101,13 @@ public record SafetyDetails(
 
     List<String> notTested = new ArrayList<>(CoverageNotes.untestedParts(evidence));
     notTested.add(
-        evidence.run().world().equals("simulated")
-            ? "real servers, disks and networks"
-            : evidence.run().versions().containsKey(CoverageNotes.STORAGE)
-                ? "torn pages, separate disks and real networks"
-                : "real disks and networks");
+        evidence.run().world().equals("existing")
+            ? "other clients, and their drivers and timeouts"
+            : evidence.run().world().equals("simulated")
+                ? "real servers, disks and networks"
+                : evidence.run().versions().containsKey(CoverageNotes.STORAGE)
+                    ? "torn pages, separate disks and real networks"
+                    : "real disks and networks");
     return new SafetyDetails(
         time,
         application.map(Found::of),

@@ -61,7 +61,7 @@ public final class StoredCertificate {
         file, Optional.of(text), Envelope.read(text.substring(from, to), file.toString()));
   }
 
-  private static String text(Path file) {
+  static String text(Path file) {
     try {
       if (Files.isDirectory(file)) {
         throw new UnreadableEvidence(

@@ -213,7 +213,9 @@ public final class TestedSetup {
   public String world() {
     return tested.isSimulated()
         ? "a simulation, without real servers"
-        : "containers, with real servers";
+        : tested.world().equals("existing")
+            ? "a cluster that already ran"
+            : "containers, with real servers";
   }
 
   /** The versions of what ran. The reference agent's image contains Patroni, which did not. */

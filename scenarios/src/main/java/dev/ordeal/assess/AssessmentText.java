@@ -45,7 +45,11 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
     String failures = all == 1 ? "1 failure" : all + " failures";
     RecoveryObjective objective = assessment.objective();
     if (assessment.results().size() < all) {
-      return "Unfinished: %d of %s were run".formatted(assessment.results().size(), failures);
+      return "Unfinished after %d of %s%s"
+          .formatted(
+              assessment.results().size(),
+              failures,
+              missed > 0 ? ", of which " + missed + " failed" : "");
     }
     if (assessment.outcome() == Outcome.INCONCLUSIVE) {
       return "Inconclusive in %d of %s".formatted(count(Outcome.INCONCLUSIVE), failures);

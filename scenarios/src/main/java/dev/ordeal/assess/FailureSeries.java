@@ -93,7 +93,7 @@ final class FailureSeries {
       progress.interruptibly(
           series,
           () -> {
-            while (!open.isEmpty() && !series.isInterrupted()) {
+            while (!open.isEmpty() && !series.isInterrupted() && !series.isStopped()) {
               progress.begins(
                   open.getFirst(),
                   results.size() + 1,

@@ -83,7 +83,7 @@ public record CertificationPlan(
         objective.title(),
         started,
         objective.validFor(),
-        sets.getFirst().delays().isPresent() ? "simulated" : "containers",
+        sets.getFirst().world(),
         sets.getFirst().agent().toString(),
         firstSeed,
         objective.trials(),

@@ -11,6 +11,7 @@ import dev.ordeal.certificate.ComparedFigure;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.trials.TrialSeries;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -172,7 +173,9 @@ public final class CertificationReport {
     sentences.add(
         plan.world().equals("simulated")
             ? "Real servers: PostgreSQL, the store, the proxy, network and disks were simulated."
-            : ofContainers);
+            : plan.world().equals(ExistingPlan.WORLD)
+                ? "Other clients, and their drivers and timeouts."
+                : ofContainers);
     return sentences;
   }
 

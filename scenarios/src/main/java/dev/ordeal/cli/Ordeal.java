@@ -12,6 +12,7 @@ import dev.ordeal.cli.commands.FaultCommand;
 import dev.ordeal.cli.commands.JudgeCommand;
 import dev.ordeal.cli.commands.ListCommand;
 import dev.ordeal.cli.commands.MergeCommand;
+import dev.ordeal.cli.commands.ObserveCommand;
 import dev.ordeal.cli.commands.ReplayCommand;
 import dev.ordeal.cli.commands.ReportCommand;
 import dev.ordeal.cli.commands.RunCommand;
@@ -19,6 +20,7 @@ import dev.ordeal.cli.commands.SchemaCommand;
 import dev.ordeal.cli.commands.ShowCommand;
 import dev.ordeal.cli.commands.SoakCommand;
 import dev.ordeal.cli.commands.TrialsCommand;
+import dev.ordeal.cli.commands.UndoCommand;
 import dev.ordeal.cli.commands.UpCommand;
 import dev.ordeal.cli.commands.ValidateCommand;
 import dev.ordeal.cli.commands.VerifyCommand;
@@ -73,6 +75,8 @@ public final class Ordeal {
           SoakCommand.class,
           CalibrateCommand.class,
           AssessCommand.class,
+          ObserveCommand.class,
+          UndoCommand.class,
           AdoptCommand.class,
           UpCommand.class,
           FaultCommand.class,

@@ -23,6 +23,11 @@ final class RunInterruption {
     requests.put(reason);
   }
 
+  /** A request only ends this pause. */
+  void pauseUntilRequest(Duration duration) {
+    var _ = requests.take(duration);
+  }
+
   /**
    * Waits for {@code duration}, which may be negative.
    *

@@ -10,6 +10,7 @@ import dev.ordeal.environment.running.Inspection;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
+import dev.ordeal.evidence.Sensor;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Scenario.Blindfold;
 import dev.ordeal.language.Step;
@@ -132,7 +133,7 @@ final class ScenarioRunner {
     for (Blindfold off : scenario.sensorsOff()) {
       sensors.switchOff(off.sensor(), off.target());
     }
-    if (!isClusterWarm) {
+    if (!isClusterWarm && !Watching.is(scenario)) {
       awaitSensors();
     }
     inspect();
@@ -158,7 +159,11 @@ final class ScenarioRunner {
     steps.resolver().rememberFirstLeader();
     enter(Phase.FAULTS);
     run.interruption().pause(ScenarioEngine.offset(scenario, run.world()));
-    runSteps();
+    if (Watching.is(scenario)) {
+      new Watching(run, scenario).watch();
+    } else {
+      runSteps();
+    }
     enter(Phase.HEAL);
     try (var _ = Waiting.begin(run.world(), "all faults to be healed")) {
       steps.injector().healAll();
@@ -235,7 +240,12 @@ final class ScenarioRunner {
           .await(
               () -> {
                 List<String> missing =
-                    run.sensorReadiness().missing(scenario.plan().nodes(), scenario.sensorsOff());
+                    run.sensorReadiness()
+                        .missing(
+                            scenario.plan().nodes().stream()
+                                .filter(node -> environment.probes().canSee(Sensor.COMMIT, node))
+                                .toList(),
+                            scenario.sensorsOff());
                 waiting.detail(String.join("; ", missing));
                 return missing.isEmpty();
               },
@@ -267,7 +277,9 @@ final class ScenarioRunner {
             recorder.nowNs(), index, "settle within " + DurationText.of(scenario.settle())));
     boolean writesAreExpected = scenario.workload().writesPerSecond() > 0;
     StepResult result =
-        new Settling(run, steps.resolver(), writesAreExpected).settle(scenario.settle());
+        Watching.is(scenario)
+            ? new Watching(run, scenario).settle()
+            : new Settling(run, steps.resolver(), writesAreExpected).settle(scenario.settle());
     recorder.record(result.event(recorder.nowNs(), index));
     if (!result.isMet()) {
       keep(environment::collectStates);

@@ -36,6 +36,7 @@ public record Applicability(
   /** What a plan cannot do without, if it has them. */
   static final List<Capability> PARTS =
       List.of(
+          Capability.RUNNING_CLUSTER,
           Capability.COMPOSE_PROJECT,
           Capability.PATRONI,
           Capability.BLOCK_STORAGE,

@@ -41,7 +41,7 @@ public record ModelGap(Capability component, String setting, int sessions) {
     if (UnsyncedWrites.matter(scenario)) {
       gaps.addAll(UnsyncedWrites.gaps(scenario, settings));
     }
-    if (!kind.supports(Capability.REAL_PROGRAMS)) {
+    if (kind.supports(Capability.SIMULATION)) {
       gaps.addAll(
           ofSimulation(scenario.plan(), settings, scenario.workload().readsPerSecond() > 0));
     }

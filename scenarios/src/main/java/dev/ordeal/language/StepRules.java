@@ -43,6 +43,11 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
 
   /** Checks a step that follows {@code before}. */
   List<Need> check(Step step, WrittenStep written) {
+    if (plan.flatMap(EnvironmentPlan::existing)
+        .filter(cluster -> DrillSteps.refuses(step, cluster, problems))
+        .isPresent()) {
+      return List.of();
+    }
     Targets.of(step.action()).forEach(target -> target(target, step, written));
     plan.ifPresent(found -> {
       LinkRules.check(step.action(), written, found, before, problems);

@@ -11,12 +11,18 @@ import java.util.concurrent.TimeUnit;
 public final class SignalHandler implements AutoCloseable {
   private static final long END_LIMIT_SECONDS = 60;
 
+  private static final long RESULT_LIMIT_SECONDS = 600;
+  private static final String CLEANING = "interrupted; healing faults and removing the environment";
+
+  private final String message;
   private final long limitSeconds;
 
   private final CountDownLatch ended = new CountDownLatch(1);
   private final Thread hook;
 
-  private SignalHandler(Runnable requestEnd, Runnable removeAll, long limitSeconds) {
+  private SignalHandler(
+      String message, Runnable requestEnd, Runnable removeAll, long limitSeconds) {
+    this.message = message;
     this.limitSeconds = limitSeconds;
     hook = new Thread(() -> interrupt(requestEnd, removeAll), "interrupt");
     Runtime.getRuntime().addShutdownHook(hook);
@@ -29,7 +35,7 @@ public final class SignalHandler implements AutoCloseable {
    * @param removeAll removes everything after the end of the work, or after 60 s
    */
   public static SignalHandler install(Runnable requestEnd, Runnable removeAll) {
-    return new SignalHandler(requestEnd, removeAll, END_LIMIT_SECONDS);
+    return new SignalHandler(CLEANING, requestEnd, removeAll, END_LIMIT_SECONDS);
   }
 
   /**
@@ -37,7 +43,12 @@ public final class SignalHandler implements AutoCloseable {
    * everything without waiting for that end.
    */
   public static SignalHandler removing(Runnable removeAll) {
-    return new SignalHandler(() -> {}, removeAll, 0);
+    return new SignalHandler(CLEANING, () -> {}, removeAll, 0);
+  }
+
+  /** For a command that still writes its result after a signal; {@code message} may be empty. */
+  public static SignalHandler awaiting(String message, Runnable requestEnd) {
+    return new SignalHandler(message, requestEnd, () -> {}, RESULT_LIMIT_SECONDS);
   }
 
   /** Whether a signal has arrived, so that the process may end at any moment. */
@@ -55,7 +66,9 @@ public final class SignalHandler implements AutoCloseable {
       // The current line may show ^C or a status line.
       System.err.println();
     }
-    System.err.println("ordeal: interrupted; healing faults and removing the environment");
+    if (!message.isEmpty()) {
+      System.err.println("ordeal: " + message);
+    }
     requestEnd.run();
     try {
       if (!ended.await(limitSeconds, TimeUnit.SECONDS) && limitSeconds > 0) {

@@ -2,6 +2,7 @@ package dev.ordeal.trials;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
@@ -10,6 +11,8 @@ import dev.ordeal.yaml.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The command that repeats a stored run, made from its description. */
@@ -25,6 +28,22 @@ public final class RepeatCommand {
   /** The command for the run in {@code folder}, by the copy of the scenario there. */
   public static String of(RunDescription run, Path folder) {
     Path scenario = folder.resolve(run.scenarioFile());
+    Optional<ExistingPlan> observed =
+        Optional.of(run)
+            .filter(_ -> run.world().equals(ExistingPlan.WORLD))
+            .flatMap(_ -> EnvironmentReader.read(kept(run, scenario), new Problems()))
+            .flatMap(EnvironmentPlan::existing)
+            .filter(plan -> plan.cluster().isEmpty());
+    if (observed.isPresent()) {
+      List<String> arguments =
+          new ArrayList<>(List.of("observe", observed.get().writes().toString()));
+      observed
+          .get()
+          .members()
+          .values()
+          .forEach(member -> arguments.add("--node=" + member.postgresql()));
+      return ShellCommand.of(arguments);
+    }
     // Trials wait for a random time before the first step, which `run` does not.
     return Files.exists(folder.resolveSibling(RESULTS)) || isCertified(folder)
         ? ofTrial(run, scenario)

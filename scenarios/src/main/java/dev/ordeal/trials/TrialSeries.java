@@ -1,17 +1,23 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.ObservedFact;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.Environments;
+import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.live.existing.Drill;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Runs trials one after the other. Consecutive trials with the same plan share an environment,
@@ -29,6 +35,8 @@ public final class TrialSeries implements AutoCloseable {
 
   /** The trials on the current cluster; 0 if the next one needs a new cluster. */
   private int trialsOnCluster;
+
+  private Optional<Drill> drill = Optional.empty();
 
   /**
    * @param runs the parent of the run folders
@@ -63,7 +71,8 @@ public final class TrialSeries implements AutoCloseable {
    */
   public FinishedTrial run(TrialSet set, long seed, List<Consumer<Event>> listeners) {
     Path folder = runs.resolve(set.folder(seed));
-    if (set.delays().isEmpty()) {
+    drill = Drill.of(set.scenario().plan());
+    if (set.delays().isEmpty() && !set.scenario().plan().offers(Capability.RUNNING_CLUSTER)) {
       // Not counted as a failed trial: the next ones could not run either.
       Environments.requireReach();
     }
@@ -86,6 +95,7 @@ public final class TrialSeries implements AutoCloseable {
       throw refusal;
     } catch (RuntimeException | VirtualMachineError failure) {
       // The state of the environment is unknown after a failure.
+      drill.ifPresent(each -> each.stop("a run failed"));
       pool.close();
       return new FinishedTrial(
           set,
@@ -111,11 +121,15 @@ public final class TrialSeries implements AutoCloseable {
     currentTrial.started(trial);
     trial.record(lease.preparation());
     boolean keepsCluster =
-        isSameCluster && count < TRIALS_ON_ONE_CLUSTER && !set.scenario().changesSettings();
+        isSameCluster
+            && drill.isEmpty()
+            && count < TRIALS_ON_ONE_CLUSTER
+            && !set.scenario().changesSettings();
     if (keepsCluster) {
       pool.prepareSameCluster();
     }
     Trial.Result result = judge(trial);
+    drill.ifPresent(each -> reasonToStop(result).ifPresent(each::stop));
     if (keepsCluster && result.judgement().outcome() == Outcome.PASS) {
       trialsOnCluster = count;
     }
@@ -128,6 +142,33 @@ public final class TrialSeries implements AutoCloseable {
    */
   public void interrupt() {
     currentTrial.interrupt();
+  }
+
+  /** A loss is permitted only by a promise that it has kept. */
+  private static Optional<String> reasonToStop(Trial.Result result) {
+    Predicate<String> held =
+        promise ->
+            result.judgement().verdicts().stream()
+                .anyMatch(each -> each.promise().equals(promise) && each.outcome() == Outcome.PASS);
+    RunSafety safety = result.safety();
+    if (!held.test(StepsCompleted.PROMISE)) {
+      return Optional.of("a run did not complete its steps and recover");
+    }
+    if (safety.primaries().state() == ObservedFact.State.VIOLATED) {
+      return Optional.of("two nodes accepted writes");
+    }
+    return Optional.of(
+            safety.lostWrites().state() == ObservedFact.State.VIOLATED
+                ? "more writes were lost than the scenario allows"
+                : "lost writes could not be counted")
+        .filter(_ ->
+            safety.lostWrites().state() != ObservedFact.State.CLEAR
+                && !held.test("acknowledged-writes-lost"));
+  }
+
+  /** Whether a drill must not go on. */
+  public boolean isStopped() {
+    return drill.flatMap(Drill::stopReason).isPresent();
   }
 
   public boolean isInterrupted() {

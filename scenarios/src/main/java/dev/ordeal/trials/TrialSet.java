@@ -77,4 +77,9 @@ public record TrialSet(
         .ifPresent(own -> arguments.addAll(List.of(SimulationDelays.OPTION, own.toString())));
     return ShellCommand.of(arguments, "--count", "" + count, "--seed", "" + seed);
   }
+
+  /** As results name it. */
+  public String world() {
+    return delays.isPresent() ? Simulation.WORLD : RunDescriptions.realWorld(scenario.plan());
+  }
 }

@@ -59,7 +59,7 @@ class BusyDatabaseIT {
       delimiter = '|',
       textBlock =
           """
-          create tabel t ();                                                    | line 1: ERROR:  syntax error
+          create tabel t ();                                                    | line 1: ERROR: syntax error
           create table t as select md5(g::text) from generate_series(1, 1e7) g; | the data exceeds the 30 MB
           create table t ();                                                    | `pgbench` failed before any fault
           """)

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -25,6 +26,11 @@ final class CommandLineProcess implements AutoCloseable {
   }
 
   static CommandLineProcess start(Path folder, String... arguments) throws IOException {
+    return start(folder, Map.of(), arguments);
+  }
+
+  static CommandLineProcess start(Path folder, Map<String, String> variables, String... arguments)
+      throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -46,8 +52,10 @@ final class CommandLineProcess implements AutoCloseable {
                 Ordeal.class.getName()));
     command.addAll(List.of(arguments));
     Path output = Files.createTempFile(folder, arguments[0], ".out");
+    var builder = new ProcessBuilder(command);
+    builder.environment().putAll(variables);
     Process process =
-        new ProcessBuilder(command)
+        builder
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())

@@ -26,6 +26,7 @@ class EveryWordTest {
   static final Path COPY = RESOURCES.resolve("every-word-copy.yaml");
 
   private static final Path PRODUCTION = RESOURCES.resolve("every-word-production.yaml");
+  private static final Path EXISTING = RESOURCES.resolve("every-word-existing.yaml");
   private static final Path DIRECT = RESOURCES.resolve("every-word-direct.yaml");
 
   /** Each kind of store has timers of its own. */
@@ -51,6 +52,7 @@ class EveryWordTest {
             ENVIRONMENT,
             COPY,
             DIRECT,
+            EXISTING,
             PRODUCTION,
             ZOOKEEPER,
             CONSUL,
@@ -78,7 +80,8 @@ class EveryWordTest {
     WordTables tables = tables(ENVIRONMENT, EnvironmentReader.schema());
     List<String> missing = new ArrayList<>(tables.missing());
     for (Path other :
-        List.of(COPY, DIRECT, PRODUCTION, ZOOKEEPER, CONSUL, ZOOKEEPER_COPY, CONSUL_COPY)) {
+        List.of(
+            COPY, DIRECT, EXISTING, PRODUCTION, ZOOKEEPER, CONSUL, ZOOKEEPER_COPY, CONSUL_COPY)) {
       missing.retainAll(tables(other, EnvironmentReader.schema()).missing());
     }
     assertThat(missing).isEmpty();

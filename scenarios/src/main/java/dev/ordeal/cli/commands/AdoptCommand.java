@@ -14,12 +14,15 @@ import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.live.existing.ClusterDescription;
+import dev.ordeal.live.existing.PatroniApi;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
+import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
@@ -39,7 +42,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "adopt",
     description = {
-      "Writes an environment file for your own Compose project.",
+      "Writes an environment file for your own Compose project, or for a cluster that already"
+          + " runs.",
       "With --start it observes a running copy of the project; otherwise it reads only the files"
           + " and writes a draft. Scenarios run on a copy, never on the project itself."
     })
@@ -51,7 +55,8 @@ public final class AdoptCommand extends Subcommand {
       paramLabel = "FILE",
       description =
           "Compose files, as with -f. A folder (default: the current one) or its default file"
-              + " stands for the files that `docker compose up` reads there.")
+              + " stands for the files that `docker compose up` reads there. Or the URL of one"
+              + " Patroni, such as http://db1:8008.")
   private List<Path> files = List.of(Path.of("."));
 
   @Option(
@@ -84,8 +89,22 @@ public final class AdoptCommand extends Subcommand {
           "Starts a copy, records what it observes, and removes it. Completes an existing draft.")
   private boolean start;
 
+  @Option(
+      names = "--writes",
+      paramLabel = "URL",
+      description =
+          "For a cluster that already runs: the clients' URL (default: the list of its nodes).")
+  private @Nullable String writes;
+
   @Override
   ExitCode run() throws IOException {
+    if (files.size() == 1 && files.getFirst().toString().matches("https?:/.*")) {
+      return adoptRunningCluster(new PatroniApi(files.getFirst().toString()));
+    }
+    if (writes != null) {
+      throw invalidInput(
+          "--writes is only for a cluster that already runs; give the URL of Patroni");
+    }
     Path target = target();
     ComposeProject project = project(absolute(files));
     Path folder = target.toAbsolutePath().normalize().resolveSibling("");
@@ -235,5 +254,34 @@ public final class AdoptCommand extends Subcommand {
   private static Optional<EnvironmentPlan> read(Path target, String text, Problems problems) {
     return EnvironmentReader.read(
         EnvironmentReader.nameOf(target), target.toString(), text, problems);
+  }
+
+  private ExitCode adoptRunningCluster(PatroniApi api) throws IOException {
+    Path target = into == null ? Path.of(USUAL_NAME) : into;
+    if (Files.exists(target) && !force) {
+      throw invalidInput(
+          target
+              + ": the file already exists; use --force to overwrite it, or --into to choose"
+              + " another file");
+    }
+    if (Files.isDirectory(target)
+        || !Files.isDirectory(target.toAbsolutePath().resolveSibling(""))) {
+      throw invalidInput(
+          "--into: could not write " + target + "; name a file in a folder that exists");
+    }
+    String text = ClusterDescription.of(api).forDrills(Optional.ofNullable(writes));
+    var problems = new Problems();
+    if (read(target, text, problems).isEmpty()) {
+      Problem first = problems.inOrder().getFirst();
+      throw invalidInput(
+          "could not describe the cluster: " + first.message() + "; " + first.hint());
+    }
+    out().println(text);
+    out()
+        .println(
+            "Wrote %s, with every fault switched off. Check `writes`, allow some faults, and see the plan:"
+                .formatted(AtomicFile.save(target, text)));
+    out().println(ShellCommand.of("assess", target.toString(), "--quick"));
+    return ExitCode.HELD;
   }
 }

@@ -12,6 +12,7 @@ import dev.ordeal.assess.input.OneCluster;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.cli.options.AssessOptions;
+import dev.ordeal.cli.options.DrillOptions;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.RunsOption;
@@ -74,6 +75,7 @@ public final class AssessCommand extends Subcommand {
       description = "Also writes the result as Markdown, for a pull request.")
   private @Nullable Path markdown;
 
+  @Mixin private DrillOptions.Recorded drill = new DrillOptions.Recorded();
   @Mixin private ResultFiles resultFiles = new ResultFiles();
   @Mixin private RunsOption runs = new RunsOption();
 
@@ -100,6 +102,7 @@ public final class AssessCommand extends Subcommand {
     var printer = new AssessmentPrinter(resultFiles.textOut(spec.commandLine()));
     Path folder = Files.createDirectories(folder(files));
     Assessor assessor;
+    DrillSession session;
     try {
       Optional<Subject> subject = subject(files, folder, problems);
       requireNone(problems);
@@ -112,14 +115,23 @@ public final class AssessCommand extends Subcommand {
       }
       TrialOptions.checkCopies(assessor.sets(), errors, problems);
       requireNone(problems);
+      session =
+          new DrillSession(
+              drill,
+              Optional.of(paths.getFirst().toString()),
+              assessor.sets(),
+              1,
+              folder,
+              printer.out());
     } catch (RuntimeException e) {
-      if (!Files.exists(folder.resolve(Assessment.FILE))) {
+      if (ReportCommand.runsIn(folder).isEmpty()) {
         ScratchFolder.delete(folder);
       }
       throw e;
     }
     printer.printPlan(assessor.state(false), folder);
-    try (var scratch = new ScratchFolder()) {
+    try (session;
+        var scratch = new ScratchFolder()) {
       return report(assessor.run(scratch.path()), earlier, folder, printer);
     } catch (CancellationException interrupted) {
       return ExitCode.COULD_NOT_RUN;

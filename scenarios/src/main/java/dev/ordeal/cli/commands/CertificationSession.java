@@ -110,7 +110,9 @@ final class CertificationSession {
               SafetyFinding.ofTrial(
                   state.trials().getLast().trial(), state.plan().promiseNames())));
       completed++;
-      if (isEnding.get() || result.isEmpty()) {
+      if (isEnding.get()
+          || result.isEmpty()
+          || (series.isStopped() && !run.progress().hasEnded())) {
         // Printed here, since the process ends with the signal handler.
         printer.printProgress(run.progress(), clocks.wallClock(), Duration.ZERO);
         printer.printSafety(state.trials());

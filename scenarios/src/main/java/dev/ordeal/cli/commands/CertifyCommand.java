@@ -10,6 +10,7 @@ import dev.ordeal.certify.PublishedPasswords;
 import dev.ordeal.certify.Shard;
 import dev.ordeal.cli.options.ChosenEnvironment;
 import dev.ordeal.cli.options.ClusterOption;
+import dev.ordeal.cli.options.DrillOptions;
 import dev.ordeal.cli.options.EnvironmentOptions;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.ObjectiveArguments;
@@ -28,6 +29,7 @@ import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +57,7 @@ public final class CertifyCommand extends Subcommand {
 
   @Mixin private EnvironmentOptions environmentOptions = new EnvironmentOptions();
 
+  @Mixin private DrillOptions drill = new DrillOptions();
   @Mixin private ClusterOption cluster = new ClusterOption();
 
   @Option(
@@ -108,7 +111,7 @@ public final class CertifyCommand extends Subcommand {
   }
 
   @Override
-  ExitCode run() {
+  ExitCode run() throws IOException {
     var problems = new Problems();
     Optional<ChosenEnvironment> chosen = environmentOptions.chosenEnvironment(problems);
     InputErrors.addAll(problems, errors);
@@ -167,10 +170,13 @@ public final class CertifyCommand extends Subcommand {
         part.get().of() == 1 ? Optional.of(SigningKey.at(key)) : Optional.empty();
     PrintWriter out = out();
     notes.forEach(out::println);
-    try (var state =
-        existing.isPresent()
-            ? CertificationState.open(target)
-            : CertificationState.begin(target, plan)) {
+    try (var _ =
+            new DrillSession(
+                drill, environmentOptions.environment(), sets, plan.trials(), target, out);
+        var state =
+            existing.isPresent()
+                ? CertificationState.open(target)
+                : CertificationState.begin(target, plan)) {
       if (!new CertificationSession(state, sets, clocks, out).runTrials()) {
         return ExitCode.INCONCLUSIVE;
       }

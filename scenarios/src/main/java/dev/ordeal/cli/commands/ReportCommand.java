@@ -141,7 +141,7 @@ public final class ReportCommand extends Subcommand {
   }
 
   /** The run folders below {@code folder}, or itself. */
-  private static List<Path> runsIn(Path folder) throws IOException {
+  static List<Path> runsIn(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }

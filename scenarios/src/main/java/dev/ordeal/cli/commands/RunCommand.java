@@ -1,6 +1,7 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.cli.options.ChosenEnvironment;
+import dev.ordeal.cli.options.DrillOptions;
 import dev.ordeal.cli.options.EnvironmentOptions;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.LibraryNames;
@@ -22,6 +23,7 @@ import dev.ordeal.host.EnvironmentIntroduction;
 import dev.ordeal.host.control.ControlServer;
 import dev.ordeal.host.control.ControlSocketFolder;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.Terminal;
@@ -35,6 +37,7 @@ import dev.ordeal.trials.Trial;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,6 +85,7 @@ public final class RunCommand extends Subcommand {
       description = "Keeps the environment up after the verdict, until Ctrl-C or `ordeal down`.")
   private boolean keep;
 
+  @Mixin private DrillOptions.Recorded drill = new DrillOptions.Recorded();
   @Mixin private ResultFiles resultFiles = new ResultFiles();
 
   @Override
@@ -90,32 +94,36 @@ public final class RunCommand extends Subcommand {
   }
 
   @Override
-  ExitCode run() {
+  ExitCode run() throws IOException {
     return more.isEmpty() ? runOne() : runAll();
   }
 
   /** One run of each scenario, on one environment where they need the same. */
-  private ExitCode runAll() {
+  private ExitCode runAll() throws IOException {
     List<Path> files = new ArrayList<>(List.of(file));
     files.addAll(more);
     long chosenSeed = Seeds.orRandom(seed);
     TrialOptions options = TrialOptions.oneOfEach(files, environmentOptions, chosenSeed, runs);
     List<TrialSet> sets = options.sets(List.of(), errors);
     if (keep) {
-      errors.add("--keep cannot be used with several scenarios; omit it, or run only one");
+      errors.add(
+          "--keep cannot be used with several scenarios; omit it, or run only one in containers");
     }
     errors.addAll(resultFiles.problems());
     requireValidInput();
     PrintWriter textOut = resultFiles.textOut(spec.commandLine());
     var order = TrialOrder.interleaved(sets, chosenSeed, 1, 1);
     Path folder = options.folder("run", chosenSeed);
-    List<FinishedTrial> all = order.run(chosenSeed, folder, options, textOut);
-    new RunsPrinter(textOut).print(all, options.skipped().size(), folder);
-    resultFiles.write(all, options.skipped(), sets.size(), spec.commandLine());
-    return order.exitCode(all);
+    try (var _ =
+        new DrillSession(drill, environmentOptions.environment(), sets, 1, folder, textOut)) {
+      List<FinishedTrial> all = order.run(chosenSeed, folder, options, textOut);
+      new RunsPrinter(textOut).print(all, options.skipped().size(), folder);
+      resultFiles.write(all, options.skipped(), sets.size(), spec.commandLine());
+      return order.exitCode(all);
+    }
   }
 
-  private ExitCode runOne() {
+  private ExitCode runOne() throws IOException {
     file = LibraryNames.file(file);
     boolean simulated = environmentOptions.isSimulated(errors);
     var problems = new Problems();
@@ -136,6 +144,9 @@ public final class RunCommand extends Subcommand {
     InputErrors.addAll(problems, errors);
     if (scenario.isEmpty() || !errors.isEmpty()) {
       throw invalidInput();
+    }
+    if (scenario.get().plan().offers(Capability.RUNNING_CLUSTER) || drill.confirmed().isPresent()) {
+      return runAll();
     }
     long chosenSeed = Seeds.orRandom(seed);
     Path folder = runs.newFolder(LibraryNames.baseName(file), chosenSeed);

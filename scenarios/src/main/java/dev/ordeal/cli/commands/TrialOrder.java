@@ -7,6 +7,7 @@ import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.live.existing.Drill;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
@@ -68,7 +69,7 @@ record TrialOrder(List<NextTrial> trials) {
     try (var series = new TrialSeries(folder, first, options.isSameCluster());
         var _ = SignalHandler.install(series::interrupt, series::close)) {
       for (NextTrial next : trials) {
-        if (!series.isInterrupted()) {
+        if (!series.isInterrupted() && !series.isStopped()) {
           lines.printStart(next.set(), next.seed());
           List<Consumer<Event>> listeners = new ArrayList<>(lines.live(next.set()));
           listeners.add(times);
@@ -106,6 +107,14 @@ record TrialOrder(List<NextTrial> trials) {
    * The exit code of the worst outcome; {@link ExitCode#COULD_NOT_RUN} if a trial could not be run.
    */
   ExitCode exitCode(List<FinishedTrial> all) {
+    if (trials.stream()
+            .anyMatch(next ->
+                Drill.of(next.set().scenario().plan()).flatMap(Drill::stopReason).isPresent())
+        && all.size() < trials.size()) {
+      return worstOutcome(all)
+          .map(code -> code == ExitCode.HELD ? ExitCode.INCONCLUSIVE : code)
+          .orElse(ExitCode.COULD_NOT_RUN);
+    }
     if (all.size() < trials.size() || all.stream().anyMatch(trial -> trial.judgement().isEmpty())) {
       return ExitCode.COULD_NOT_RUN;
     }

@@ -1,12 +1,15 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.cli.options.DrillOptions;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.cli.output.TrialsPrinter;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,6 +24,7 @@ import picocli.CommandLine.Mixin;
 public final class TrialsCommand extends Subcommand {
   @Mixin private TrialOptions options = new TrialOptions();
 
+  @Mixin private DrillOptions.Recorded drill = new DrillOptions.Recorded();
   @Mixin private ResultFiles resultFiles = new ResultFiles();
 
   @Override
@@ -29,16 +33,21 @@ public final class TrialsCommand extends Subcommand {
   }
 
   @Override
-  ExitCode run() {
+  ExitCode run() throws IOException {
     List<TrialSet> sets = options.sets(List.of(), errors);
     errors.addAll(resultFiles.problems());
     requireValidInput();
     long first = options.firstSeed();
     PrintWriter out = resultFiles.textOut(spec.commandLine());
     var order = TrialOrder.interleaved(sets, first, options.count(), options.count());
-    List<FinishedTrial> all = order.run(first, options.folder("trials", first), options, out);
-    new TrialsPrinter(out).print(all);
-    resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
-    return order.exitCode(all);
+    Path folder = options.folder("trials", first);
+    try (var _ =
+        new DrillSession(
+            drill, sets.getFirst().environment(), sets, options.count(), folder, out)) {
+      List<FinishedTrial> all = order.run(first, folder, options, out);
+      new TrialsPrinter(out).print(all);
+      resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
+      return order.exitCode(all);
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.SignedDrillRecord;
 import dev.ordeal.certificate.StoredCertificate;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.certificate.VerificationKey;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description = {
-      "Verifies the signature and contents of a certificate; starts nothing.",
+      "Verifies the signature and contents of a certificate or drill record; starts nothing.",
       "If the certified files and evidence are next to it, also checks them for changes and judges"
           + " the runs again.",
       "Exit codes: 0 if it is genuine and up to date, and all promises were shown; 1 if it is"
@@ -88,6 +89,13 @@ public final class VerifyCommand extends Subcommand {
   ExitCode run() throws IOException {
     problemOfNewPage().ifPresent(errors::add);
     requireValidInput();
+    Optional<SignedDrillRecord> drill = SignedDrillRecord.read(file);
+    if (drill.isPresent()) {
+      if (newPage != null || recentRun != null) {
+        throw invalidInput("--page and --run are only for certificates; remove them");
+      }
+      return new DrillVerification(file, drill.get()).print(Optional.ofNullable(key), out());
+    }
     StoredCertificate certificate = StoredCertificate.read(file);
     Certification certification = certificate.certification();
     errors.addAll(

@@ -79,7 +79,7 @@ public record RunResult(
         plan.name(),
         AgentDescription.of(plan),
         named(StoreChoice.of(plan)),
-        trial.set().delays().isPresent() ? Simulation.WORLD : "containers",
+        trial.set().world(),
         trial.seed(),
         trial.folder(),
         LastEvent.time(new RunFolder(trial.folder()).events()),

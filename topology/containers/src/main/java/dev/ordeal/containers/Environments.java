@@ -7,6 +7,7 @@ import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.running.Environment;
+import dev.ordeal.live.existing.ExistingEnvironment;
 import dev.ordeal.world.World;
 
 /** Chooses what runs a plan in containers. */
@@ -19,6 +20,9 @@ public final class Environments {
    * @throws EnvironmentFailed when no engine answers, or when its containers cannot be reached
    */
   public static Environment of(EnvironmentPlan plan, World world) {
+    if (plan.kind() == EnvironmentKind.EXISTING) {
+      return ExistingEnvironment.drilled(plan, world);
+    }
     MemberReach.require(plan.images().toxiproxy());
     return plan.kind() == EnvironmentKind.COPY
         ? new ComposeEnvironment(plan, world)

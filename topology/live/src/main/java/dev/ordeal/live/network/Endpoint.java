@@ -12,4 +12,10 @@ public record Endpoint(String address, int port) {
   public String toString() {
     return address + ":" + port;
   }
+
+  /** The reverse of {@link #toString}. */
+  public static Endpoint parse(String text) {
+    int colon = text.lastIndexOf(':');
+    return new Endpoint(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+  }
 }

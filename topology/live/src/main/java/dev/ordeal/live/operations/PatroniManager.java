@@ -69,6 +69,20 @@ public final class PatroniManager extends AgentOperations implements HaManager, 
 
   /** Replaces an agent on its machine. */
   public interface Replacement {
+    /** For nodes that are not Ordeal's. */
+    Replacement NONE =
+        new Replacement() {
+          @Override
+          public boolean isMaintenanceConfigured() {
+            return false;
+          }
+
+          @Override
+          public void replace(NodeName node, AgentPlan.Kind by) throws FaultUnavailable {
+            throw new FaultUnavailable("the agent of " + node + " cannot be replaced");
+          }
+        };
+
     boolean isMaintenanceConfigured() throws FaultUnavailable;
 
     void replace(NodeName node, AgentPlan.Kind by) throws IOException, FaultUnavailable;

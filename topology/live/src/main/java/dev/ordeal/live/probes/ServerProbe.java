@@ -12,6 +12,7 @@ import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.ClientErrors;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.live.sessions.Sql;
+import dev.ordeal.live.sessions.WorkloadTables;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import java.sql.Connection;
@@ -62,16 +63,18 @@ final class ServerProbe implements AutoCloseable {
 
   /** Null from a server in recovery: an attempt to write there would log an error each time. */
   private static final String COMMIT =
-      "select case when not pg_is_in_recovery() then write_probe() end";
+      "select case when not pg_is_in_recovery() then %swrite_probe() end";
 
   private static final String STREAMING =
       "select application_name from pg_stat_replication where state = 'streaming' order by 1";
 
+  private final String prefix;
   private final KeptConnection views;
   private final KeptConnection commits;
   private final KeptConnection queries;
 
   ServerProbe(Endpoint endpoint, Login login) {
+    this.prefix = WorkloadTables.prefix(login);
     this.views = new KeptConnection(endpoint, login);
     this.commits = new KeptConnection(endpoint, login);
     this.queries = new KeptConnection(endpoint, login);
@@ -127,7 +130,7 @@ final class ServerProbe implements AutoCloseable {
 
   CommitView commit(Duration limit) {
     try {
-      Optional<Integer> timeline = commits.execute(limit, ServerProbe::writeTimeline);
+      Optional<Integer> timeline = commits.execute(limit, this::writeTimeline);
       return new CommitView(
           timeline.isPresent() ? CommitResult.COMMITTED : CommitResult.READ_ONLY, timeline);
     } catch (TimeoutException e) {
@@ -217,7 +220,10 @@ final class ServerProbe implements AutoCloseable {
 
   Optional<Rows> rows(String writer, Duration limit) {
     return column(
-            Long.class, limit, "select number from append where writer = ? order by id", writer)
+            Long.class,
+            limit,
+            "select number from " + prefix + "append where writer = ? order by id",
+            writer)
         .map(RowSummary::of);
   }
 
@@ -246,8 +252,8 @@ final class ServerProbe implements AutoCloseable {
     }
   }
 
-  private static Optional<Integer> writeTimeline(Connection connection) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(COMMIT);
+  private Optional<Integer> writeTimeline(Connection connection) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(COMMIT.formatted(prefix));
         ResultSet row = statement.executeQuery()) {
       row.next();
       int timeline = row.getInt(1);

@@ -56,7 +56,8 @@ public final class JdbcSessions implements Sessions {
     this.nodes = nodes;
     this.readerAddress = readerAddress;
     String schema = login.properties().get(WorkloadTables.SCHEMA);
-    String prefix = schema == null ? "" : schema + ".";
+    String prefix =
+        login.properties().getOrDefault(WorkloadTables.PREFIX, schema == null ? "" : schema + ".");
     onPrimary = new WorkloadStatements(prefix, true);
     onReplicas = new WorkloadStatements(prefix, false);
   }
@@ -67,6 +68,41 @@ public final class JdbcSessions implements Sessions {
         new ServingNodes(
             addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login));
     return new Route(plan, addresses, login, nodes).sessions(0, addresses::listen);
+  }
+
+  /**
+   * Sessions at the URLs of a cluster that already runs.
+   *
+   * @param nodes none if only the route is known
+   * @param direct the login at the nodes' own addresses
+   */
+  public static Sessions atUrls(
+      UrlRoute writes, UrlRoute reads, List<NodeName> nodes, Addresses addresses, Login direct) {
+    var sessions =
+        new JdbcSessions(
+            entry ->
+                switch (entry) {
+                  case Entry.Primary _ -> writes.hosts;
+                  case Entry.Replicas _ -> reads.hosts;
+                  case Entry.Beside(var node) ->
+                      new HostList(
+                          List.of(addresses.of(node, ServicePorts.POSTGRESQL)), Target.ANY, direct);
+                },
+            new ServingNodes(
+                addresses::memberAt, nodes, node -> startTime(addresses, node, direct)),
+            writes.login(),
+            Optional.empty());
+    return new Sessions() {
+      @Override
+      public Session open(Entry entry, Duration limit) throws SessionFailure {
+        return sessions.open(entry, limit);
+      }
+
+      @Override
+      public boolean areScarce() {
+        return true;
+      }
+    };
   }
 
   private record Route(EnvironmentPlan plan, Addresses addresses, Login login, ServingNodes nodes) {

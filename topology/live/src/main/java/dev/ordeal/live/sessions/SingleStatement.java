@@ -34,9 +34,15 @@ public final class SingleStatement {
   /** The first column of all rows of these statements, each of which is a transaction. */
   public static List<String> column(
       Endpoint server, Login login, List<String> statements, Duration limit) throws SQLException {
+    try (Connection connection = JdbcConnector.open(server, login, new Properties(), limit)) {
+      return column(connection, statements, limit);
+    }
+  }
+
+  static List<String> column(Connection connection, List<String> statements, Duration limit)
+      throws SQLException {
     List<String> values = new ArrayList<>();
-    try (Connection connection = JdbcConnector.open(server, login, new Properties(), limit);
-        Statement statement = connection.createStatement()) {
+    try (Statement statement = connection.createStatement()) {
       connection.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
       for (String sql : statements) {
         if (statement.execute(sql)) {

@@ -26,7 +26,7 @@ public final class Sql {
    * primary in which it sees a volatile function or a system catalog.
    */
   static final String SERVER_VIEW =
-      "create or replace view server (address, start_time, timeline) as select %s, %s;"
+      "create or replace view PREFIX_server (address, start_time, timeline) as select %s, %s;"
           .formatted(SERVER, TIMELINE);
 
   private Sql() {}

@@ -27,9 +27,10 @@ final class WorkloadStatements {
    */
   WorkloadStatements(String prefix, boolean forPrimary) {
     String read =
-        (forPrimary ? TO_PRIMARY : "") + "select server.*, coalesce((%s), 0) from %sserver";
+        (forPrimary ? TO_PRIMARY : "")
+            + "select server.*, coalesce((%s), 0) from %sserver as server";
     String upsert =
-        "insert into %sregister (key, value) values (?, ?)".formatted(prefix)
+        "insert into %sregister as register (key, value) values (?, ?)".formatted(prefix)
             + " on conflict (key) do update set value = excluded.value";
     String swapped =
         TO_PRIMARY + "with swapped as (%s returning 1) select %s, (select count(*) from swapped)";

@@ -14,27 +14,26 @@ import java.util.Properties;
 public final class WorkloadTables {
   private static final String DEFINITIONS =
       """
-      create table if not exists append (
+      create table if not exists PREFIX_append (
         id bigint generated always as identity primary key,
         writer text not null,
         number bigint not null,
         at timestamptz not null default clock_timestamp());
-      create index if not exists append_by_writer on append (writer, number);
-      create table if not exists register (key text primary key, value bigint not null);
-      create table if not exists probe (
+      create index if not exists PREFIX_append_by_writer on PREFIX_append (writer, number);
+      create table if not exists PREFIX_register (key text primary key, value bigint not null);
+      create table if not exists PREFIX_probe (
         id bigint generated always as identity,
         at timestamptz not null default clock_timestamp());
       -- A row of its own each time: an update would wait for one that hangs.
-      create or replace function write_probe() returns int language plpgsql as $$
+      create or replace function PREFIX_write_probe() returns int language plpgsql as $$
         declare timeline int;
         begin
-          insert into probe default values returning %s into timeline;
+          insert into PREFIX_probe default values returning %s into timeline;
           return timeline;
         end $$;
       """
               .formatted(Sql.WRITTEN_TIMELINE)
-          + Sql.SERVER_VIEW
-          + "truncate append, register, probe;";
+          + Sql.SERVER_VIEW;
 
   /** Clients may log in as another user, whom a connection pooler may replace again. */
   private static final String GRANTS =
@@ -43,7 +42,31 @@ public final class WorkloadTables {
   /** The driver's property for the schema in which the tables are. */
   public static final String SCHEMA = "currentSchema";
 
+  /** A property of a login: the beginning of all names, in a database that is not Ordeal's. */
+  public static final String PREFIX = "ordealPrefix";
+
+  private static final String TRUNCATE = "truncate PREFIX_append, PREFIX_register, PREFIX_probe;";
+  private static final String DROP =
+      "drop view if exists PREFIX_server; drop function if exists PREFIX_write_probe; drop table if"
+          + " exists PREFIX_append, PREFIX_register, PREFIX_probe;";
+
   private WorkloadTables() {}
+
+  /** Fails if any of the names exists. */
+  public static String creation(String prefix) {
+    return DEFINITIONS
+        .replace(" if not exists", "")
+        .replace(" or replace", "")
+        .replace("PREFIX_", prefix);
+  }
+
+  public static String removal(String prefix) {
+    return DROP.replace("PREFIX_", prefix);
+  }
+
+  public static String prefix(Login login) {
+    return login.properties().getOrDefault(PREFIX, "");
+  }
 
   /**
    * Creates the login's schema, if it names one, and the tables that are missing, and empties all
@@ -59,7 +82,7 @@ public final class WorkloadTables {
       if (schema != null) {
         createSchema(statement, schema);
       }
-      statement.execute(DEFINITIONS);
+      statement.execute((DEFINITIONS + TRUNCATE).replace("PREFIX_", ""));
       if (schema != null) {
         statement.execute(GRANTS.replace("SCHEMA", schema));
       }

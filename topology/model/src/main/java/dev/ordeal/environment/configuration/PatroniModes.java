@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The replication mode of an environment file for Patroni's {@code synchronous_mode}. */
 public final class PatroniModes {
-  static final String ASYNCHRONOUS = "asynchronous";
+  public static final String ASYNCHRONOUS = "asynchronous";
   static final String QUORUM = "quorum";
 
   private static final Set<String> TRUE = Set.of("on", "true", "yes", "1");

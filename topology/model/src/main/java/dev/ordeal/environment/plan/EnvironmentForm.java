@@ -190,7 +190,8 @@ final class EnvironmentForm {
           VirtualAddressPlan.KEY,
           SecurityForm.SECURITY,
           Versions.VERSIONS,
-          ComposeForm.COMPOSE);
+          ComposeForm.COMPOSE,
+          ExistingForm.EXISTING);
 
   /** Changes to an environment, within a scenario. */
   static final Form CHANGES =

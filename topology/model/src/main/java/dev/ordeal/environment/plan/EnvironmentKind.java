@@ -18,7 +18,9 @@ public enum EnvironmentKind {
   BUILT("is not supported in containers", "choose another environment"),
   /** A copy of a user's Compose project. */
   COPY("is not supported for Compose environments", "use an environment without `compose`"),
-  SIMULATED("cannot be simulated", "run the scenario in containers");
+  SIMULATED("cannot be simulated", "run the scenario in containers"),
+  /** A cluster that already runs. */
+  EXISTING("is refused on a cluster that already runs", "use an environment in containers");
 
   private final String unsupported;
   private final String hint;
@@ -51,11 +53,14 @@ public enum EnvironmentKind {
 
   private static Offer offer(Capability capability) {
     Offer each = by(BUILT, COPY, SIMULATED);
+    Offer all = by(values());
     Offer real = by(BUILT, COPY);
     Offer own = by(BUILT, SIMULATED);
     return switch (capability) {
-      case SERVERS, STORAGE, WRITE_ROUTE, READ_ROUTE, READ_SHARES -> each;
-      case PROCESS_CONTROL, NETWORK_CONTROL, DISK_SPACE -> each;
+      case SERVERS, STORAGE, WRITE_ROUTE, READ_ROUTE, READ_SHARES -> all;
+      case PROCESS_CONTROL, NETWORK_CONTROL -> all;
+      case DISK_SPACE -> each;
+      case RUNNING_CLUSTER -> by(EXISTING);
       case INSTRUMENTED_MEMBERS, MANAGED_SETTINGS -> own;
       case KNOWN_NAMES, KNOWN_CONNECTIONS, FULL_ACCESS -> own;
       case OWN_CONTAINERS, STORE_DATA, RECYCLING, BOTH_AGENTS -> by(BUILT);
@@ -66,16 +71,16 @@ public enum EnvironmentKind {
       case REAL_PROGRAMS -> real;
       case SIMULATION -> by(SIMULATED);
       case COMPOSE_PROJECT -> by(COPY);
-      case REPLICA -> each.when(plan -> plan.nodes().size() > 1);
-      case SYNCHRONOUS_MODE -> each.when(plan -> plan.replication().mode() != Mode.ASYNCHRONOUS);
+      case REPLICA -> all.when(plan -> plan.nodes().size() > 1);
+      case SYNCHRONOUS_MODE -> all.when(plan -> plan.replication().mode() != Mode.ASYNCHRONOUS);
       case STRICT_MODE ->
-          each.when(plan ->
+          all.when(plan ->
               plan.replication().mode() == Mode.STRICT
                   || (plan.offers(Capability.SYNCHRONOUS_MODE)
                       && plan.agent().isOn("synchronous_mode_strict")));
-      case QUORUM_MODE -> each.when(plan -> plan.replication().mode() == Mode.QUORUM);
+      case QUORUM_MODE -> all.when(plan -> plan.replication().mode() == Mode.QUORUM);
       case FAILSAFE_MODE -> own.when(plan -> plan.agent().isOn("failsafe_mode"));
-      case TWO_REPLICAS -> each.when(plan -> plan.nodes().size() > 2);
+      case TWO_REPLICAS -> all.when(plan -> plan.nodes().size() > 2);
       // The file of a copy does not show this setting, but no other agent has it.
       case FAST_FAILOVER ->
           each.when(plan ->
@@ -83,14 +88,17 @@ public enum EnvironmentKind {
                   ? plan.offers(Capability.REFERENCE_AGENT)
                   : plan.agent().isOn(FastFailoverSetting.NAME));
       case NO_OUTSIDE_STORE ->
-          each.when(runs(Kind.OTHER).or(plan -> plan.offers(Capability.STORE)));
+          all.when(
+              runs(Kind.OTHER)
+                  .or(plan -> plan.offers(Capability.STORE) || plan.kind() == EXISTING));
       case ARCHIVE -> own.when(EnvironmentPlan::hasArchive);
-      case REST_API -> each.when(EnvironmentKind::hasRestApi);
+      case REST_API -> all.when(EnvironmentKind::hasRestApi);
       // Only the running nodes show whether another agent is repmgr.
-      case SWITCHOVER -> each.when(runs(Kind.OTHER).or(EnvironmentKind::hasRestApi));
-      case REFERENCE_AGENT -> each.when(runs(Kind.REFERENCE));
+      case SWITCHOVER -> all.when(runs(Kind.OTHER).or(EnvironmentKind::hasRestApi));
+      case REFERENCE_AGENT -> all.when(runs(Kind.REFERENCE));
       case PATRONI ->
-          real.when(plan -> plan.agent().replaceableBy(Set.of()).kinds().contains(Kind.PATRONI));
+          by(BUILT, COPY, EXISTING)
+              .when(plan -> plan.agent().replaceableBy(Set.of()).kinds().contains(Kind.PATRONI));
       case STORE -> each.when(plan -> !plan.store().members().isEmpty());
       case REPLICATED_STORE -> each.when(plan -> plan.store().members().size() > 1);
       case FIVE_STORE_MEMBERS -> each.when(plan -> plan.store().members().size() >= 5);
@@ -108,8 +116,10 @@ public enum EnvironmentKind {
       case CONSUL_AGENTS -> by(BUILT).when(plan -> plan.store().kind().clientAgent().isPresent());
       case NAMED_PEERS -> by(BUILT).when(plan -> plan.store().kind().clientAgent().isEmpty());
       case PROXY_PROTOCOL -> by(BUILT).when(EnvironmentKind::hasProxyProtocol);
-      case READ_PORT -> each.when(EnvironmentPlan::takesReads);
-      case ROUTED_READS -> each.when(plan -> !(plan.route() instanceof ClientRoute.Direct));
+      case READ_PORT -> all.when(EnvironmentPlan::takesReads);
+      case ROUTED_READS ->
+          all.when(
+              plan -> plan.kind() == EXISTING || !(plan.route() instanceof ClientRoute.Direct));
       case BALANCED_READS ->
           each.when(plan -> !plan.readsIncludePrimary() && plan.route().balance().isPresent());
     };

@@ -42,7 +42,8 @@ public record EnvironmentPlan(
     ConnectionSecurity security,
     Optional<PoolerPlan> pooler,
     @Internal StoragePlan storage,
-    @Internal Optional<VirtualAddressPlan> virtualAddress) {
+    @Internal Optional<VirtualAddressPlan> virtualAddress,
+    @Internal Optional<ExistingPlan> existing) {
   @Internal
   public EnvironmentPlan {
     nodes = List.copyOf(nodes);
@@ -79,6 +80,7 @@ public record EnvironmentPlan(
         security,
         pooler,
         StoragePlan.USUAL,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -154,7 +156,9 @@ public record EnvironmentPlan(
   /** What runs this plan, unless it is simulated. */
   @Internal
   public EnvironmentKind kind() {
-    return compose.isPresent() ? EnvironmentKind.COPY : EnvironmentKind.BUILT;
+    return existing.isPresent()
+        ? EnvironmentKind.EXISTING
+        : compose.isPresent() ? EnvironmentKind.COPY : EnvironmentKind.BUILT;
   }
 
   @Internal
@@ -205,7 +209,9 @@ public record EnvironmentPlan(
 
   /** Whether clients can reach replicas; a user's own proxy may have no port for that. */
   public boolean takesReads() {
-    return !readLinks().isEmpty();
+    return existing
+        .map(cluster -> cluster.reads().isPresent())
+        .orElseGet(() -> !readLinks().isEmpty());
   }
 
   /**
@@ -214,7 +220,7 @@ public record EnvironmentPlan(
    */
   public boolean readsIncludePrimary() {
     return switch (route) {
-      case ClientRoute.Direct _ -> true;
+      case ClientRoute.Direct _ -> existing.isEmpty();
       case ClientRoute.Proxied proxied ->
           readsShareAPort()
               || proxied.proxies().stream()
@@ -277,7 +283,8 @@ public record EnvironmentPlan(
         security,
         pooler,
         storage,
-        virtualAddress);
+        virtualAddress,
+        existing);
   }
 
   /** The same plan with other images. */
@@ -306,6 +313,7 @@ public record EnvironmentPlan(
         security,
         pooler,
         storage,
-        virtualAddress);
+        virtualAddress,
+        existing);
   }
 }

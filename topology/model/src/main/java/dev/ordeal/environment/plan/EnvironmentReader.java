@@ -99,7 +99,7 @@ public final class EnvironmentReader {
                 FILE.readPartly(merged.root(), problems)
                     .map(values ->
                         changed(
-                            values.has(COMPOSE)
+                            values.has(COMPOSE) || values.has(ExistingForm.EXISTING)
                                 ? defaultsOfCopy(name)
                                 : ImportedProxyPlans.importing(defaults(name), merged.proxy()),
                             values,
@@ -211,18 +211,25 @@ public final class EnvironmentReader {
   private static EnvironmentPlan changed(EnvironmentPlan base, Values values, Problems problems) {
     StorePlan store =
         values.get(STORE).map(part -> StoreForm.read(base.store(), part)).orElse(base.store());
+    Optional<ExistingPlan> existing =
+        values.get(ExistingForm.EXISTING).map(ExistingForm::plan).or(base::existing);
     Optional<PoolerPlan> pooler =
         values.get(PoolerPlan.POOLER, UnaryOperator.identity()).apply(base.pooler());
     var plan =
         new EnvironmentPlan(
             base.name(),
-            values.get(NODES).map(EnvironmentReader::names).orElse(base.nodes()),
+            existing
+                .map(ExistingPlan::nodes)
+                .or(() -> values.get(NODES).map(EnvironmentReader::names))
+                .orElse(base.nodes()),
             values
                 .get(REPLICATION)
                 .map(part -> replication(base.replication(), part))
                 .orElse(base.replication()),
-            store,
-            route(base, values, pooler.isPresent()),
+            existing.isPresent() ? StorePlan.usual(StoreKind.DEFAULT, 0) : store,
+            existing.isPresent()
+                ? new ClientRoute.Direct()
+                : route(base, values, pooler.isPresent()),
             values.get(AGENT).map(part -> agent(base.agent(), part)).orElse(base.agent()),
             parameters(base.parameters(), values),
             values.get(DISK).map(size -> (int) (size / MEGABYTE)).orElse(base.diskMegabytes()),
@@ -234,7 +241,8 @@ public final class EnvironmentReader {
             base.storage().changed(values),
             values
                 .get(VirtualAddressPlan.KEY, UnaryOperator.identity())
-                .apply(base.virtualAddress()));
+                .apply(base.virtualAddress()),
+            existing);
     EnvironmentRules.check(plan, values, problems);
     return values
         .get(COMPOSE)

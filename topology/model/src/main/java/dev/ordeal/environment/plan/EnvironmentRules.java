@@ -65,6 +65,10 @@ final class EnvironmentRules {
 
   /** Checks {@code plan}; problems refer to the keys of {@code file} that cause them. */
   static void check(EnvironmentPlan plan, Values file, Problems problems) {
+    if (file.has(ExistingForm.EXISTING) || plan.existing().isPresent()) {
+      ExistingForm.check(file, problems);
+      return;
+    }
     checkNames(plan, file, problems);
     RouteRules.check(plan, file, problems);
     plan.virtualAddress().ifPresent(address -> address.check(plan, file, problems));

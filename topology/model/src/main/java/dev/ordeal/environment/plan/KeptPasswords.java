@@ -10,6 +10,8 @@ import java.util.List;
 public final class KeptPasswords {
   private static final String HEADING = "# The passwords of the original file were removed.";
 
+  static final String WITHOUT_COMMANDS = "# The commands of the original file were removed.";
+
   private KeptPasswords() {}
 
   /**
@@ -19,6 +21,12 @@ public final class KeptPasswords {
   public static String removedFrom(String text) {
     return LocatedYaml.read("environment", text, new Problems())
         .map(root -> {
+          if (root.at(ExistingForm.EXISTING.name()).isPresent()) {
+            return YamlRewriter.write(
+                WITHOUT_COMMANDS,
+                root,
+                (keys, value) -> ExistingForm.isCommand(keys) ? "exit 1" : value.text());
+          }
           List<Position> passwords = EnvironmentReader.plainPasswords(root);
           return passwords.isEmpty()
               ? text

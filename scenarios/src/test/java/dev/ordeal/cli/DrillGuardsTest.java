@@ -1,0 +1,142 @@
+package dev.ordeal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.environment.plan.KeptPasswords;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each of these must end before anything connects to the cluster or runs a command. */
+class DrillGuardsTest {
+  @TempDir private Path folder;
+  private ServerSocketChannel cluster;
+  private Path environment;
+
+  @BeforeEach
+  void describeCluster() throws IOException {
+    cluster =
+        ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    cluster.configureBlocking(false);
+    environment =
+        Files.writeString(
+            folder.resolve("shop.yaml"),
+            """
+            existing:
+              cluster: shop
+              writes: postgresql://app@ADDRESS/shop
+              members:
+                db1: { postgresql: ADDRESS, rest-api: http://ADDRESS }
+                db2: { postgresql: ADDRESS, rest-api: http://ADDRESS }
+              faults:
+                stop: { run: touch touched, undo: touch touched }
+                isolate: { run: touch touched, undo: touch touched }
+            """
+                .replace("ADDRESS", "127.0.0.1:" + cluster.socket().getLocalPort()));
+  }
+
+  @AfterEach
+  void nothing_was_touched() throws IOException {
+    try (var listener = cluster) {
+      assertThat(listener.accept()).isNull();
+    }
+    assertThat(folder.resolve("touched")).doesNotExist();
+  }
+
+  @Test
+  void without_the_name_of_the_cluster_only_the_plan_is_printed() throws IOException {
+    for (String option : List.of("--seed=1", "--confirm=depot")) {
+      var called =
+          refused(
+              "add --confirm shop",
+              "trials",
+              scenario("stop: leader"),
+              "--count=3",
+              "--environment=" + environment,
+              option);
+      assertThat(called.output())
+          .contains("3 faults in 3 runs", "3 x stop: agent and server are stopped");
+    }
+    refused("add --confirm shop", "run", scenario("stop: leader"), "--environment=" + environment);
+    refused("add --confirm shop", "assess", environment.toString(), "--runs=" + folder);
+    refused(
+        "add --confirm shop",
+        "certify",
+        scenario("stop: leader"),
+        "--environment=" + environment,
+        "--promise=writes-out: { at-most: 30s, in: 90% }",
+        "--key=" + folder + "/key.pem",
+        "--folder=" + folder + "/certification");
+    refused(
+        "with --confirm",
+        "compare",
+        scenario("stop: leader"),
+        "--environment=" + environment,
+        "--runs=" + folder);
+  }
+
+  @Test
+  void commands_come_neither_from_a_scenario_nor_from_a_kept_copy() throws IOException {
+    refused("only from the command line", "run", scenario("stop: leader"), "--confirm=shop");
+    Files.writeString(environment, KeptPasswords.removedFrom(Files.readString(environment)));
+    assertThat(environment).content().doesNotContain("touch");
+    refused(
+        "cannot start a drill",
+        "run",
+        scenario("stop: leader"),
+        "--environment=" + environment,
+        "--confirm=shop");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          switchover: {}                         | does not allow `switchover`
+          pause: { agent: leader }               | does not allow `freeze-agent`
+          sql: { on: leader, run: select 1 }     | is refused
+          exec: { on: leader, run: ls }          | is refused
+          delete-keys: all                       | is refused
+          promote-server: db2                    | is refused
+          wipe: db2                              | is refused
+          reinitialize: db2                      | is refused
+          reconfigure: { ttl: 40 }               | is refused
+          cut: { between: db1, and: clients, by: silence } | is refused
+          """)
+  void other_steps_are_refused(String step, String message) throws IOException {
+    refused(message, "run", scenario(step), "--environment=" + environment, "--confirm=shop");
+  }
+
+  @Test
+  void a_password_in_the_file_is_refused_and_not_repeated() throws IOException {
+    Files.writeString(environment, Files.readString(environment).replace("app@", "app:made-up@"));
+    assertThat(refused("3:11: the URL has a password", "undo", environment.toString()).error())
+        .doesNotContain("made-up");
+  }
+
+  private static Called refused(String message, String... arguments) {
+    var called = Called.with(arguments);
+    assertThat(called.error()).hasLineCount(1).contains(message);
+    assertThat(called.exitCode()).isEqualTo(2);
+    return called;
+  }
+
+  private String scenario(String step) throws IOException {
+    return Files.writeString(
+            folder.resolve("s.yaml"),
+            "{ scenario: s, environment: shop, workload: { writes: 50/s }, steps: [%s], promises: { leaders-at-once: { at-most: 1 } } }"
+                .formatted(step))
+        .toString();
+  }
+}

@@ -1,0 +1,288 @@
+package dev.ordeal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordeal.certificate.SigningKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Three hosts with systemd and Debian's Patroni, etcd, HAProxy and keepalived, which Ordeal reaches
+ * by SSH and their ports.
+ */
+@Tag("container")
+@Tag("full")
+@Tag("alone")
+class DrillIT {
+  private static final String PASSWORD = "made-up-for-the-application";
+  private static final Duration RECOVERY = Duration.ofMinutes(3);
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private static Path folder;
+
+  private static TestHosts hosts;
+  private static String adopted;
+  private static String dump;
+
+  @BeforeAll
+  static void start() throws Exception {
+    hosts = new TestHosts();
+    TestHosts.local(
+        "docker",
+        "build",
+        "--network=host",
+        "--tag=ordeal-test/host:local",
+        System.getProperty("ordeal.home") + "/scenarios/src/test/resources/hosts");
+    TestHosts.local("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder + "/key");
+    for (int number = 1; number <= 3; number++) {
+      hosts.start(
+          number,
+          "--cgroupns=private",
+          "--cap-add=SYS_ADMIN",
+          "--cap-add=NET_ADMIN",
+          "--cap-add=SYS_PTRACE",
+          "--security-opt=apparmor=unconfined",
+          "--tmpfs=/run",
+          "--tmpfs=/run/lock",
+          "ordeal-test/host:local",
+          "" + number,
+          hosts.address(1).replaceFirst("\\.1$", ""),
+          Files.readString(folder.resolve("key.pub")));
+    }
+    awaitHealth();
+    superuser(
+        "psql -c \"create user app password '%s'; grant create on schema public to app; set role app; create table append as select 1; create table register as select 2; create table probe as select 3\""
+            .formatted(PASSWORD));
+    dump = dump();
+    ordeal(
+        0,
+        "adopt",
+        "http://" + hosts.address(11) + ":8008",
+        "--writes=postgresql://app@" + hosts.address(100) + ":5000/postgres");
+    adopted =
+        Files.readString(folder.resolve("environment.yaml"))
+            .replace(
+                "[ssh]",
+                "[ssh, -Fnone, -ikey, -ldrill, -oIdentityAgent=none, -oUserKnownHostsFile=known,"
+                    + " -oStrictHostKeyChecking=accept-new]");
+  }
+
+  @AfterAll
+  static void stop() {
+    hosts.close();
+  }
+
+  @AfterEach
+  void nothing_remains() throws Exception {
+    awaitHealth();
+    assertThat(dump()).isEqualTo(dump);
+    assertThat(new ProcessBuilder("grep", "-rq", PASSWORD, folder.toString()).start().waitFor())
+        .as("no file has the password")
+        .isOne();
+  }
+
+  @Test
+  void a_quick_assessment_gives_a_record_that_verifies() throws Exception {
+    allow();
+    String output =
+        ordeal(
+            0,
+            "assess",
+            "environment.yaml",
+            "--quick",
+            "--rpo=0",
+            "--confirm=shop",
+            "--key=signer.pem");
+    assertThat(output).contains("met in 4 failures");
+    String record = output.replaceFirst("(?s).*drill record: (\\S+).*", "$1");
+    assertThat(
+            ordeal(
+                0,
+                "verify",
+                record,
+                "--key=" + SigningKey.publicFile(folder.resolve("signer.pem"))))
+        .contains("power-off db", "4 of 4 runs", "genuine");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "power-off: any-replica",
+        "kill: any-replica",
+        "stop: any-replica",
+        "pause: any-replica",
+        "pause: { agent: any-replica }",
+        "kill: { server: any-replica }",
+        "cut: { between: any-replica, and: everything-else, by: silence }",
+        "cut: { between: leader, and: every-replica, services: postgresql, by: silence }"
+      })
+  void the_hosts_heal_by_the_deadline_if_ordeal_is_killed(String step) throws Exception {
+    allow("deadline: 5m", "deadline: 8s");
+    try (var ordeal = process(drill(step + ", wait: 10m"))) {
+      await()
+          .atMost(RECOVERY)
+          .untilAsserted(() ->
+              assertThat(newestEvents())
+                  .as(ordeal.printed())
+                  .contains("SEEN_TO_BITE")
+                  .doesNotContain("RunEnded"));
+      ordeal.kill();
+    }
+    await().atMost(Duration.ofSeconds(8 + 4)).untilAsserted(DrillIT::assertNoFault);
+    awaitHealth();
+    assertThat(ordeal(2, drill(step))).contains("an earlier drill has left");
+    assertThat(ordeal(0, "undo", "environment.yaml")).contains("undone: the tables");
+  }
+
+  @Test
+  void a_host_heals_by_the_deadline_if_ssh_is_lost() throws Exception {
+    Files.writeString(folder.resolve("once"), "mkdir used && exec \"$@\"");
+    allow("deadline: 5m", "deadline: 8s", "[ssh,", "[sh, once, ssh,");
+    assertThat(ordeal(3, drill("stop: asynchronous-standby")))
+        .contains("could not undo `stop`", "ordeal undo");
+    awaitHealth();
+    allow();
+    ordeal(0, "undo", "environment.yaml");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exit 7, status 7", "sleep 60, did not end within"})
+  void no_fault_follows_a_command_that_fails_or_hangs(String command, String message)
+      throws Exception {
+    Files.deleteIfExists(folder.resolve("calls"));
+    allow(
+        "stop: systemd",
+        "stop: { run: 'echo run >>calls; " + command + "', undo: 'echo undo >>calls' }",
+        "deadline: 5m",
+        "command-limit: 2s");
+    assertThat(ordeal(3, drill("stop: db1, stop: db2")))
+        .contains("The drill was ended: `stop` on db1 failed", message);
+    assertThat(folder.resolve("calls")).hasContent("run\nundo");
+  }
+
+  @Test
+  void no_fault_begins_in_another_or_a_degraded_cluster_or_with_a_wrong_login() throws Exception {
+    allow("identifier: \"", "identifier: \"1");
+    assertThat(ordeal(2, drill("stop: leader"))).contains("belongs to another cluster");
+    allow("//app@", "//postgres@");
+    assertThat(ordeal(2, drill("stop: leader"))).contains("password authentication failed");
+    allow();
+    hosts.on(2, "root", "systemctl stop patroni");
+    assertThat(ordeal(2, drill("stop: leader"))).containsPattern("not healthy|could not connect");
+    assertThat(newestEvents()).doesNotContain("FaultMarked");
+    hosts.on(2, "root", "systemctl start patroni");
+  }
+
+  /** Switches every fault on, and replaces pairs of old and new text. */
+  private static void allow(String... replacements) throws IOException {
+    String text =
+        adopted.replace("switchover: off", "switchover: on").replace(": off", ": systemd");
+    for (int i = 0; i < replacements.length; i += 2) {
+      text = text.replace(replacements[i], replacements[i + 1]);
+    }
+    Files.writeString(folder.resolve("environment.yaml"), text);
+  }
+
+  private static String[] drill(String steps) throws Exception {
+    TestHosts.local("rm", "-rf", folder + "/latest");
+    Files.writeString(
+        folder.resolve("s.yaml"),
+        "{ scenario: s, environment: three-nodes, offset: none, warm-up: 1s, workload: { writes: 50/s }, steps: [%s], promises: { leaders-at-once: { at-most: 1 } } }"
+            .formatted(steps));
+    return new String[] {
+      "trials",
+      "s.yaml",
+      "--count=2",
+      "--environment=environment.yaml",
+      "--confirm=shop",
+      "--key=signer.pem",
+      "--runs=latest"
+    };
+  }
+
+  private static String newestEvents() throws IOException {
+    try (var files = Files.walk(Files.createDirectories(folder.resolve("latest")))) {
+      Optional<Path> events = files.filter(file -> file.endsWith("events.jsonl")).findFirst();
+      return events.isEmpty()
+          ? ""
+          : Files.readString(events.get())
+              .lines()
+              .filter(line -> line.contains("FaultMarked") || line.contains("RunEnded"))
+              .collect(Collectors.joining("\n"));
+    }
+  }
+
+  private static CommandLineProcess process(String... arguments) throws IOException {
+    return CommandLineProcess.start(
+        folder,
+        Map.of(
+            "PGPASSWORD",
+            PASSWORD,
+            "XDG_STATE_HOME",
+            folder + "/state",
+            "DOCKER_HOST",
+            "unix://" + folder + "/no-engine"),
+        arguments);
+  }
+
+  private static String ordeal(int exitCode, String... arguments) throws Exception {
+    try (var ordeal = process(arguments)) {
+      assertThat(ordeal.await(TestHosts.LIMIT)).as(ordeal.printed()).isEqualTo(exitCode);
+      return ordeal.printed();
+    }
+  }
+
+  private static String superuser(String command) {
+    return hosts.on(
+        1,
+        "postgres",
+        "export PGHOST=%s PGPORT=5000 PGCONNECT_TIMEOUT=3 PGPASSWORD=made-up-for-hosts; %s"
+            .formatted(hosts.address(100), command));
+  }
+
+  private static String dump() {
+    return superuser("pg_dump").replaceAll("restrict \\w+", "");
+  }
+
+  private static void assertNoFault() {
+    for (int number = 1; number <= 3; number++) {
+      assertThat(
+              hosts.on(
+                  number,
+                  "root",
+                  "systemctl is-active patroni; nft list tables; ls /run; grep -hs ^State"
+                      + " /proc/*/status || true"))
+          .doesNotContain("ordeal_", "stopped");
+    }
+  }
+
+  private static void awaitHealth() {
+    await()
+        .atMost(RECOVERY)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() ->
+            assertThat(
+                    superuser(
+                        "psql -Atc \"select sync_state from pg_stat_replication where state ="
+                            + " 'streaming' order by 1\""))
+                .isEqualTo("async\nsync"));
+    assertNoFault();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.ordeal.live.existing;
+
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.configuration.PatroniModes;
+import dev.ordeal.environment.plan.DatabaseUrl;
+import dev.ordeal.environment.plan.DrillFault;
+import dev.ordeal.environment.plan.ExistingPlan.Member;
+import dev.ordeal.environment.plan.MemberNames;
+import dev.ordeal.yaml.Quantity;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What is known about a cluster that already runs, as the text of an environment file.
+ *
+ * @param identity the lines with its name and system identifier
+ * @param settings the lines with {@code agent} and {@code replication}
+ */
+public record ClusterDescription(
+    SortedMap<String, Member> members, String identity, String settings) {
+  /** Of servers at {@code host:port}, under any agent or none. */
+  public static ClusterDescription ofServers(List<String> addresses) {
+    SortedMap<String, Member> members = new TreeMap<>();
+    addresses.forEach(address ->
+        members.put("node" + (members.size() + 1), new Member(address, Optional.empty())));
+    return new ClusterDescription(members, "", "agent: { kind: other }\n");
+  }
+
+  /**
+   * @throws UnsupportedProject if Patroni does not answer, or a member has no address
+   */
+  public static ClusterDescription of(PatroniApi api) {
+    JsonNode status = api.get("/patroni", "patroni");
+    List<JsonNode> listed = api.get("/cluster", "members").path("members").valueStream().toList();
+    var names =
+        MemberNames.ofServices(
+            listed.stream().map(member -> member.path("name").asString("")).toList());
+    SortedMap<String, Member> members = new TreeMap<>();
+    for (JsonNode member : listed) {
+      String name = String.valueOf(names.get(member.path("name").asString("")));
+      if (!member.has("host") || !member.has("api_url")) {
+        throw new UnsupportedProject(
+            "the member " + name + " has no address; try again when it runs");
+      }
+      members.put(
+          name,
+          new Member(
+              member.path("host").asString().replaceFirst("^[^\\[]*:.*", "[$0]")
+                  + ":"
+                  + member.path("port").asInt(ServicePorts.POSTGRESQL),
+              Optional.of(new PatroniApi(member.path("api_url").asString()).url())));
+    }
+    String identity =
+        "  cluster: "
+            + quoted(status.at("/patroni/scope").asString(""))
+            + "\n"
+            + status
+                .optional("database_system_identifier")
+                .map(id -> "  system-identifier: " + quoted(id.asString("")) + "\n")
+                .orElse("");
+    return new ClusterDescription(members, identity, settings(api));
+  }
+
+  private static String settings(PatroniApi api) {
+    JsonNode dynamic = api.get("/config", "");
+    String mode =
+        PatroniModes.replication(
+            dynamic.path("synchronous_mode").asString("off").toLowerCase(Locale.ROOT),
+            PatroniModes.isTrue(dynamic.path("synchronous_mode_strict").asString("off")));
+    var times =
+        api.times(true)
+            .orElseThrow(() ->
+                new UnsupportedProject("could not read the timings at " + api.url() + "/config"));
+    return "replication: { mode: %s%s }\nagent: { kind: patroni, ttl: %s, loop-wait: %s, retry-timeout: %s }\n"
+        .formatted(
+            mode,
+            mode.equals(PatroniModes.ASYNCHRONOUS)
+                ? ""
+                : ", standbys: " + Math.max(1, dynamic.path("synchronous_node_count").asInt(1)),
+            Quantity.text(times.timeToLive()),
+            Quantity.text(times.loopWait()),
+            Quantity.text(times.retryTimeout()));
+  }
+
+  /** Without a name, so that it cannot be drilled. */
+  public String forObservation(DatabaseUrl writes) {
+    return "existing:\n" + route(writes.toString()) + settings;
+  }
+
+  /** With every fault switched off. Without a URL, clients get the list of the nodes. */
+  public String forDrills(Optional<String> writes) {
+    String all =
+        members.values().stream()
+            .map(Member::postgresql)
+            .collect(Collectors.joining(",", "postgresql://", "?target_session_attrs=read-write"));
+    return "existing:\n"
+        + identity
+        + route(writes.orElse(all))
+        + "  ssh: [ssh]\n"
+        + "  unit: patroni\n"
+        + "  deadline: 5m\n"
+        + "  # To allow a fault, write `systemd` or `{ run: ..., undo: ... }`; for the switchover,"
+        + " `on`.\n"
+        + "  faults:\n"
+        + Stream.of(DrillFault.values())
+            .map(fault -> "    %s: off # %s\n".formatted(fault.word(), fault.risk()))
+            .collect(Collectors.joining())
+        + settings;
+  }
+
+  private String route(String writes) {
+    var text =
+        new StringBuilder(
+            "  writes: " + quoted(writes) + "\n" + (members.isEmpty() ? "" : "  members:\n"));
+    members.forEach((name, member) ->
+        text.append(
+            "    %s: { postgresql: %s%s }\n"
+                .formatted(
+                    name,
+                    quoted(member.postgresql()),
+                    member.restApi().map(url -> ", rest-api: " + quoted(url)).orElse(""))));
+    return text.toString();
+  }
+
+  private static String quoted(String text) {
+    return JsonMapper.shared().writeValueAsString(text);
+  }
+}

@@ -1,0 +1,165 @@
+package dev.ordeal.live.existing;
+
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.live.sessions.SingleStatement;
+import dev.ordeal.live.sessions.Sql;
+import dev.ordeal.live.sessions.UrlRoute;
+import dev.ordeal.names.Lsn;
+import dev.ordeal.names.NodeName;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Decides whether a fault may begin. What cannot be read counts against it. */
+record ClusterHealth(
+    EnvironmentPlan plan, MemberAddresses addresses, UrlRoute route, Login direct, Probes probes) {
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final String IDENTIFIER = "select system_identifier from pg_control_system()";
+  private static final String START = "select " + Sql.START_TIME;
+  private static final String NOT_PERMITTED = "42501";
+
+  private interface Query {
+    List<String> run() throws SQLException;
+  }
+
+  /**
+   * Why a server does not answer; empty if all do.
+   *
+   * @throws UnsupportedProject if one belongs to another cluster or refuses the login, which
+   *     waiting cannot change
+   */
+  Optional<String> identify() {
+    Map<String, Query> servers =
+        new LinkedHashMap<>(Map.of(route.toString(), () -> route.column(LIMIT, IDENTIFIER)));
+    addresses
+        .plan()
+        .members()
+        .keySet()
+        .forEach(name -> servers.put(name, () -> ask(new NodeName(name), IDENTIFIER)));
+    Optional<String> expected = addresses.plan().systemIdentifier();
+    for (var server : servers.entrySet()) {
+      try {
+        String found = server.getValue().run().getFirst();
+        if (!expected.orElse(found).equals(found)) {
+          throw new UnsupportedProject(
+              "%s belongs to another cluster: its system identifier is %s instead of %s; check the address"
+                  .formatted(server.getKey(), found, expected.get()));
+        }
+        expected = Optional.of(found);
+      } catch (SQLException e) {
+        String reason = "could not query %s: %s".formatted(server.getKey(), OwnTables.reason(e));
+        if (String.valueOf(e.getSQLState()).matches("28...|3D000|08004")) {
+          throw new UnsupportedProject(reason + "; check the login and pg_hba.conf");
+        }
+        if (!NOT_PERMITTED.equals(e.getSQLState())) {
+          return Optional.of(reason);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Empty if the cluster is healthy. */
+  Optional<String> obstacle() {
+    return identify().or(this::ofReplication).or(this::ofAgents);
+  }
+
+  private Optional<String> ofReplication() {
+    Probes.ClusterView view = probes.cluster(LIMIT);
+    if (view.leader().isEmpty()) {
+      return Optional.of("no single node is the leader");
+    }
+    NodeName leader = view.leader().get();
+    for (NodeName node : plan.nodes()) {
+      if (!node.equals(leader) && !view.streaming().contains(node)) {
+        return Optional.of(node + " does not stream from " + leader);
+      }
+    }
+    try {
+      if (!route.column(LIMIT, START).equals(ask(leader, START))) {
+        return Optional.of(route + " does not lead to the primary " + leader);
+      }
+    } catch (SQLException e) {
+      return Optional.of("could not query the primary: " + OwnTables.reason(e));
+    }
+    Optional<Lsn> written = probes.server(leader, LIMIT).lsn();
+    long allowed = plan.replication().maximumLagOnFailoverBytes();
+    return view.streaming().stream()
+        .filter(node ->
+            written
+                .flatMap(goal ->
+                    probes
+                        .server(node, LIMIT)
+                        .lsn()
+                        .filter(own -> own.compareTo(goal) >= 0 || goal.minus(own) <= allowed))
+                .isEmpty())
+        .findFirst()
+        .map(node -> node + " lags by more than `maximum-lag-on-failover`");
+  }
+
+  private Optional<String> ofAgents() {
+    try {
+      return addresses.plan().members().values().stream()
+          .flatMap(member -> member.restApi().stream())
+          .flatMap(url -> ofAgent(new PatroniApi(url)).stream())
+          .findFirst();
+    } catch (UnsupportedProject silent) {
+      return Optional.of(String.valueOf(silent.getMessage()));
+    }
+  }
+
+  private Optional<String> ofAgent(PatroniApi api) {
+    JsonNode status = api.get("/patroni", "patroni");
+    JsonNode cluster = api.get("/cluster", "members");
+    String scope = status.at("/patroni/scope").asString("");
+    if (!addresses.plan().cluster().orElse(scope).equals(scope)
+        || addresses
+            .plan()
+            .systemIdentifier()
+            .filter(id -> !id.equals(status.path("database_system_identifier").asString(id)))
+            .isPresent()) {
+      return Optional.of("%s belongs to another cluster, named `%s`".formatted(api.url(), scope));
+    }
+    if (status.path("pause").asBoolean(false)
+        || status.path("failsafe_mode_is_active").asBoolean(false)) {
+      return Optional.of("the cluster is in maintenance or failsafe mode");
+    }
+    if (cluster.path("members").size() != plan.nodes().size()) {
+      return Optional.of(
+          "Patroni has %d members, but the environment file has %d"
+              .formatted(cluster.path("members").size(), plan.nodes().size()));
+    }
+    long synchronous =
+        cluster
+            .path("members")
+            .valueStream()
+            .filter(member -> member.path("role").asString("").endsWith("_standby"))
+            .count();
+    return Optional.of("a synchronous standby is missing")
+        .filter(_ ->
+            synchronous
+                < Math.min(plan.replication().synchronousStandbys(), plan.nodes().size() - 1));
+  }
+
+  /** Empty if the server does not answer. */
+  Optional<String> startTime(NodeName node) {
+    try {
+      return ask(node, START).stream().findFirst();
+    } catch (SQLException e) {
+      return Optional.empty();
+    }
+  }
+
+  private List<String> ask(NodeName node, String sql) throws SQLException {
+    return SingleStatement.column(
+        addresses.of(node, ServicePorts.POSTGRESQL), direct, List.of(sql), LIMIT);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.ordeal.live.existing;
+
+import dev.ordeal.environment.plan.DrillCommands;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ExistingPlan;
+import dev.ordeal.evidence.SecretMask;
+import dev.ordeal.live.sessions.UrlRoute;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * The permission to disturb one cluster, for the duration of one command. Without it, no
+ * environment of that cluster starts.
+ */
+public final class Drill implements AutoCloseable {
+  private static final Map<ExistingPlan, Drill> CONFIRMED = new ConcurrentHashMap<>();
+  private static final SecureRandom IDS = new SecureRandom();
+
+  final ExistingPlan plan;
+  final DrillCommands commands;
+  final UndoJournal journal;
+  private volatile Optional<String> stopReason = Optional.empty();
+
+  /**
+   * Only for undoing, until {@link #confirm}.
+   *
+   * @throws UnsupportedProject if another drill of that cluster is running
+   */
+  public Drill(ExistingPlan plan, DrillCommands commands) throws IOException {
+    this.plan = plan;
+    this.commands = commands;
+    journal = new UndoJournal(plan);
+  }
+
+  /** To be called once the user has named the cluster. */
+  public void confirm() {
+    CONFIRMED.put(plan, this);
+  }
+
+  /** Empty for other kinds of environment too. */
+  public static Optional<Drill> of(EnvironmentPlan plan) {
+    return plan.existing().map(CONFIRMED::get);
+  }
+
+  /** Not derived from the seed, which a user may repeat. */
+  static String newId() {
+    return "%012x".formatted(IDS.nextLong(1L << 48));
+  }
+
+  /** No fault begins after this. The first reason is kept. */
+  public synchronized void stop(String reason) {
+    stopReason = stopReason.or(() -> Optional.of(reason));
+  }
+
+  public Optional<String> stopReason() {
+    return stopReason;
+  }
+
+  /** What has not been undone, also by earlier drills. */
+  public List<String> left() throws IOException {
+    return journal.entries().stream().map(UndoJournal.Entry::describe).toList();
+  }
+
+  /** Tries to undo all that is {@link #left}, and reports each result in a line. */
+  public void undoAll(Consumer<String> report) throws IOException {
+    for (UndoJournal.Entry entry : journal.entries()) {
+      try {
+        undo(entry);
+        report.accept("undone: " + entry.describe());
+      } catch (IOException e) {
+        report.accept(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  /** Records the undo first. */
+  void apply(UndoJournal.Entry entry) throws IOException {
+    try {
+      journal.add(entry);
+      new FaultScript(plan, commands, entry).run(false);
+    } catch (IOException e) {
+      throw failed(entry.describe() + " failed: " + e.getMessage(), e);
+    }
+  }
+
+  void undo(UndoJournal.Entry entry) throws IOException {
+    try {
+      if (entry.fault().isPresent()) {
+        new FaultScript(plan, commands, entry).run(true);
+      } else {
+        new OwnTables(new UrlRoute(plan.writes(), entry.id())).drop();
+      }
+      journal.remove(entry);
+    } catch (IOException e) {
+      throw failed("could not undo " + entry.describe() + ": " + e.getMessage(), e);
+    } catch (SQLException e) {
+      throw failed("could not remove " + entry.describe() + ": " + OwnTables.reason(e), e);
+    }
+  }
+
+  private IOException failed(String reason, Exception cause) {
+    String masked = new SecretMask(secretVariables()).apply(reason);
+    stop(masked);
+    return new IOException(masked, cause);
+  }
+
+  /** Commands inherit them, and may print them. */
+  static List<String> secretVariables() {
+    return System.getenv().entrySet().stream()
+        .filter(each -> SecretMask.namesPassword(each.getKey()))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    CONFIRMED.remove(plan, this);
+    journal.close();
+  }
+}

@@ -1,0 +1,354 @@
+package dev.ordeal.live.existing;
+
+import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.analysis.SafetyFact;
+import dev.ordeal.environment.Command;
+import dev.ordeal.environment.Link;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.plan.DatabaseUrl;
+import dev.ordeal.environment.plan.EffectiveSettings;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.LinkList;
+import dev.ordeal.environment.running.Access;
+import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.environment.running.Faults;
+import dev.ordeal.environment.running.Operations;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.live.LiveStores;
+import dev.ordeal.live.application.SqlCommand;
+import dev.ordeal.live.operations.PatroniManager;
+import dev.ordeal.live.probes.AgentNames;
+import dev.ordeal.live.probes.LiveProbes;
+import dev.ordeal.live.probes.StoreProbes;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.live.sessions.JdbcSessions;
+import dev.ordeal.live.sessions.UrlRoute;
+import dev.ordeal.live.sessions.WorkloadTables;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster that already runs. Its start only checks it and creates Ordeal's tables; its end
+ * removes them.
+ */
+public final class ExistingEnvironment implements Environment {
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(2);
+  private static final Logger LOG = Logger.getLogger(ExistingEnvironment.class.getName());
+
+  private final EnvironmentPlan plan;
+  private final World world;
+  private final Optional<Drill> drill;
+  private final MemberAddresses addresses;
+  private final OwnTables tables;
+  private final UrlRoute reads;
+  private final AgentNames names;
+  private final SortedMap<String, String> versions = new TreeMap<>();
+  private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
+  private volatile @Nullable Started started;
+  private volatile boolean abandoned;
+
+  private record Started(ClusterHealth health, Sessions sessions, Optional<DrillFaults> faults) {}
+
+  private ExistingEnvironment(
+      EnvironmentPlan plan, World world, Optional<Drill> drill, DatabaseUrl writes) {
+    this.plan = plan;
+    this.world = world;
+    this.drill = drill;
+    addresses = new MemberAddresses(plan.existing().orElseThrow(), LinkList.of(plan));
+    tables = new OwnTables(new UrlRoute(writes, OwnTables.newPrefix(drill.isPresent())));
+    reads =
+        addresses
+            .plan()
+            .reads()
+            .map(url -> new UrlRoute(url, tables.prefix()))
+            .orElse(tables.route());
+    names = new AgentNames(plan, addresses);
+  }
+
+  /**
+   * @throws UnsupportedProject unless the user has confirmed a {@link Drill}
+   */
+  public static ExistingEnvironment drilled(EnvironmentPlan plan, World world) {
+    Drill drill =
+        Drill.of(plan)
+            .orElseThrow(() ->
+                new UnsupportedProject(
+                    "`%s` is a cluster that already runs; use run, trials, assess or certify with --confirm"
+                        .formatted(plan.name())));
+    return new ExistingEnvironment(plan, world, Optional.of(drill), drill.plan.writes());
+  }
+
+  /**
+   * @param writes that of the plan, with any password
+   */
+  public static ExistingEnvironment observed(
+      EnvironmentPlan plan, World world, DatabaseUrl writes) {
+    return new ExistingEnvironment(plan, world, Optional.empty(), writes);
+  }
+
+  @Override
+  public EnvironmentPlan plan() {
+    return plan;
+  }
+
+  @Override
+  public void start() {
+    UrlRoute route = tables.route();
+    List<String> server;
+    try {
+      server = route.column(LIMIT, "select current_database()", "show server_version");
+    } catch (SQLException e) {
+      throw new UnsupportedProject(
+          "could not connect to %s: %s; check the URL, and PGPASSWORD or ~/.pgpass"
+              .formatted(route, OwnTables.reason(e)));
+    }
+    versions.put("postgresql", server.getLast());
+    // A pooler may know the database under another name.
+    var direct =
+        new Login(
+            server.getFirst(),
+            route.login().user(),
+            route.login().password(),
+            route.login().properties());
+    List<NodeName> nodes = addresses.plan().members().isEmpty() ? List.of() : plan.nodes();
+    var health =
+        new ClusterHealth(
+            plan,
+            addresses,
+            route,
+            direct,
+            nodes.isEmpty() ? new RouteProbes(world, tables) : liveProbes(direct));
+    var agents =
+        new PatroniManager(
+            world,
+            plan,
+            addresses,
+            () -> probes().cluster(LIMIT).leader(),
+            PatroniManager.Replacement.NONE,
+            names::of,
+            PatroniApi.login());
+    closers.push(agents::close);
+    started =
+        new Started(
+            health,
+            JdbcSessions.atUrls(route, reads, nodes, addresses, direct),
+            drill.map(each -> new DrillFaults(world, each, health, agents)));
+    if (drill.isPresent()) {
+      awaitHealth(LIMIT);
+    } else if (!nodes.isEmpty()) {
+      health
+          .identify()
+          .ifPresent(reason -> {
+            throw new UnsupportedProject(reason + "; check its address");
+          });
+    }
+    if (probes() instanceof LiveProbes live) {
+      live.chooseSensors();
+      nodes.forEach(names::of);
+      names.version(nodes.getFirst()).ifPresent(version -> versions.put("patroni", version));
+    }
+    closers.push(this::cleanUp);
+    createTables(false);
+  }
+
+  private LiveProbes liveProbes(Login direct) {
+    StoreProbes noMembers = LiveStores.of(plan.store().kind()).probes(plan, addresses);
+    var probes =
+        new LiveProbes(
+            world,
+            plan,
+            addresses,
+            noMembers,
+            Optional.empty(),
+            names,
+            direct,
+            Map.of(),
+            _ -> Optional.empty());
+    closers.push(noMembers::close);
+    closers.push(probes::close);
+    return probes;
+  }
+
+  private void awaitHealth(Duration limit) {
+    Moment deadline = world.monotonic().plus(limit);
+    try (var waiting = Waiting.begin(world, "the cluster to be healthy")) {
+      for (var obstacle = started().health.obstacle();
+          obstacle.isPresent();
+          obstacle = started().health.obstacle()) {
+        if (abandoned || world.monotonic().isAfter(deadline)) {
+          throw new UnsupportedProject(
+              "the cluster is not healthy: "
+                  + obstacle.get()
+                  + "; no fault starts before that is repaired");
+        }
+        waiting.detail(obstacle.get());
+        world.sleep(Duration.ofSeconds(1));
+      }
+    }
+  }
+
+  private void createTables(boolean again) {
+    try {
+      if (drill.isPresent()) {
+        drill.get().journal.add(UndoJournal.Entry.ofTables(tables.prefix()));
+      }
+      tables.create(again);
+    } catch (IOException e) {
+      throw new UncheckedIOException("could not record the undo", e);
+    } catch (SQLException e) {
+      throw new UnsupportedProject(
+          "could not create Ordeal's tables at %s: %s"
+              .formatted(tables.route(), OwnTables.reason(e)));
+    }
+  }
+
+  @Override
+  public void recycle() {
+    if (probes() instanceof LiveProbes live) {
+      live.endWatches();
+    }
+    awaitHealth(RECOVERY_LIMIT);
+    createTables(true);
+  }
+
+  @Override
+  public void abandonStart() {
+    abandoned = true;
+  }
+
+  @Override
+  public List<String> notes() {
+    List<String> notes =
+        new ArrayList<>(List.of("Ordeal's tables are named " + tables.prefix() + "*"));
+    if (probes() instanceof LiveProbes live) {
+      notes.addAll(live.notes());
+    } else {
+      notes.add(
+          CoverageNotes.notObservable(
+              SafetyFact.TWO_PRIMARIES, "the nodes are not known; add --node or --patroni"));
+      notes.add(CoverageNotes.notTested("the routing"));
+    }
+    return notes;
+  }
+
+  @Override
+  public Faults faults() {
+    return fault ->
+        started()
+            .faults
+            .orElseThrow(() -> new FaultUnavailable("this cluster is only observed"))
+            .apply(fault);
+  }
+
+  @Override
+  public Operations operations() {
+    return (operation, limit) -> started().faults.orElseThrow().perform(operation, limit);
+  }
+
+  @Override
+  public Sessions sessions() {
+    return started().sessions;
+  }
+
+  @Override
+  public Probes probes() {
+    return started().health.probes();
+  }
+
+  private Started started() {
+    return Objects.requireNonNull(started, "the environment has not started");
+  }
+
+  /**
+   * For the engine's own queries of settings; the language refuses {@code sql} and {@code exec}.
+   */
+  @Override
+  public Command.Running start(Command command, NodeName member, Map<String, String> variables) {
+    return new SqlCommand(
+        addresses.of(member, ServicePorts.POSTGRESQL), started().health.direct(), command);
+  }
+
+  @Override
+  public List<Link> links() {
+    return addresses.links();
+  }
+
+  @Override
+  public Access access() {
+    return new Access(plan.name(), List.of(), List.of());
+  }
+
+  @Override
+  public List<String> secrets() {
+    return Stream.concat(
+            Drill.secretVariables().stream(),
+            Stream.of(tables.route().login().password(), reads.login().password()))
+        .toList();
+  }
+
+  @Override
+  public SortedMap<String, String> versions() {
+    return versions;
+  }
+
+  @Override
+  public EffectiveSettings settings() {
+    return new EffectiveSettings(
+        addresses.plan().members().values().stream()
+            .flatMap(member -> member.restApi().stream())
+            .flatMap(url -> new PatroniApi(url).times(plan.offers(Capability.PATRONI)).stream())
+            .findFirst(),
+        Optional.empty());
+  }
+
+  /** The logs stay on the user's machines. */
+  @Override
+  public void collectLogs(Path folder) {}
+
+  private void cleanUp() {
+    try {
+      if (drill.isPresent()) {
+        drill.get().undoAll(_ -> {});
+      } else {
+        tables.drop();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (SQLException e) {
+      LOG.warning(
+          "could not remove Ordeal's tables (%s); if they exist, run: %s"
+              .formatted(OwnTables.reason(e), WorkloadTables.removal(tables.prefix())));
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    while (!closers.isEmpty()) {
+      closers.pop().run();
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.ordeal.live.existing;
+
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
+import dev.ordeal.live.network.ClientTls;
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.network.HttpService;
+import dev.ordeal.live.probes.AgentTimesProbe;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads from the REST API of one Patroni. TLS files and the login come from the variables of
+ * patronictl.
+ */
+public record PatroniApi(String url) {
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final String VARIABLE = "PATRONI_CTL_";
+
+  /**
+   * @throws UnsupportedProject if it is no URL of HTTP
+   */
+  public PatroniApi {
+    Matcher parts =
+        Pattern.compile("(https?):/+(\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?(/.*)?")
+            .matcher(url);
+    if (!parts.matches()) {
+      throw new UnsupportedProject(
+          "invalid URL of Patroni's REST API; write it like http://db1:8008");
+    }
+    url = parts.group(1) + "://" + parts.group(2) + Objects.toString(parts.group(3), ":8008");
+  }
+
+  static Optional<ApiLogin> login() {
+    return variable("USERNAME").map(user -> new ApiLogin(user, variable("PASSWORD").orElse("")));
+  }
+
+  private static Optional<String> variable(String name) {
+    return Optional.ofNullable(System.getenv(VARIABLE + name)).filter(value -> !value.isEmpty());
+  }
+
+  static Optional<SSLContext> tls(String url) {
+    if (!url.startsWith("https")) {
+      return Optional.empty();
+    }
+    try {
+      KeyStore authorities = KeyStore.getInstance("JKS");
+      authorities.load(null, null);
+      for (var each :
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(
+                  new ByteArrayInputStream(
+                      file("CACERT").orElse("").getBytes(StandardCharsets.UTF_8)))) {
+        authorities.setCertificateEntry("authority" + authorities.size(), each);
+      }
+      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(authorities.size() == 0 ? null : authorities);
+      Optional<String> certificate = file("CERTFILE");
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          new ClientTls(certificate, file("KEYFILE").or(() -> certificate)).keyManagers(),
+          trust.getTrustManagers(),
+          null);
+      return Optional.of(context);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new UnsupportedProject(
+          "could not read the files of %sCACERT, CERTFILE and KEYFILE: %s".formatted(VARIABLE, e));
+    }
+  }
+
+  private static Optional<String> file(String name) throws IOException {
+    return variable(name).isEmpty()
+        ? Optional.empty()
+        : Optional.of(Files.readString(Path.of(variable(name).get())));
+  }
+
+  HttpService service() {
+    return new HttpService(
+        Endpoint.parse(url.replaceFirst(".*//", "")), ConnectionSecurity.NONE, tls(url));
+  }
+
+  /**
+   * @param expected a key that the answer must have; blank for none
+   * @throws UnsupportedProject if Patroni does not answer there
+   */
+  JsonNode get(String path, String expected) {
+    try {
+      JsonNode answer = JsonMapper.shared().readTree(service().get(path, LIMIT).body());
+      if (answer.isObject() && (expected.isEmpty() || answer.has(expected))) {
+        return answer;
+      }
+      throw new IOException("the answer is not Patroni's");
+    } catch (IOException | JacksonException | IllegalArgumentException e) {
+      throw new UnsupportedProject(
+          "could not read %s%s: %s"
+              .formatted(
+                  url,
+                  path,
+                  e instanceof JacksonException
+                      ? "the answer is not JSON"
+                      : e instanceof UnknownHostException ? "unknown host" : e.getMessage()));
+    }
+  }
+
+  Optional<AgentTimes> times(boolean isPatroni) {
+    return new AgentTimesProbe(service(), isPatroni).read(LIMIT);
+  }
+}

@@ -1,0 +1,125 @@
+# shellcheck shell=sh disable=SC2154
+# Causes or undoes one fault on a host with systemd, as root. Ordeal sends it to `sh -s` after its variables; the
+# arguments are those of SSH_CONNECTION. Nothing runs before the last line has arrived.
+# Creates, until the undo: a file in /run, a timer, and nftables tables, all named after ORDEAL_ID.
+set -eu
+PATH=/usr/sbin:/usr/bin:/sbin:/bin
+name=ordeal_$ORDEAL_ID client=$1 own=$3 ssh_port=$4
+file=/run/$name.undo
+
+fail() {
+    echo "$1" >&2
+    exit 1
+}
+
+family() { case $1 in *:*) echo ip6 ;; *) echo ip ;; esac }
+
+# The PIDs of PostgreSQL in the agent's service.
+servers() {
+    grep -slxE 'postgres|postmaster' /proc/[0-9]*/comm | cut -d/ -f3 | while read -r pid; do
+        if grep -qsF "/$unit" "/proc/$pid/cgroup"; then echo "$pid"; fi
+    done
+}
+
+# Sets server_user. The system identifier is the first field of pg_control.
+check_host() {
+    systemctl --quiet is-active "$unit" || fail "$unit is not active; check \`unit\` in the environment file"
+    for pid in $(servers); do
+        if found=$(od -An -tu8 -N8 "/proc/$pid/cwd/global/pg_control") && server_user=$(stat -c %u "/proc/$pid"); then
+            [ -z "$identifier" ] || [ "${found##* }" = "$identifier" ] || fail "this host runs another cluster"
+            return
+        fi
+    done
+    fail "PostgreSQL does not run in $unit"
+}
+
+# Only the agent may start PostgreSQL: it knows whether the node is still the primary.
+undo_script() {
+    echo "set -e"
+    case $fault in isolate | power-off) echo "nft 'table arp $name {}; delete table arp $name'" ;; esac
+    case $fault in isolate | power-off | cut-replication) echo "nft 'table inet $name {}; delete table inet $name'" ;; esac
+    case $fault in
+        freeze | freeze-agent) echo "! systemctl --quiet is-active $unit || systemctl kill --signal=CONT $unit" ;;
+        power-off | kill | stop) echo "systemctl reset-failed $unit || true; systemctl start --no-block $unit" ;;
+    esac
+    echo "rm -f $file"
+}
+
+# isolate PORTS: drops all but SSH, DHCP, neighbor discovery, and Ordeal's connections to these ports. A virtual
+# address must not attract clients either.
+isolate() {
+    ip=$(family "$own") spared=0.0.0.0
+    [ "$ip" = ip6 ] || spared=$own
+    nft -f - <<RULES
+table inet $name {
+    chain incoming {
+        type filter hook input priority -10; policy drop;
+        iif lo accept; tcp dport $ssh_port accept; udp dport { 68, 546 } accept; meta l4proto ipv6-icmp accept;
+        $ip saddr $client $ip daddr $own tcp dport { $1 } accept
+    }
+    chain outgoing {
+        type filter hook output priority -10; policy drop;
+        oif lo accept; tcp sport $ssh_port accept; udp dport { 67, 547 } accept; meta l4proto ipv6-icmp accept;
+        $ip daddr $client $ip saddr $own tcp sport { $1 } accept
+    }
+}
+table arp $name {
+    chain outgoing { type filter hook output priority -10; arp saddr ip != $spared drop; }
+}
+RULES
+}
+
+# Only the connections of PostgreSQL's user, so that a proxy on this host still reaches the primary.
+cut_replication() {
+    incoming='' outgoing=''
+    for peer in $ORDEAL_PEERS; do
+        for address in $(getent ahosts "$(echo "${peer%:*}" | tr -d '[]')" | cut -d' ' -f1 | sort -u); do
+            ip=$(family "$address")
+            outgoing="$outgoing meta skuid $server_user $ip daddr $address tcp dport ${peer##*:} add @ports { tcp sport } drop;"
+            incoming="$incoming $ip saddr $address tcp sport ${peer##*:} tcp dport @ports drop;"
+        done
+    done
+    [ -n "$outgoing" ] || fail "could not resolve $ORDEAL_PEERS"
+    nft "table inet $name {
+        set ports { type inet_service; flags dynamic; size 65535; }
+        chain incoming { type filter hook input priority -10; $incoming }
+        chain outgoing { type filter hook output priority -10; $outgoing }
+    }"
+}
+
+# The stop keeps systemd from restarting it. The kill reports an error if the service ends while it is at work.
+kill_service() {
+    systemctl kill --signal=KILL "$unit" || ! systemctl --quiet is-active "$unit"
+    systemctl stop "$unit"
+}
+
+apply() {
+    check_host
+    case $fault in isolate | power-off | cut-replication) nft list tables >/dev/null ;; esac
+    undo_script >"$file"
+    systemd-run --quiet --collect --unit="$name" --on-active="$ORDEAL_DEADLINE" --timer-property=AccuracySec=100ms \
+        --property=Restart=on-failure --property=RestartSec=5 /bin/sh "$file"
+    # An undo from another connection may overtake this script, and remove the timer.
+    trap '[ -e "$file" ] || undo_script | sh' EXIT
+    case $fault in
+        power-off) isolate "$ssh_port"; kill_service ;;
+        kill) kill_service ;;
+        kill-server) servers | xargs sh -c 'kill -KILL "$@" || true' kill ;;
+        stop) systemctl stop "$unit" ;;
+        freeze) systemctl kill --signal=STOP "$unit" ;;
+        freeze-agent) systemctl kill --kill-who=main --signal=STOP "$unit" ;;
+        isolate) isolate "$sensor_ports" ;;
+        cut-replication) cut_replication ;;
+    esac
+}
+
+# Without the file, the fault never began, or the timer or a reboot has ended it.
+undo() {
+    if [ -e "$file" ]; then
+        sh "$file"
+        systemctl stop "$name.timer" || true
+    fi
+}
+
+trap '' HUP PIPE
+{ "$action"; }
