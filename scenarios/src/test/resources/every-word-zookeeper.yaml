@@ -6,3 +6,5 @@ store:
   sync-limit: 5
   min-session-timeout: 1s
   max-session-timeout: 60s
+route: direct
+virtual-address: { interval: 1s }

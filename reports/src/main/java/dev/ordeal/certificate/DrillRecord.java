@@ -21,9 +21,12 @@ import java.util.Map;
  * What was done to a cluster that already runs, and what was measured. It claims nothing about
  * other failures.
  *
+ * @param complete false if the drill was ended early, has left something, or has a run that cannot
+ *     be read
  * @param facts about the cluster and the drill, by their labels
  */
-public record DrillRecord(int schema, String cluster, Map<String, String> facts, List<Entry> runs) {
+public record DrillRecord(
+    int schema, String cluster, boolean complete, Map<String, String> facts, List<Entry> runs) {
   public static final String FILE = "drill-record.html";
   public static final String CLAIM =
       "These are single measurements. They give no probability for a later failure.";
@@ -50,9 +53,7 @@ public record DrillRecord(int schema, String cluster, Map<String, String> facts,
       List<String> actions =
           evidence
               .of(Event.FaultMarked.class)
-              .filter(mark ->
-                  List.of(FaultMark.APPLIED, FaultMark.HEALED, FaultMark.FAILED)
-                      .contains(mark.mark()))
+              .filter(mark -> mark.mark() != FaultMark.SEEN_TO_BITE)
               .map(mark ->
                   "%s %s %s: %s"
                       .formatted(
@@ -60,8 +61,9 @@ public record DrillRecord(int schema, String cluster, Map<String, String> facts,
                           mark.fault(),
                           TargetText.brief(mark.targets()),
                           switch (mark.mark()) {
-                            case APPLIED -> "begun by " + mark.means();
-                            case HEALED -> "ended";
+                            case ASKED -> "requested";
+                            case APPLIED -> "applied by " + mark.means();
+                            case HEALED -> "ended: " + mark.words();
                             default -> "failed: " + mark.words();
                           }))
               .toList();
@@ -79,12 +81,15 @@ public record DrillRecord(int schema, String cluster, Map<String, String> facts,
     }
   }
 
-  public static DrillRecord of(String cluster, Map<String, String> facts, List<Entry> runs) {
-    return new DrillRecord(SCHEMA, cluster, facts, runs);
+  public static DrillRecord of(
+      String cluster, boolean complete, Map<String, String> facts, List<Entry> runs) {
+    return new DrillRecord(SCHEMA, cluster, complete, facts, runs);
   }
 
   public Outcome outcome() {
-    return runs.stream().map(Entry::outcome).reduce(Outcome.PASS, Outcome::worse);
+    return runs.stream()
+        .map(Entry::outcome)
+        .reduce(complete ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
   }
 
   String page(VerificationKey signer) {
@@ -101,7 +106,7 @@ public record DrillRecord(int schema, String cluster, Map<String, String> facts,
                             .formatted(
                                 runs.stream().filter(run -> run.outcome == Outcome.PASS).count(),
                                 runs.size(),
-                                CLAIM))));
+                                (complete ? "" : "The drill did not end as planned. ") + CLAIM))));
     facts.forEach((label, text) -> html.append(Html.definition(label, text)));
     html.append(Html.definition("signed with", signer.fingerprint()))
         .append(Html.definition("to verify", "ordeal verify " + FILE + " --key PUBLIC-KEY"))

@@ -21,9 +21,9 @@ class SignedDrillRecordTest {
     var run =
         DrillRecord.Entry.of(
             folder, new RunFolder(folder.resolve("run")), Runs.failover().build(), List.of());
-    var record = DrillRecord.of("<shop>", Map.of("identifier", "7"), List.of(run));
+    var record = DrillRecord.of("<shop>", true, Map.of("identifier", "7"), List.of(run));
     String page = SignedDrillRecord.page(record, SigningKey.at(folder.resolve("key.pem")));
-    assertThat(page).contains("power-off node1: begun", "&lt;shop&gt;", "3.4");
+    assertThat(page).contains("power-off node1: applied", "&lt;shop&gt;", "3.4");
     Path file = Files.writeString(folder.resolve(DrillRecord.FILE), page);
     assertThat(SignedDrillRecord.read(file).orElseThrow().record()).isEqualTo(record);
 

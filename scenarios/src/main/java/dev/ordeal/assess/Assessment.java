@@ -67,4 +67,15 @@ public record Assessment(
   Optional<FailureResult> result(StandardFailure failure) {
     return results.stream().filter(each -> each.failure() == failure).findFirst();
   }
+
+  /** Each result, or that with the advice if the failure was repeated. */
+  List<FailureResult> best() {
+    return results.stream()
+        .map(before ->
+            advised.stream()
+                .filter(after -> after.failure() == before.failure())
+                .findFirst()
+                .orElse(before))
+        .toList();
+  }
 }

@@ -37,32 +37,30 @@ public final class AssessmentFiles {
 
   static void writeNextSteps(Assessment assessment, Subject subject, Path folder)
       throws IOException {
-    String diff =
+    var patch =
         new Patch(
-                subject,
-                assessment.weaknesses().stream().flatMap(each -> each.settings().stream()).toList())
-            .diff();
+            subject,
+            assessment.weaknesses().stream().flatMap(each -> each.settings().stream()).toList());
+    String diff = patch.diff();
     if (!diff.isEmpty()) {
-      AtomicFile.save(folder.resolve(PATCH), diff);
+      AtomicFile.save(
+          folder.resolve(PATCH), "Apply with `patch -p0` in " + patch.folder() + "\n\n" + diff);
     }
     List<FailureResult> survived =
-        assessment.results().stream()
-            .map(before ->
-                assessment.advised().stream()
-                    .filter(after -> after.failure() == before.failure())
-                    .findFirst()
-                    .orElse(before))
+        assessment.best().stream()
             .filter(result ->
                 result.outage().isPresent()
                     && List.of(Harm.TOO_SLOW, Harm.AT_RISK).containsAll(result.harms()))
             .toList();
     if (!survived.isEmpty()) {
-      AtomicFile.save(folder.resolve(OBJECTIVE), objective(assessment, survived));
+      AtomicFile.save(
+          folder.resolve(OBJECTIVE), objective(assessment, survived, subject.isDerived()));
     }
   }
 
   /** Its bound is the RTO, or the worst case if that is longer. */
-  private static String objective(Assessment assessment, List<FailureResult> survived) {
+  private static String objective(
+      Assessment assessment, List<FailureResult> survived, boolean isDerived) {
     RecoveryObjective asked = assessment.objective();
     double reachable =
         Math.ceil(
@@ -83,7 +81,12 @@ public final class AssessmentFiles {
     %sconfidence: 95%%
     """
         .formatted(
-            assessment.advised().isEmpty() ? "" : ", after you have followed the advice",
+            assessment.advised().isEmpty()
+                ? ""
+                : ", after you have followed the advice"
+                    + (isDerived
+                        ? "\n# (also in environment.yaml and any merged-patroni.yml of this folder)"
+                        : ""),
             asked
                 .rto()
                 .filter(rto -> rto < bound)

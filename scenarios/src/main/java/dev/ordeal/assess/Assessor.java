@@ -104,7 +104,11 @@ public final class Assessor {
     Optional.of(folder.resolve(Assessment.FILE))
         .filter(Files::exists)
         .map(Assessment::read)
-        .filter(earlier -> earlier.fingerprint().equals(fingerprint))
+        .filter(earlier ->
+            earlier.fingerprint().equals(fingerprint)
+                && earlier.ordeal().equals(OrdealVersion.text()))
+        // A running cluster may have changed since.
+        .filter(_ -> !subject.plan().offers(Capability.RUNNING_CLUSTER))
         .ifPresent(earlier -> {
           results.addAll(earlier.results());
           advised.addAll(earlier.advised());
@@ -189,15 +193,7 @@ public final class Assessor {
   /** Only for what remains with the best settings of their own agent. */
   private void tryReferenceAgent(List<Setting> settings, Path scratch) throws IOException {
     List<Finding> left =
-        Finding.in(
-                results.stream()
-                    .map(before ->
-                        advised.stream()
-                            .filter(after -> after.failure() == before.failure())
-                            .findFirst()
-                            .orElse(before))
-                    .toList())
-            .stream()
+        Finding.in(state(false).best()).stream()
             .filter(finding ->
                 List.of(Harm.NO_WRITES, Harm.TWO_PRIMARIES, Harm.TOO_SLOW).contains(finding.harm()))
             .toList();
@@ -249,6 +245,8 @@ public final class Assessor {
                 request.objective()));
     for (StandardFailure failure : StandardFailure.values()) {
       if (failure == StandardFailure.NETWORK_BLIP
+          || (failure == StandardFailure.REPLICA_LOSS
+              && settings.contains(Setting.dynamic("synchronous_mode", true)))
           || findings.stream().anyMatch(each -> each.failure() == failure)) {
         series.add(failure);
       }

@@ -12,6 +12,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
@@ -135,6 +136,19 @@ final class FailureSeries {
                 evidence.run().proxyChecks());
     return Optional.of(
         new RunReading(evidence, judgement, request.objective())
-            .result(failure, folder.getFileName() + "/" + trial.folder().getFileName(), timings));
+            .result(
+                failure,
+                folder.getFileName() + "/" + trial.folder().getFileName(),
+                timings,
+                waitsForOneStandby()));
+  }
+
+  private boolean waitsForOneStandby() {
+    return copy.reconfigure()
+        .filter(keys -> keys.contains("synchronous_mode"))
+        .map(keys -> !keys.contains("quorum"))
+        .orElse(
+            scenarios.plan().offers(Capability.SYNCHRONOUS_MODE)
+                && !scenarios.plan().offers(Capability.QUORUM_MODE));
   }
 }

@@ -42,7 +42,7 @@ public record Regressions(List<String> found, List<String> unknown) {
     for (Harm harm : after.harms()) {
       boolean isNew =
           switch (harm) {
-            case TOO_SLOW -> false;
+            case TOO_SLOW -> before.worstCase().isPresent() && before.rulesOut(Harm.AT_RISK);
             // Whether a replica lacks the last commit is a matter of chance in most failures.
             case LOST_WRITES, NOT_RECOVERED ->
                 !before.has(harm)

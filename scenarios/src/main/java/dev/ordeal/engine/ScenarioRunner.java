@@ -14,6 +14,7 @@ import dev.ordeal.evidence.Sensor;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Scenario.Blindfold;
 import dev.ordeal.language.Step;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.sensors.SamplingIntervals;
 import dev.ordeal.sensors.Sensors;
 import dev.ordeal.workload.ApplicationWorkload;
@@ -34,6 +35,7 @@ import java.util.random.RandomGenerator;
 final class ScenarioRunner {
   private static final Duration SENSORS_READY_LIMIT = Duration.ofSeconds(10);
   private static final Duration IDLE_LOGINS_LIMIT = Duration.ofMinutes(5);
+  private static final Duration PRIMARY_AFTER_INTERRUPTION = Duration.ofSeconds(45);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** On a cluster that is warm already, clients only have to connect. */
@@ -312,6 +314,9 @@ final class ScenarioRunner {
       if (!abortReason.isEmpty()) {
         enter(Phase.HEAL);
         steps.healEverything();
+        if (isDrill()) {
+          awaitWrite();
+        }
       }
       enter(Phase.COLLECT);
       workload.stop();
@@ -330,6 +335,8 @@ final class ScenarioRunner {
           inspect();
           Inspections.atEnd(scenario).forEach(each -> environment.inspect(each, recorder));
         }
+      } else if (isDrill()) {
+        RowCollector.collect(run, steps.resolver().cluster().leader(), workload.writers());
       }
       return abortReason;
     } catch (Aborted interruptionRequest) {
@@ -337,6 +344,20 @@ final class ScenarioRunner {
     } finally {
       sensors.stop();
     }
+  }
+
+  /** Its losses are real, so they are counted even after an interruption. */
+  private boolean isDrill() {
+    return scenario.plan().offers(Capability.RUNNING_CLUSTER) && !workload.writers().isEmpty();
+  }
+
+  private void awaitWrite() {
+    long sinceNs = recorder.nowNs();
+    new RunInterruption(run.world())
+        .await(
+            () -> run.acknowledgements().anySince(sinceNs),
+            POLL_INTERVAL,
+            PRIMARY_AFTER_INTERRUPTION);
   }
 
   private void keep(Consumer<Path> collector) {

@@ -6,10 +6,11 @@ import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Problems;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Which steps can run on a cluster that already runs. Whatever is not listed here is refused. */
 @Internal
@@ -19,18 +20,39 @@ public final class DrillSteps {
 
   private DrillSteps() {}
 
-  /** What one run does, once for each step. */
+  /** What one run does, once for each node that it can affect. */
   public static List<DrillFault> faults(Scenario scenario) {
-    return Stream.concat(
-            scenario.firstLeader().map(_ -> DrillFault.SWITCHOVER).stream(),
-            scenario.steps().stream().flatMap(step -> fault(step.action()).stream()))
-        .toList();
+    List<DrillFault> all = new ArrayList<>();
+    for (Step step : scenario.steps()) {
+      fault(step.action())
+          .ifPresent(fault ->
+              all.addAll(
+                  Collections.nCopies(
+                      fault == DrillFault.SWITCHOVER || fault == DrillFault.CUT_REPLICATION
+                          ? 1
+                          : Math.min(
+                              scenario.plan().nodes().size(),
+                              Targets.flat(new Target.Group(Targets.of(step.action()))).stream()
+                                  .filter(target -> !target.equals(REST))
+                                  .mapToInt(
+                                      target -> OperationRules.mostMembers(target, scenario.plan()))
+                                  .sum()),
+                      fault)));
+    }
+    return all;
   }
 
   /** Reports a step that is refused, and returns whether it is. */
   static boolean refuses(Step step, ExistingPlan plan, Problems problems) {
     StepAction action = step.action();
     Optional<DrillFault> fault = fault(action);
+    if (fault.equals(Optional.of(DrillFault.ISOLATE)) && plan.routesToMember()) {
+      problems.add(
+          step.position(),
+          "`isolate` would not affect clients that use the members' own addresses",
+          "use `power-off`");
+      return true;
+    }
     if (!(action instanceof StepAction.Injection
             || action instanceof StepAction.Request
             || action instanceof StepAction.RunCommand)

@@ -92,6 +92,7 @@ public final class TrialSeries implements AutoCloseable {
           set, seed, folder, Optional.of(result.judgement()), "", result.safety());
     } catch (UnsupportedProject refusal) {
       // No other trial of the project could run either.
+      drill.ifPresent(each -> each.stop(String.valueOf(refusal.getMessage())));
       throw refusal;
     } catch (RuntimeException | VirtualMachineError failure) {
       // The state of the environment is unknown after a failure.

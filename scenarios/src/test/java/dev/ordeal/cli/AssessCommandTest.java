@@ -98,9 +98,10 @@ class AssessCommandTest {
                 folder.resolve("before.json"),
                 assess("--only=power-loss", "--rto=5s", "--no-proof").output());
     assertThat(assess("--only=power-loss", "--rto=5s", "--no-proof", baseline).exitCode()).isZero();
-    assertThat(assess("--only=switchover", baseline).exitCode()).isEqualTo(3);
+    assertThat(assess("--only=switchover", "--rto=5s", "--no-proof", baseline).exitCode())
+        .isEqualTo(3);
     PlantedWeakness.LONG_LEASE.writeInto(folder);
-    var slower = assess("--only=power-loss", baseline);
+    var slower = assess("--only=power-loss", "--rto=5s", "--no-proof", baseline);
     assertThat(slower.exitCode()).isOne();
     assertThat(slower.error()).contains("Regression in power-loss");
   }
@@ -116,6 +117,7 @@ class AssessCommandTest {
           scope: shop      | scope: depot     | ORIGINAL    | another cluster than `depot`
           shop             | shop             | --rto=1ms   | --rto: 1ms cannot be tested
           shop             | shop             | --only=fire | there is no failure `fire`
+          ttl: 20          | pause: true      | --quick     | the cluster is paused
           """)
   void invalid_input_gets_one_line_and_leaves_nothing(
       String old, String text, String argument, String message) throws IOException {

@@ -40,7 +40,7 @@ class DrillGuardsTest {
                 db2: { postgresql: ADDRESS, rest-api: http://ADDRESS }
               faults:
                 stop: { run: touch touched, undo: touch touched }
-                isolate: { run: touch touched, undo: touch touched }
+                kill-server: { run: touch touched, undo: touch touched }
             """
                 .replace("ADDRESS", "127.0.0.1:" + cluster.socket().getLocalPort()));
   }
@@ -69,6 +69,14 @@ class DrillGuardsTest {
     }
     refused("add --confirm shop", "run", scenario("stop: leader"), "--environment=" + environment);
     refused("add --confirm shop", "assess", environment.toString(), "--runs=" + folder);
+    assertThat(
+            refused(
+                    "--confirm",
+                    "run",
+                    scenario("stop: every-node"),
+                    "--environment=" + environment)
+                .output())
+        .contains("2 faults in 1 run");
     refused(
         "add --confirm shop",
         "certify",

@@ -173,7 +173,9 @@ class DrillIT {
         "command-limit: 2s");
     assertThat(ordeal(3, drill("stop: db1, stop: db2")))
         .contains("The drill was ended: `stop` on db1 failed", message);
-    assertThat(folder.resolve("calls")).hasContent("run\nundo");
+    assertThat(folder.resolve("calls")).content().startsWith("run\nundo").containsOnlyOnce("run");
+    assertThat(ordeal(0, "undo", "environment.yaml").contains("undone"))
+        .isEqualTo(command.startsWith("sleep"));
   }
 
   @Test

@@ -123,7 +123,7 @@ class ObserveIT {
     try (var environment = Environments.of(scenario.plan(), RealWorld.of(1))) {
       environment.start();
       Database database = environment.database().orElseThrow();
-      for (int seed = 1; seed <= Integer.getInteger("ordeal.rounds", 2); seed++) {
+      for (int seed = 1; seed <= Integer.getInteger("ordeal.rounds", 10); seed++) {
         environment.prepareNextTrial();
         try (var ordeal =
             CommandLineProcess.start(

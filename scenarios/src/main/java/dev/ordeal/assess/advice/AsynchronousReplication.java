@@ -17,7 +17,10 @@ final class AsynchronousReplication implements AdviceRule {
   @Override
   public Advice advice(
       Situation situation) { // The Patroni of a user's image may be too old for quorum mode.
-    boolean quorum = situation.hasSpareStandby() && situation.has(Capability.MANAGED_SETTINGS);
+    boolean quorum =
+        situation.hasSpareStandby()
+            && situation.has(Capability.MANAGED_SETTINGS)
+            && !situation.subject().routesBySyncState();
     return new Advice(
         "replication is asynchronous",
         quorum

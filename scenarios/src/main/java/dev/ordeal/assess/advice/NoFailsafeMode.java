@@ -16,7 +16,7 @@ final class NoFailsafeMode implements AdviceRule {
   @Override
   public Advice advice(Situation situation) {
     return new Advice(
-        "the primary steps down without `failsafe_mode`",
+        situation.presumably("the primary steps down without `failsafe_mode`"),
         "Set `failsafe_mode: true`.",
         "It needs Patroni 3, and helps only while the primary reaches the REST API of every"
             + " member.",

@@ -18,7 +18,7 @@ final class NoRewind implements AdviceRule {
   @Override
   public Advice advice(Situation situation) {
     return new Advice(
-        "the old primary cannot rejoin without `use_pg_rewind`",
+        situation.presumably("the old primary cannot rejoin without `use_pg_rewind`"),
         "Set `postgresql.use_pg_rewind: true`.",
         "It needs `wal_log_hints` or data checksums. A rewind discards the commits that only the"
             + " old primary has.",

@@ -15,7 +15,7 @@ final class OneSynchronousStandby implements AdviceRule {
         && situation.has(Capability.SYNCHRONOUS_MODE)
         && !situation.has(Capability.QUORUM_MODE)
         && situation.hasSpareStandby()
-        && finding.is(StandardFailure.REPLICA_LOSS, Harm.TOO_SLOW);
+        && finding.is(StandardFailure.REPLICA_LOSS, Harm.TOO_SLOW, Harm.AT_RISK);
   }
 
   @Override
@@ -28,7 +28,11 @@ final class OneSynchronousStandby implements AdviceRule {
     return new Advice(
         "commits wait for one particular standby",
         "Set `synchronous_mode: quorum`.",
-        "It needs Patroni 4. A failover needs the answers of more standbys.",
+        "It needs Patroni 4. A failover needs the answers of more standbys."
+            + (situation.subject().routesBySyncState()
+                ? " Your ports that check `/sync` or `/async` lose their servers; change them to"
+                      + " `/quorum` or `/replica`."
+                : ""),
         settings);
   }
 }

@@ -37,4 +37,11 @@ public record Situation(Subject subject, Timings timings, RecoveryObjective obje
         - Timings.TAKEOVER
         - (SlowHealthChecks.areSlow(timings) ? SlowHealthChecks.ADVISED_RISE : timings.rise());
   }
+
+  /** A cause that rests on the absence of a setting. */
+  String presumably(String cause) {
+    return subject.hasKnownSettings()
+        ? cause
+        : cause + " (presumably: Ordeal could not read that setting)";
+  }
 }

@@ -34,6 +34,7 @@ public record FailureResult(
   /** Whether the absence of a harm was observed. */
   public boolean rulesOut(Harm harm) {
     return !has(harm)
+        && remarks.stream().noneMatch(remark -> remark.startsWith(RunReading.INCONCLUSIVE))
         && switch (harm) {
           case LOST_WRITES -> lostWrites.isPresent() && !has(Harm.NO_WRITES);
           case TWO_PRIMARIES -> twoPrimaries.isPresent();
@@ -41,8 +42,7 @@ public record FailureResult(
           case NO_WRITES -> outage.isPresent();
           case TOO_SLOW, AT_RISK ->
               outage.isPresent() && !has(Harm.NO_WRITES) && !has(Harm.TOO_SLOW);
-          case MISROUTED, FALSE_FAILOVER, HANGING_SESSIONS ->
-              remarks.stream().noneMatch(remark -> remark.startsWith(RunReading.INCONCLUSIVE));
+          case MISROUTED, FALSE_FAILOVER, HANGING_SESSIONS -> true;
         };
   }
 }

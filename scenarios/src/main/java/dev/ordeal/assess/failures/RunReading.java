@@ -38,7 +38,8 @@ public final class RunReading {
     steps = evidence.of(Event.StepEnded.class).toList();
   }
 
-  public FailureResult result(StandardFailure failure, String folder, Timings timings) {
+  public FailureResult result(
+      StandardFailure failure, String folder, Timings timings, boolean waitsForOneStandby) {
     // If only a step failed, the final rows were still read from a settled cluster.
     RunSafety safety =
         RunSafety.of(
@@ -63,7 +64,9 @@ public final class RunReading {
       harms.remove(Harm.TOO_SLOW);
     }
     Optional<Double> worst =
-        timings.worstCase(failure).filter(_ -> !isBlocked() && areTimingsKnown(timings));
+        timings
+            .worstCase(failure, waitsForOneStandby)
+            .filter(_ -> !isBlocked() && areTimingsKnown(timings));
     if (!harms.contains(Harm.TOO_SLOW)
         && worst.flatMap(time -> objective.rto().filter(rto -> time > rto)).isPresent()) {
       harms.add(Harm.AT_RISK);
@@ -88,7 +91,7 @@ public final class RunReading {
     return new FailureResult(
         failure,
         folder,
-        judgement.outcome(),
+        harms.contains(Harm.MISROUTED) ? Outcome.FAIL : judgement.outcome(),
         List.copyOf(harms),
         outage,
         worst,

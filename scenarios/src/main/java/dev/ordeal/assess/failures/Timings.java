@@ -66,15 +66,15 @@ public record Timings(
   }
 
   /** Empty if the settings give no bound. */
-  Optional<Double> worstCase(StandardFailure failure) {
+  Optional<Double> worstCase(StandardFailure failure, boolean waitsForOneStandby) {
     return switch (failure) {
       case POWER_LOSS, LAGGING_REPLICATION, ISOLATED_PRIMARY, FROZEN_AGENT ->
           Optional.of(failover());
       // One cycle to notice the crash, and one to promote the restarted server.
       case SERVER_CRASH -> Optional.of(2 * loopWait + TAKEOVER + rise());
       case SWITCHOVER -> Optional.of(loopWait + TAKEOVER + rise());
-      case STORE_OUTAGE, NETWORK_BLIP, REPLICA_LOSS, HOST_LOSS, PROXY_LOSS, FULL_DISK ->
-          Optional.empty();
+      case REPLICA_LOSS -> Optional.of(ttl + loopWait + TAKEOVER).filter(_ -> waitsForOneStandby);
+      case STORE_OUTAGE, NETWORK_BLIP, HOST_LOSS, PROXY_LOSS, FULL_DISK -> Optional.empty();
     };
   }
 

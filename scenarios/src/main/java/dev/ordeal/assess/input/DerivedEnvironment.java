@@ -1,6 +1,7 @@
 package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
+import dev.ordeal.environment.configuration.ForeignParameters;
 import dev.ordeal.environment.configuration.HaproxyRoute;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniKeys;
@@ -84,24 +85,26 @@ final class DerivedEnvironment {
       return dynamic.getFirst().path();
     }
     ObjectNode merged = JsonMapper.shared().createObjectNode();
-    merged.putObject("bootstrap").set("dcs", dynamic.getFirst().json(""));
-    merged.set(
-        "postgresql",
-        local.retain(
-            Stream.concat(PatroniKeys.SWITCHES.stream(), Stream.of("parameters")).toList()));
-    removeSecrets(merged);
+    var shown = (ObjectNode) dynamic.getFirst().json("");
+    shown.retain(
+        Stream.concat(PatroniKeys.TRANSLATED.stream(), PatroniKeys.PASSED_ON.stream()).toList());
+    merged.putObject("bootstrap").set("dcs", shown);
+    merged.set("postgresql", local);
+    List.of(local, shown.withObjectProperty("postgresql"))
+        .forEach(DerivedEnvironment::retainImported);
     return AtomicFile.save(folder.resolve("merged-patroni.yml"), Subject.yaml(merged));
   }
 
-  /** None of these is imported. */
-  private static void removeSecrets(JsonNode node) {
-    if (node instanceof ObjectNode mapping) {
-      mapping.remove(
-          mapping.propertyNames().stream()
-              .filter(key -> key.matches(".*(command|conninfo|password)|pg_hba|callbacks"))
-              .toList());
-      mapping.forEach(DerivedEnvironment::removeSecrets);
-    }
+  /** The rest of the section may have passwords. */
+  private static void retainImported(ObjectNode postgresql) {
+    postgresql.retain(
+        Stream.concat(PatroniKeys.SWITCHES.stream(), Stream.of("parameters", "pg_ctl_timeout"))
+            .toList());
+    ObjectNode parameters = postgresql.withObjectProperty("parameters");
+    parameters.remove(
+        parameters.propertyNames().stream()
+            .filter(name -> name.contains(".") || ForeignParameters.contain(name))
+            .toList());
   }
 
   private JsonNode local(String path) {

@@ -1,6 +1,8 @@
 package dev.ordeal.assess.input;
 
+import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.configuration.HaproxyCheck;
+import dev.ordeal.environment.configuration.HaproxyFile;
 import dev.ordeal.environment.configuration.HaproxyFile.Line;
 import dev.ordeal.environment.configuration.HaproxyFile.Section;
 import dev.ordeal.environment.configuration.HaproxyServer;
@@ -20,12 +22,12 @@ final class HaproxyEdit {
   }
 
   /** Empty if the file has no such section. */
-  static Optional<UserFile> set(UserFile file, Setting setting, String restPort) {
+  static Optional<UserFile> set(UserFile file, Setting setting, String restPort, boolean hasTls) {
     return file.writes()
         .map(section -> {
           var edit = new HaproxyEdit(file, section);
           if (setting.equals(Setting.AGENT_CHECK)) {
-            edit.askAgents(restPort);
+            edit.askAgents(restPort, hasTls);
           } else {
             edit.setOption(setting.name(), setting.value());
           }
@@ -33,7 +35,7 @@ final class HaproxyEdit {
         });
   }
 
-  private void askAgents(String restPort) {
+  private void askAgents(String restPort, boolean hasTls) {
     section.own().stream()
         .filter(HaproxyCheck::isPart)
         .forEach(line -> replace(line, "^(\\s*)", "$1# "));
@@ -41,7 +43,20 @@ final class HaproxyEdit {
     if (!HaproxyServer.of(section).stream().allMatch(HaproxyServer::isChecked)) {
       added.add("default-server check");
     }
-    setOption("port", restPort);
+    if (hasTls) {
+      added.add("default-server check-ssl verify none # better: verify required ca-file FILE");
+    }
+    if (!HaproxyServer.of(section).stream()
+        .allMatch(server ->
+            server
+                .option("port")
+                .flatMap(HaproxyFile.Word::number)
+                .filter(port ->
+                    port != ServicePorts.POSTGRESQL
+                        && !server.address().port().equals(Optional.of(port)))
+                .isPresent())) {
+      setOption("port", restPort);
+    }
   }
 
   private void setOption(String name, String value) {

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 public final class OneCluster {
   private static final Pattern REMOTE_ADDRESS = Pattern.compile("(?!127\\.|0\\.)\\d+(\\.\\d+){3}");
 
+  /** All nodes of the copy get the local settings of one file. */
+  private static final List<String> DECISIVE =
+      List.of("postgresql.parameters.synchronous_commit", "postgresql.use_pg_rewind");
+
   private OneCluster() {}
 
   /** Reports at most one problem. */
@@ -25,6 +29,7 @@ public final class OneCluster {
         }
       }
     }
+    files.forEach(file -> checkFailsOver(file, problems));
     if (files.size() == 1 && files.getFirst().kind() == Kind.HAPROXY) {
       problems.add(
           files.getFirst().position(""),
@@ -42,6 +47,11 @@ public final class OneCluster {
             "this is another cluster than `%s` in %s"
                 .formatted(one.json("scope").asString(""), one.path()),
             "assess one cluster at a time");
+      } else if (DECISIVE.stream().anyMatch(key -> !one.json(key).equals(other.json(key)))) {
+        problems.add(
+            other.position("postgresql"),
+            "`synchronous_commit` or `use_pg_rewind` differs from " + one.path(),
+            "make them equal, or assess each file by itself");
       } else if (!one.json("bootstrap.dcs").equals(other.json("bootstrap.dcs"))) {
         problems.note(
             "`bootstrap.dcs` differs between %s and %s; `patronictl show-config` prints what is in effect"
@@ -81,6 +91,21 @@ public final class OneCluster {
           patroni.position("postgresql.connect_address"),
           "%s is not among the servers for writes in %s".formatted(own.getFirst(), haproxy.path()),
           "use the files of one cluster");
+    }
+  }
+
+  private static void checkFailsOver(UserFile file, Problems problems) {
+    String prefix = file.kind() == Kind.PATRONI ? "bootstrap.dcs." : "";
+    if (problems.isEmpty() && file.json(prefix + "pause").asBoolean(false)) {
+      problems.add(
+          file.position(prefix + "pause"),
+          "the cluster is paused, so it does not fail over at all",
+          "run `patronictl resume`, or remove this line");
+    } else if (problems.isEmpty() && !file.json(prefix + "standby_cluster").isEmpty()) {
+      problems.add(
+          file.position(prefix + "standby_cluster"),
+          "a standby cluster accepts no writes",
+          "remove this key to assess it as after its promotion");
     }
   }
 }

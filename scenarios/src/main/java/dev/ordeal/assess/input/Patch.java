@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The user's files with other settings, in memory. */
 public final class Patch {
@@ -47,7 +48,16 @@ public final class Patch {
     String name = setting.name();
     return switch (setting.place()) {
       case TOPOLOGY -> false;
-      case HAPROXY -> edit(Kind.HAPROXY, file -> HaproxyEdit.set(file, setting, restPort()));
+      case HAPROXY ->
+          edit(
+              Kind.HAPROXY,
+              file ->
+                  HaproxyEdit.set(
+                      file,
+                      setting,
+                      restPort(),
+                      UserFile.ofKind(files, Kind.PATRONI).stream()
+                          .anyMatch(node -> node.at("restapi.certfile").isPresent())));
       case DYNAMIC -> {
         // A local value takes precedence over the dynamic one.
         edit(
@@ -82,14 +92,26 @@ public final class Patch {
     return any;
   }
 
-  /** For {@code patch -p0}. It has no lines of context, which could contain passwords. */
+  /** The innermost one that has all files. */
+  public Path folder() {
+    List<Path> paths =
+        files.stream().map(file -> file.path().toAbsolutePath().normalize()).toList();
+    return Stream.iterate(paths.getFirst().resolveSibling(""), folder -> folder.resolveSibling(""))
+        .filter(folder -> paths.stream().allMatch(path -> path.startsWith(folder)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /**
+   * For {@code patch -p0} in {@link #folder}. It has no lines of context, which could contain
+   * passwords.
+   */
   public String diff() {
     var text = new StringBuilder();
     for (int i = 0; i < files.size(); i++) {
       List<String> before = List.of(subject.files().get(i).text().split("\n", -1));
       Path path = files.get(i).path().toAbsolutePath().normalize();
-      Path here = Path.of("").toAbsolutePath();
-      String name = (path.startsWith(here) ? here.relativize(path) : path).toString();
+      String name = folder().relativize(path).toString();
       var deltas = DiffUtils.diff(before, List.of(files.get(i).text().split("\n", -1))).getDeltas();
       if (!deltas.isEmpty()) {
         text.append("--- %1$s\n+++ %1$s\n".formatted(name));

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -126,7 +127,7 @@ public record Subject(
                     .<JsonNode>valueToTree(DynamicConfiguration.of(plan, Map.of()))
                     .at("/" + path.replace('.', '/')))
             : UserFile.ofKind(files, Kind.PATRONI).stream()
-                .map(file -> file.json("bootstrap.dcs." + path));
+                .flatMap(file -> Stream.of(file.json(path), file.json("bootstrap.dcs." + path)));
     return values
         .filter(JsonNode::isValueNode)
         .findFirst()
@@ -157,5 +158,22 @@ public record Subject(
                 !List.of(
                         HaproxyCheck.Kind.HTTP, HaproxyCheck.Kind.EXTERNAL, HaproxyCheck.Kind.OTHER)
                     .contains(kind));
+  }
+
+  /**
+   * Whether HAProxy has a port for synchronous or asynchronous standbys, neither of which exists in
+   * quorum mode.
+   */
+  public boolean routesBySyncState() {
+    return UserFile.ofKind(files, Kind.HAPROXY).stream()
+        .anyMatch(file ->
+            Pattern.compile("(?m)^[^#\\n]*\\s/(a|read-only-)?sync").matcher(file.text()).find());
+  }
+
+  /** Whether an absent dynamic setting is known to have its default. */
+  public boolean hasKnownSettings() {
+    return plan.offers(Capability.MANAGED_SETTINGS)
+        || UserFile.ofKind(files, Kind.PATRONI).stream()
+            .anyMatch(file -> file.at("bootstrap.dcs").isPresent());
   }
 }

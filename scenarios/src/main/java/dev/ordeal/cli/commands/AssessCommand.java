@@ -88,6 +88,13 @@ public final class AssessCommand extends Subcommand {
   ExitCode run() throws IOException {
     Assessor.Request request = options.request(errors);
     Optional<Assessment> earlier = baseline();
+    earlier
+        .map(Assessment::objective)
+        .filter(before -> !before.equals(request.objective()))
+        .ifPresent(before ->
+            errors.add(
+                "--baseline: it has %s; use the same --rto and --rpo"
+                    .formatted(before.exists() ? before.text() : "no objective")));
     errors.addAll(resultFiles.problems());
     ResultFiles.problem("--markdown", markdown).ifPresent(errors::add);
     runs.check(errors);

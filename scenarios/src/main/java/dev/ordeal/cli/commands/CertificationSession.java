@@ -9,6 +9,7 @@ import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.StoredTrial;
 import dev.ordeal.cli.output.CertificationPrinter;
 import dev.ordeal.cli.output.TrialLines;
+import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSeries;
@@ -81,7 +82,10 @@ final class CertificationSession {
     try (var series =
             TrialSeries.withoutPages(
                 state.evidence(), state.plan().firstSeed(), state.plan().hasSameCluster());
-        var _ = SignalHandler.install(requestEnd, () -> abandon(series))) {
+        var _ =
+            SignalHandler.install(
+                state.plan().world().equals(ExistingPlan.WORLD) ? () -> cutOff(series) : requestEnd,
+                () -> abandon(series))) {
       return runTrials(series, isEnding);
     }
   }
@@ -90,6 +94,12 @@ final class CertificationSession {
   private void abandon(TrialSeries series) {
     run.abandon();
     series.close();
+  }
+
+  /** A drill ends at once; the certificate will count its trial as cut off. */
+  private void cutOff(TrialSeries series) {
+    run.abandon();
+    series.interrupt();
   }
 
   private boolean runTrials(TrialSeries series, AtomicBoolean isEnding) {

@@ -82,6 +82,10 @@ final class DrillSession implements AutoCloseable {
         .allMatch(set -> set.scenario().plan().existing().equals(Optional.of(plan)))) {
       throw new UnsupportedProject("a drill has only one environment; name only " + file);
     }
+    if (sets.stream().anyMatch(set -> set.scenario().firstLeader().isPresent())) {
+      throw new UnsupportedProject(
+          "`first-leader` is refused on a cluster that already runs; use a step `switchover`");
+    }
     String cluster = plan.cluster().orElseThrow();
     printPlan(plan, commands, sets, count);
     if (!options.confirmed().equals(plan.cluster())) {
@@ -109,6 +113,7 @@ final class DrillSession implements AutoCloseable {
               drill) {
             drill
                 .stopReason()
+                .filter(_ -> drill.hasActed())
                 .ifPresent(reason ->
                     out.println("The drill was ended: " + TerminalText.line(reason) + "."));
             if (!drill.left().isEmpty()) {
@@ -219,13 +224,21 @@ final class DrillSession implements AutoCloseable {
     facts.put("route", plan.writes().toString());
     facts.put("run by", System.getProperty("user.name") + ", with Ordeal " + OrdealVersion.text());
     drill.stopReason().ifPresent(reason -> facts.put("ended by", reason));
+    drill.left().forEach(each -> facts.merge("not undone", each, (all, next) -> all + ", " + next));
     unreadable.stream().findFirst().ifPresent(line -> facts.put("incomplete", line));
     out.println(
         "drill record: "
             + AtomicFile.save(
                 folder.resolve(DrillRecord.FILE),
                 SignedDrillRecord.page(
-                    DrillRecord.of(plan.cluster().orElseThrow(), facts, entries), key)));
+                    DrillRecord.of(
+                        plan.cluster().orElseThrow(),
+                        drill.stopReason().isEmpty()
+                            && unreadable.isEmpty()
+                            && drill.left().isEmpty(),
+                        facts,
+                        entries),
+                    key)));
   }
 
   @Override

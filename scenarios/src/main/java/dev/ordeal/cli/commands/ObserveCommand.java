@@ -190,6 +190,8 @@ public final class ObserveCommand extends Subcommand {
       new VerdictPrinter(text, Terminal.ansi())
           .print(result.judgement(), result.evidence(), result.safety().findings());
       text.println("page: " + folder.resolve(RunFolder.PAGE));
+      environment.close();
+      environment.leftover().ifPresent(line -> text.println("warning: " + line));
       text.flush();
       if (resultFiles.isJson()) {
         out()

@@ -51,7 +51,7 @@ class PatchTest {
                 Setting.AGENT_CHECK,
                 Setting.dynamic("loop_wait", 1),
                 Setting.dynamic("check_timeline", true)));
-    Files.writeString(folder.resolve("diff"), patch.diff().replace(folder + "/", ""));
+    Files.writeString(folder.resolve("diff"), patch.diff());
     assertThat(
             new ProcessBuilder("git", "apply", "-p0", "--unidiff-zero", "diff")
                 .directory(folder.toFile())

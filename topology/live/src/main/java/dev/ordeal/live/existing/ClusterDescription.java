@@ -71,23 +71,31 @@ public record ClusterDescription(
 
   private static String settings(PatroniApi api) {
     JsonNode dynamic = api.get("/config", "");
-    String mode =
-        PatroniModes.replication(
-            dynamic.path("synchronous_mode").asString("off").toLowerCase(Locale.ROOT),
-            PatroniModes.isTrue(dynamic.path("synchronous_mode_strict").asString("off")));
+
     var times =
         api.times(true)
             .orElseThrow(() ->
                 new UnsupportedProject("could not read the timings at " + api.url() + "/config"));
     return "replication: { mode: %s%s }\nagent: { kind: patroni, ttl: %s, loop-wait: %s, retry-timeout: %s }\n"
         .formatted(
-            mode,
-            mode.equals(PatroniModes.ASYNCHRONOUS)
-                ? ""
-                : ", standbys: " + Math.max(1, dynamic.path("synchronous_node_count").asInt(1)),
+            mode(dynamic),
+            standbys(dynamic) == 0 ? "" : ", standbys: " + standbys(dynamic),
             Quantity.text(times.timeToLive()),
             Quantity.text(times.loopWait()),
             Quantity.text(times.retryTimeout()));
+  }
+
+  private static String mode(JsonNode dynamic) {
+    return PatroniModes.replication(
+        dynamic.path("synchronous_mode").asString("off").toLowerCase(Locale.ROOT),
+        PatroniModes.isTrue(dynamic.path("synchronous_mode_strict").asString("off")));
+  }
+
+  /** How many synchronous ones a dynamic configuration asks for. */
+  static int standbys(JsonNode dynamic) {
+    return mode(dynamic).equals(PatroniModes.ASYNCHRONOUS)
+        ? 0
+        : Math.max(1, dynamic.path("synchronous_node_count").asInt(1));
   }
 
   /** Without a name, so that it cannot be drilled. */

@@ -4,12 +4,15 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Probes;
+import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.live.sessions.SingleStatement;
 import dev.ordeal.live.sessions.Sql;
 import dev.ordeal.live.sessions.UrlRoute;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
+import java.io.IOException;
+import java.net.NetworkInterface;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -137,6 +140,21 @@ record ClusterHealth(
           "Patroni has %d members, but the environment file has %d"
               .formatted(cluster.path("members").size(), plan.nodes().size()));
     }
+    JsonNode dynamic = api.get("/config", "");
+    long lag =
+        dynamic
+            .path("maximum_lag_on_failover")
+            .asLong(plan.replication().maximumLagOnFailoverBytes());
+    if (cluster
+        .path("members")
+        .valueStream()
+        .noneMatch(member ->
+            !member.path("role").asString("").equals("leader")
+                && !member.at("/tags/nofailover").asBoolean(false)
+                && member.at("/tags/failover_priority").asInt(1) > 0
+                && member.path("lag").asLong(Long.MAX_VALUE) <= lag)) {
+      return Optional.of("no replica could be promoted");
+    }
     long synchronous =
         cluster
             .path("members")
@@ -145,8 +163,31 @@ record ClusterHealth(
             .count();
     return Optional.of("a synchronous standby is missing")
         .filter(_ ->
-            synchronous
-                < Math.min(plan.replication().synchronousStandbys(), plan.nodes().size() - 1));
+            synchronous < Math.min(ClusterDescription.standbys(dynamic), plan.nodes().size() - 1));
+  }
+
+  /**
+   * Whether the route is a member's own address under another name, or a proxy on this machine;
+   * also if that is unknown.
+   */
+  boolean clientsArriveLikeSensors() {
+    var members =
+        plan.nodes().stream()
+            .map(node -> addresses.of(node, ServicePorts.POSTGRESQL).socketAddress())
+            .toList();
+    try {
+      for (String host : addresses.plan().writes().with(System.getenv()).hosts()) {
+        var entry = Endpoint.parse(host).socketAddress();
+        if (entry.isUnresolved()
+            || members.contains(entry)
+            || NetworkInterface.getByInetAddress(entry.getAddress()) != null) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   /** Empty if the server does not answer. */

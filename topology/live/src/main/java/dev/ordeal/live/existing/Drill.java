@@ -6,11 +6,13 @@ import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.live.sessions.UrlRoute;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -25,6 +27,11 @@ public final class Drill implements AutoCloseable {
   final ExistingPlan plan;
   final DrillCommands commands;
   final UndoJournal journal;
+
+  /** A command that was cut short may take effect after its undo, so these stay in the journal. */
+  private final Set<UndoJournal.Entry> unfinished = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean hasActed;
   private volatile Optional<String> stopReason = Optional.empty();
 
   /**
@@ -62,6 +69,15 @@ public final class Drill implements AutoCloseable {
     return stopReason;
   }
 
+  /** Whether any fault was requested. */
+  public boolean hasActed() {
+    return hasActed;
+  }
+
+  void faultRequested() {
+    hasActed = true;
+  }
+
   /** What has not been undone, also by earlier drills. */
   public List<String> left() throws IOException {
     return journal.entries().stream().map(UndoJournal.Entry::describe).toList();
@@ -85,6 +101,9 @@ public final class Drill implements AutoCloseable {
       journal.add(entry);
       new FaultScript(plan, commands, entry).run(false);
     } catch (IOException e) {
+      if (e instanceof InterruptedIOException) {
+        unfinished.add(entry);
+      }
       throw failed(entry.describe() + " failed: " + e.getMessage(), e);
     }
   }
@@ -96,7 +115,9 @@ public final class Drill implements AutoCloseable {
       } else {
         new OwnTables(new UrlRoute(plan.writes(), entry.id())).drop();
       }
-      journal.remove(entry);
+      if (!unfinished.contains(entry)) {
+        journal.remove(entry);
+      }
     } catch (IOException e) {
       throw failed("could not undo " + entry.describe() + ": " + e.getMessage(), e);
     } catch (SQLException e) {

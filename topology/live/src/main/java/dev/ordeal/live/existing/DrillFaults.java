@@ -49,8 +49,13 @@ final class DrillFaults implements Faults, Operations {
    * one.
    */
   private synchronized DrillFault admit(Optional<DrillFault> wanted) throws FaultUnavailable {
+    drill.faultRequested();
     if (wanted.filter(drill.plan.allowed()::contains).isEmpty()) {
       drill.stop("the environment file does not allow a step");
+    }
+    if (wanted.equals(Optional.of(DrillFault.ISOLATE)) && health.clientsArriveLikeSensors()) {
+      drill.stop(
+          "`isolate` would not affect clients that reach a member straight from this machine");
     }
     if (drill.stopReason().isEmpty() && inForce == 0) {
       try {
@@ -159,7 +164,7 @@ final class DrillFaults implements Faults, Operations {
       default -> peers.put(fault.targets().getFirst(), List.of());
     }
     return peers.entrySet().stream()
-        .map(each -> UndoJournal.Entry.of(kind, each.getKey(), each.getValue()))
+        .map(each -> UndoJournal.Entry.of(drill.commands, kind, each.getKey(), each.getValue()))
         .toList();
   }
 

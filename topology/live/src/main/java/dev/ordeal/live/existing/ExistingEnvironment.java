@@ -46,7 +46,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +56,6 @@ import org.jspecify.annotations.Nullable;
 public final class ExistingEnvironment implements Environment {
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(2);
-  private static final Logger LOG = Logger.getLogger(ExistingEnvironment.class.getName());
 
   private final EnvironmentPlan plan;
   private final World world;
@@ -70,6 +68,7 @@ public final class ExistingEnvironment implements Environment {
   private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
   private volatile @Nullable Started started;
   private volatile boolean abandoned;
+  private volatile Optional<String> leftover = Optional.empty();
 
   private record Started(ClusterHealth health, Sessions sessions, Optional<DrillFaults> faults) {}
 
@@ -339,9 +338,10 @@ public final class ExistingEnvironment implements Environment {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (SQLException e) {
-      LOG.warning(
-          "could not remove Ordeal's tables (%s); if they exist, run: %s"
-              .formatted(OwnTables.reason(e), WorkloadTables.removal(tables.prefix())));
+      leftover =
+          Optional.of(
+              "could not remove Ordeal's tables (%s); if they exist, run: %s"
+                  .formatted(OwnTables.reason(e), WorkloadTables.removal(tables.prefix())));
     }
   }
 
@@ -350,5 +350,10 @@ public final class ExistingEnvironment implements Environment {
     while (!closers.isEmpty()) {
       closers.pop().run();
     }
+  }
+
+  /** What the user has to remove after an observation; known after {@link #close}. */
+  public Optional<String> leftover() {
+    return leftover;
   }
 }

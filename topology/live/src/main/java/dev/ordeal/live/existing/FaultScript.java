@@ -3,10 +3,10 @@ package dev.ordeal.live.existing;
 import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan;
-import dev.ordeal.names.NodeName;
 import dev.ordeal.world.DurationText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,6 +25,9 @@ record FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry 
       "sh -c 'if [ $(id -u) = 0 ]; then exec sh -s $SSH_CONNECTION; else exec sudo -n sh -s"
           + " $SSH_CONNECTION; fi'";
 
+  /** Higher ones mean a signal, or that ssh has lost its connection. */
+  private static final int LAST_OWN_STATUS = 128;
+
   private static final List<String> SSH_OPTIONS =
       List.of("-T", "-oBatchMode=yes", "-oConnectTimeout=10", "-oServerAliveInterval=5", "--");
 
@@ -33,10 +36,7 @@ record FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry 
    */
   void run(boolean undoes) throws IOException {
     DrillFault fault = entry.fault().orElseThrow();
-    String host = commands.hosts().get(entry.member());
-    if (host == null || !plan.allowed().contains(fault)) {
-      throw new IOException("the environment file no longer has this fault or member");
-    }
+    String host = entry.host();
     Map<String, String> variables =
         new TreeMap<>(
             Map.of(
@@ -51,7 +51,10 @@ record FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry 
                 "ORDEAL_DEADLINE",
                 "" + commands.deadline().toSeconds()));
     DrillCommands.Scripts own = commands.own().get(fault);
-    if (own != null) {
+    if (!entry.shipped()) {
+      if (own == null) {
+        throw new IOException("the environment file no longer has its command");
+      }
       execute(
           List.of("sh", "-es"),
           variables,
@@ -68,7 +71,7 @@ record FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry 
 
   private String shipped(DrillFault fault, boolean undoes, Map<String, String> variables)
       throws IOException {
-    ExistingPlan.Member member = plan.member(new NodeName(entry.member()));
+
     variables.putAll(
         Map.of(
             "action",
@@ -80,7 +83,9 @@ record FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry 
             "identifier",
             plan.systemIdentifier().orElse(""),
             "sensor_ports",
-            Stream.concat(Stream.of(member.postgresql()), member.restApi().stream())
+            Stream.ofNullable(plan.members().get(entry.member()))
+                .flatMap(member ->
+                    Stream.concat(Stream.of(member.postgresql()), member.restApi().stream()))
                 .map(address -> address.replaceFirst(".*:", ""))
                 .collect(Collectors.joining(","))));
     var script = new StringBuilder();
@@ -118,13 +123,16 @@ record FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry 
             });
     try {
       if (!process.waitFor(commands.limit())) {
-        throw new IOException(
+        throw new InterruptedIOException(
             "its command did not end within " + DurationText.of(commands.limit()));
       }
       if (process.exitValue() != 0) {
         reader.join(Duration.ofSeconds(1));
-        throw new IOException(
-            "its command ended with status %d: %.300s".formatted(process.exitValue(), last.get()));
+        String reason =
+            "its command ended with status %d: %.300s".formatted(process.exitValue(), last.get());
+        throw process.exitValue() > LAST_OWN_STATUS
+            ? new InterruptedIOException(reason)
+            : new IOException(reason);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

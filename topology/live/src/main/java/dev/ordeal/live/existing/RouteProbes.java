@@ -7,6 +7,7 @@ import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.LeaderSource;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.live.sessions.WorkloadTables;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.World;
@@ -37,7 +38,7 @@ record RouteProbes(World world, OwnTables tables) implements Probes {
                   "commit");
       return Optional.of(RowSummary.of(numbers.stream().map(Long::valueOf).toList()));
     } catch (SQLException e) {
-      return Optional.empty();
+      return WorkloadTables.rowsAfter(e);
     }
   }
 

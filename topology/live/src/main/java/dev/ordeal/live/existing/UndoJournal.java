@@ -1,6 +1,7 @@
 package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.evidence.StoredJson;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -30,13 +32,26 @@ final class UndoJournal implements AutoCloseable {
    * @param peers the servers that {@code member} is cut off from, as {@code host:port}
    */
   record Entry(
-      int schema, String id, Optional<DrillFault> fault, String member, List<String> peers) {
+      int schema,
+      String id,
+      Optional<DrillFault> fault,
+      boolean shipped,
+      String member,
+      String host,
+      List<String> peers) {
     static Entry ofTables(String prefix) {
-      return new Entry(1, prefix, Optional.empty(), "", List.of());
+      return new Entry(1, prefix, Optional.empty(), false, "", "", List.of());
     }
 
-    static Entry of(DrillFault fault, String member, List<String> peers) {
-      return new Entry(1, Drill.newId(), Optional.of(fault), member, peers);
+    static Entry of(DrillCommands commands, DrillFault fault, String member, List<String> peers) {
+      return new Entry(
+          1,
+          Drill.newId(),
+          Optional.of(fault),
+          !commands.own().containsKey(fault),
+          member,
+          Objects.requireNonNull(commands.hosts().get(member)),
+          peers);
     }
 
     String describe() {

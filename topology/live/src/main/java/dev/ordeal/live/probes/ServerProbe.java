@@ -224,7 +224,17 @@ final class ServerProbe implements AutoCloseable {
             limit,
             "select number from " + prefix + "append where writer = ? order by id",
             writer)
-        .map(RowSummary::of);
+        .map(RowSummary::of)
+        .or(() ->
+            prefix.isEmpty()
+                ? Optional.empty()
+                : column(
+                        Long.class,
+                        limit,
+                        "select 0::bigint where to_regclass(?) is not null or pg_is_in_recovery()",
+                        prefix + "append")
+                    .filter(List::isEmpty)
+                    .map(RowSummary::of));
   }
 
   /** The first column of all rows; empty when the server does not answer. */

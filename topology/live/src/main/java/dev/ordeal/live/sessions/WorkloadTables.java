@@ -1,5 +1,7 @@
 package dev.ordeal.live.sessions;
 
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.environment.running.RowSummary;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.names.Lsn;
@@ -8,6 +10,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 
 /** The tables of the workload and the probes, and the function by which a probe writes. */
@@ -101,5 +105,13 @@ public final class WorkloadTables {
       }
     }
     statement.execute("create schema " + schema);
+  }
+
+  /**
+   * What a failed query proves: a replica that was promoted before it had the tables has lost all
+   * rows.
+   */
+  public static Optional<Probes.Rows> rowsAfter(SQLException error) {
+    return Optional.of(RowSummary.of(List.of())).filter(_ -> "42P01".equals(error.getSQLState()));
   }
 }

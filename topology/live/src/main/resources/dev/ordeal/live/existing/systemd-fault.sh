@@ -118,6 +118,8 @@ undo() {
     if [ -e "$file" ]; then
         sh "$file"
         systemctl stop "$name.timer" || true
+    elif systemctl cat "$unit" >/dev/null && ! systemctl --quiet is-active "$unit"; then
+        fail "$unit is not active, although no fault is in force; start it"
     fi
 }
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * addresses, paths, certificates and libraries, move the log, or ask for memory and disk that a
  * container lacks.
  */
-final class ForeignParameters {
+public final class ForeignParameters {
   private static final Pattern FOREIGN =
       Pattern.compile(
           // Parameters of extensions have a dot in their names.
@@ -43,7 +43,7 @@ final class ForeignParameters {
   private ForeignParameters() {}
 
   /** Whether Ordeal replaces the parameter. */
-  static boolean contain(String name) {
+  public static boolean contain(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     return FOREIGN.matcher(lower).matches() && !PORTABLE.contains(lower);
   }

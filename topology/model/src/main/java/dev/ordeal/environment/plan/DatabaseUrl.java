@@ -86,6 +86,12 @@ public record DatabaseUrl(SortedMap<String, String> options) {
   }
 
   private static void readUri(Matcher uri, SortedMap<String, String> options) {
+    if (Pattern.compile("/[^/?]*@|[?&][^=&]*@")
+        .matcher(uri.group().substring(uri.end("hosts")))
+        .find()) {
+      throw new IllegalArgumentException(
+          "a / or ? in the user or password must be percent-encoded");
+    }
     UnaryOperator<String> decoded =
         part -> {
           if (Pattern.compile("%(?!\\p{XDigit}{2})").matcher(part).find()) {

@@ -48,4 +48,9 @@ public record ExistingPlan(
     return !members.isEmpty()
         && members.values().stream().allMatch(member -> member.restApi.isPresent());
   }
+
+  /** Whether the clients use a member's own address, which a cut leaves open for the sensors. */
+  public boolean routesToMember() {
+    return members.values().stream().map(Member::postgresql).anyMatch(writes.hosts()::contains);
+  }
 }

@@ -50,6 +50,8 @@ class DatabaseUrlTest {
         "db1",
         "postgresql://app:secret%@db1",
         "postgresql://app:secret/1@db1",
+        "postgresql://app:1?secret@db1",
+        "postgresql://app:1/secret@db1",
         "host=/tmp",
         "host=db1 port=70000",
         "host=db1 socketFactory=secret"
