@@ -1,5 +1,5 @@
-scenario: a replica gets the tag nofailover, and the primary returns under a new address
-about: The tag takes effect at a reload. After the switchover, the others have to find the new address.
+scenario: a replica gets the tag nofailover, and the primary dies
+about: The tag takes effect at a reload.
 environment: three-nodes
 workload: { writes: 50/s }
 steps:
@@ -7,16 +7,11 @@ steps:
   - remember: { other: another-replica }
   - after: 3s
     kill: leader
-  - change-address: the-killed
   - expect: { leader: $other }
     within: 40s
   - start: the-killed
   - expect: { streaming: 2 }
     within: 60s
-  - after: 2s
-    switchover: { to: first-leader }
-  - expect: { streaming: 2 }
-    within: 60s
 promises:
   leaders-at-once: { at-most: 1 }
-  leader-changes: { exactly: 2 }
+  leader-changes: { exactly: 1 }

@@ -163,7 +163,7 @@ class ObserveIT {
         new RunFolder(
                 folder
                     .resolve(ordeal.printed().replaceFirst("(?s).*page: (\\S+).*", "$1"))
-                    .getParent())
+                    .resolveSibling(""))
             .read(),
         List.of());
   }

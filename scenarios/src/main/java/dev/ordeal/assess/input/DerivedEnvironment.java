@@ -103,7 +103,7 @@ final class DerivedEnvironment {
     ObjectNode parameters = postgresql.withObjectProperty("parameters");
     parameters.remove(
         parameters.propertyNames().stream()
-            .filter(name -> name.contains(".") || ForeignParameters.contain(name))
+            .filter(name -> ForeignParameters.contain(name))
             .toList());
   }
 
