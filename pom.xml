@@ -36,10 +36,9 @@
     <allure.version>2.35.3</allure.version>
     <archunit.version>1.5.0</archunit.version>
     <ascii-table.version>1.12.1</ascii-table.version>
-    <java-diff-utils.version>4.18</java-diff-utils.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <common-protos.version>2.64.1</common-protos.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-lang3.version>3.20.0</commons-lang3.version>
@@ -54,7 +53,8 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.1.8</jackson.version>
     <jackson-annotations.version>2.22</jackson-annotations.version>
-    <jackson2.version>2.22.0</jackson2.version>
+    <jackson2.version>2.22.4</jackson2.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <jfree-svg.version>5.0.7</jfree-svg.version>

@@ -13,7 +13,7 @@ ARG DEBIAN=trixie
 # ---- base: Debian without documentation, and tini -------------------------------------------------
 # tini is PID 1 everywhere, so that orphans are reaped immediately. An agent would consider a zombie
 # postmaster alive, which slows down every failover.
-FROM debian:${DEBIAN}-slim AS base
+FROM ordeal/debian:${DEBIAN} AS base
 RUN printf '%s\n' force-unsafe-io 'path-exclude=/usr/share/doc/*' 'path-exclude=/usr/share/man/*' \
         'path-exclude=/usr/share/locale/*' >/etc/dpkg/dpkg.cfg.d/ordeal \
     && printf '%s\n' 'APT::Install-Recommends "false";' 'Acquire::Languages "none";' \

@@ -25,6 +25,13 @@ require_default_address() {
     esac
 }
 
+# Fails if the stopped engine is the user's: start_engine would open its data with other options.
+require_own_data() {
+    if command -v docker >/dev/null && command -v dockerd >/dev/null && [[ -d /var/lib/docker && ! -e $engine_log ]]; then
+        die "Docker is installed but not running; start it, for example with 'sudo systemctl start docker'"
+    fi
+}
+
 # A zombie does not count as running here. dockerd does count it, and would wait for it forever.
 process_is() {
     local name state
@@ -48,7 +55,7 @@ start_engine() {
     if [[ -e $engine_pid || -e /run/docker.pid ]]; then
         die "the container engine is running but does not respond; stop it (docker/teardown, if docker/setup started it) and try again"
     fi
-    local from=$EPOCHREALTIME
+    local from=$SECONDS
     # Publish ports on loopback by default. Use the address range reserved for benchmarks, which no real
     # network uses. Detach, and do not inherit the lock.
     as_root setsid sh -c "exec dockerd --pidfile $engine_pid --storage-driver overlay2 \
@@ -56,13 +63,13 @@ start_engine() {
     local starting=$!
     until engine_answers >/dev/null; do
         require_access
-        if ! kill -0 "$starting" 2>/dev/null || (($(seconds_since "$from" | cut -d. -f1) > 40)); then
+        if ! kill -0 "$starting" 2>/dev/null || ((SECONDS - from > 40)); then
             tail -n 5 "$engine_log" >&2
             die "dockerd did not start; see $engine_log"
         fi
         sleep 0.1
     done
-    printf '%5.1f s  started container engine %s; docker/teardown stops it\n' "$(seconds_since "$from")" "$(engine_answers)"
+    printf '%5d s  started container engine %s; docker/teardown stops it\n' $((SECONDS - from)) "$(engine_answers)"
     remove_leftovers
 }
 

@@ -1,8 +1,11 @@
 # Certifies an objective in twenty pods, five at a time:
 #   kubectl apply -f kubernetes.yml
-# Needs an image with a JDK 25, Maven, the docker client and a built checkout of Ordeal in /ordeal; a
+# Needs Kubernetes 1.29 or later; an image with the docker client and Ordeal's archive unpacked in /ordeal; a
 # volume claim `certification` that all pods can write to; and nodes that allow privileged pods, since
 # each pod runs its own container engine. A restarted pod resumes its shard.
+# Each pod builds Ordeal's images, unless the volume has those of the same version:
+#   docker save $(docker images --format '{{.Repository}}:{{.Tag}}' 'ordeal/*') >/certification/images.tar
+# Simulated shards need no privileges: remove `initContainers` and `docker load`, and add `--world simulated`.
 # Afterwards, with the volume mounted: ./ordeal merge /certification/shard-* --into /certification/joined
 apiVersion: batch/v1
 kind: Job
@@ -56,6 +59,7 @@ spec:
           command: ["bash", "-c"]
           args:
             - |
+              [ ! -e /certification/images.tar ] || docker load --input /certification/images.tar
               exec ./ordeal certify scenarios/objectives/power-loss.yaml --shard "$((JOB_COMPLETION_INDEX + 1))/20" --seed "$SEED" --folder "/certification/shard-$JOB_COMPLETION_INDEX"
           resources:
             requests:

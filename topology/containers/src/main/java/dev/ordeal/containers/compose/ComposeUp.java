@@ -42,6 +42,11 @@ record ComposeUp(String id, ComposeProject original, String model, Runnable chec
 
   /** For {@code model}, the normalized form of the file. */
   static ComposeUp of(ComposePlan compose, String id, JsonNode model, Runnable check) {
+    try {
+      ComposeCommand.requireHooks(model);
+    } catch (ComposeFailed e) {
+      throw new EnvironmentFailed(String.valueOf(e.getMessage()), e);
+    }
     return new ComposeUp(id, compose.project(), model.toString(), check);
   }
 

@@ -47,6 +47,8 @@ public final class ReaperBinding implements CreateContainerCmdModifier {
     HostConfig host = create.getHostConfig();
     Ports published = host == null ? null : host.getPortBindings();
     if (host != null && published != null && TestcontainersSetup.isReaper(create.getImage())) {
+      // SELinux denies a confined container the engine's socket.
+      host.withSecurityOpts(List.of("label=disable"));
       DockerClientFactory factory = DockerClientFactory.instance();
       TransportConfig transport = factory.getTransportConfig();
       // The reaper gets its name after this call.

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The command that runs Compose, version 2: the plugin of the docker command line, {@code
@@ -39,6 +40,26 @@ public final class ComposeCommand {
     }
     throw new ComposeFailed(
         "could not find Docker Compose v2; install it, or run docker/compose to download it");
+  }
+
+  /** Fails if the project has hooks that the installed Compose would silently ignore. */
+  public static void requireHooks(JsonNode project) throws ComposeFailed {
+    if (project
+        .path("services")
+        .valueStream()
+        .anyMatch(service -> service.has("post_start") || service.has("pre_stop"))) {
+      String version = call(List.of("version", "--short"), "").out().strip();
+      if (ignoresHooks(version)) {
+        throw new ComposeFailed(
+            "Docker Compose "
+                + version
+                + " ignores `post_start` and `pre_stop`; install version 2.30 or later");
+      }
+    }
+  }
+
+  static boolean ignoresHooks(String version) {
+    return version.matches("v?2\\.[12]?[0-9]\\..*");
   }
 
   private static List<List<String>> candidates() {
