@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Ordeal</name>
   <description>Proves with numbers what a PostgreSQL high-availability environment survives</description>
@@ -24,6 +24,7 @@
     <module>topology/containers</module>
     <module>topology/simulation</module>
     <module>topology</module>
+    <module>scenarios/bom</module>
     <module>scenarios</module>
   </modules>
 
@@ -81,12 +82,15 @@
     <nullaway.version>0.14.3</nullaway.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <deploy-plugin.version>3.2.0</deploy-plugin.version>
     <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
     <extra-enforcer-rules.version>1.12.1</extra-enforcer-rules.version>
     <install-plugin.version>3.2.0</install-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
+    <license-plugin.version>2.7.1</license-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
     <surefire-plugin.version>3.6.1</surefire-plugin.version>
@@ -95,6 +99,8 @@
     <allure.results.directory>${maven.multiModuleProjectDirectory}/target/allure-results</allure.results.directory>
     <ordeal.jvm.arguments>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Djdk.trackAllThreads=false</ordeal.jvm.arguments>
     <argLine/>
+    <!-- A release appends +COMMIT. -->
+    <ordeal.build>${project.version}</ordeal.build>
     <format.apply>false</format.apply>
     <!-- The number of test classes that run at once; more than two environments overload two CPUs. -->
     <test.processes>2</test.processes>
@@ -201,6 +207,9 @@
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>${clean-plugin.version}</version></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>${resources-plugin.version}</version></plugin>
+        <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>${cyclonedx-plugin.version}</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>${license-plugin.version}</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>${deploy-plugin.version}</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>${install-plugin.version}</version></plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -285,6 +294,61 @@
                   <message>Maven runs under Java ${java.version}, and the build needs a JDK 25. One that is installed is found; where it stops now, install one, or name its folder in JAVA_HOME.</message>
                 </requireJavaVersion>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The launcher and the images take every jar in these folders, so none may be of an earlier version. -->
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>outdated-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>*.jar</include>
+                    <include>lib/*.jar</include>
+                    <include>classes/dev/ordeal/installation/**/*.jar</include>
+                  </includes>
+                  <excludes><exclude>*-${project.version}*.jar</exclude></excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocation</id>
+            <phase>verify</phase>
+            <goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <resources>
+                <resource><directory>${maven.multiModuleProjectDirectory}/.mvn/relocation</directory><filtering>true</filtering></resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocation</id>
+            <phase>install</phase>
+            <goals><goal>install-file</goal></goals>
+            <configuration>
+              <file>${project.build.directory}/relocation.pom</file>
+              <pomFile>${project.build.directory}/relocation.pom</pomFile>
             </configuration>
           </execution>
         </executions>

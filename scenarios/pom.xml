@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>ordeal-scenarios</artifactId>
@@ -102,7 +102,10 @@
         <executions>
           <execution>
             <id>default-jar</id>
-            <configuration><excludes><exclude>logback.xml</exclude></excludes></configuration>
+            <configuration>
+              <excludes><exclude>logback.xml</exclude></excludes>
+              <archive><manifestEntries><Implementation-Version>${ordeal.build}</Implementation-Version></manifestEntries></archive>
+            </configuration>
           </execution>
           <execution>
             <!-- The launcher loads every jar here; users' builds have their own logging configuration. -->

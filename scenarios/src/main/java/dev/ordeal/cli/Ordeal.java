@@ -1,29 +1,5 @@
 package dev.ordeal.cli;
 
-import dev.ordeal.cli.commands.AdoptCommand;
-import dev.ordeal.cli.commands.AssessCommand;
-import dev.ordeal.cli.commands.CalibrateCommand;
-import dev.ordeal.cli.commands.CertifyCommand;
-import dev.ordeal.cli.commands.CompareCommand;
-import dev.ordeal.cli.commands.DoctorCommand;
-import dev.ordeal.cli.commands.DownCommand;
-import dev.ordeal.cli.commands.ExploreCommand;
-import dev.ordeal.cli.commands.FaultCommand;
-import dev.ordeal.cli.commands.JudgeCommand;
-import dev.ordeal.cli.commands.ListCommand;
-import dev.ordeal.cli.commands.MergeCommand;
-import dev.ordeal.cli.commands.ObserveCommand;
-import dev.ordeal.cli.commands.ReplayCommand;
-import dev.ordeal.cli.commands.ReportCommand;
-import dev.ordeal.cli.commands.RunCommand;
-import dev.ordeal.cli.commands.SchemaCommand;
-import dev.ordeal.cli.commands.ShowCommand;
-import dev.ordeal.cli.commands.SoakCommand;
-import dev.ordeal.cli.commands.TrialsCommand;
-import dev.ordeal.cli.commands.UndoCommand;
-import dev.ordeal.cli.commands.UpCommand;
-import dev.ordeal.cli.commands.ValidateCommand;
-import dev.ordeal.cli.commands.VerifyCommand;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.environment.WaitReporter;
 import dev.ordeal.evidence.UnreadableEvidence;
@@ -32,16 +8,17 @@ import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.Screen;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.trials.JavaErrors;
+import dev.ordeal.trials.OrdealVersion;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.Writer;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The command line. Exit codes are those of {@link ExitCode}. */
 @Command(
@@ -52,7 +29,14 @@ import picocli.CommandLine.Model.CommandSpec;
         "Injects faults into a PostgreSQL high-availability environment and judges whether it keeps"
             + " its promises.",
     synopsisSubcommandLabel = "COMMAND",
-    exitCodeListHeading = "Exit codes:%n",
+    commandListHeading = "",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  ordeal run primary-loses-power",
+      "  ordeal assess patroni.yml haproxy.cfg --rto 30s --rpo 0",
+      "  ordeal observe postgresql://app@db.example.com/shop --for 5m"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:every promise held",
       "1:a promise was broken",
@@ -62,33 +46,6 @@ import picocli.CommandLine.Model.CommandSpec;
       "130:interrupted by Ctrl-C (143: by SIGTERM); the environment was removed, the evidence kept"
     })
 public final class Ordeal {
-  private static final List<Class<?>> COMMANDS =
-      List.of(
-          CommandLine.HelpCommand.class,
-          RunCommand.class,
-          TrialsCommand.class,
-          CompareCommand.class,
-          CertifyCommand.class,
-          ExploreCommand.class,
-          ReplayCommand.class,
-          MergeCommand.class,
-          SoakCommand.class,
-          CalibrateCommand.class,
-          AssessCommand.class,
-          ObserveCommand.class,
-          UndoCommand.class,
-          AdoptCommand.class,
-          UpCommand.class,
-          FaultCommand.class,
-          DownCommand.class,
-          JudgeCommand.class,
-          ReportCommand.class,
-          ShowCommand.class,
-          VerifyCommand.class,
-          DoctorCommand.class,
-          ValidateCommand.class,
-          ListCommand.class,
-          SchemaCommand.class);
 
   /** Runs one command and ends the process with its exit code. */
   public static void main(String[] arguments) {
@@ -142,7 +99,10 @@ public final class Ordeal {
 
   /** A file of arguments may name any command, and {@code replay} calls {@code run}. */
   private static boolean mayCall(String argument, String command) {
-    return argument.equals(command) || argument.startsWith("@") || argument.equals("replay");
+    return argument.equals(command)
+        || argument.startsWith("@")
+        || argument.equals("replay")
+        || argument.equals("completion");
   }
 
   private static void printFailure(PrintStream err, Throwable failure) {
@@ -169,7 +129,10 @@ public final class Ordeal {
    */
   private static CommandLine commandLine(Predicate<String> mayRun) {
     var ordeal = new CommandLine(new Ordeal());
-    for (Class<?> type : COMMANDS) {
+    ordeal
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::describe);
+    for (Class<?> type : CommandGroups.commands()) {
       Command command = Objects.requireNonNull(type.getAnnotation(Command.class));
       CommandSpec listed = CommandSpec.create();
       listed.usageMessage().header(command.header()).description(command.description());
@@ -197,8 +160,7 @@ public final class Ordeal {
   static final class Version implements CommandLine.IVersionProvider {
     @Override
     public String[] getVersion() {
-      String version = Ordeal.class.getPackage().getImplementationVersion();
-      return new String[] {"ordeal " + (version == null ? "(built from source)" : version)};
+      return new String[] {"ordeal " + OrdealVersion.text()};
     }
   }
 }

@@ -1,36 +1,33 @@
 package dev.ordeal.trials;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The version of this Ordeal: that of its artifact and, in a checkout, the commit, since builds of
- * many commits have the same version.
+ * The version of this Ordeal: that of its artifact and, in a checkout or a release, the commit,
+ * since builds of many commits have the same version.
  */
 public final class OrdealVersion {
   /** The name of Ordeal among the versions of a run. */
   public static final String NAME = "ordeal";
 
-  private static final String ARTIFACT =
-      "/META-INF/maven/dev.ordeal/ordeal-scenarios/pom.properties";
   private static final int SHOWN = 12;
   private static final String TEXT =
-      artifact().orElse("built from source")
-          + Optional.ofNullable(System.getProperty("ordeal.home"))
-              .flatMap(home -> commit(Path.of(home, ".git")))
-              .map(commit -> ", commit " + commit)
-              .orElse("");
+      describe(
+          Objects.requireNonNullElse(
+              OrdealVersion.class.getPackage().getImplementationVersion(), "built from source"),
+          Optional.ofNullable(System.getProperty("ordeal.home"))
+              .flatMap(home -> commit(Path.of(home, ".git"))));
 
   private OrdealVersion() {}
 
-  /** {@code 0.1.0, commit 2ac3f9960b1d}. */
+  /** {@code 1.0.0, commit 2ac3f9960b1d}. */
   public static String text() {
     return TEXT;
   }
@@ -41,17 +38,13 @@ public final class OrdealVersion {
     return versions;
   }
 
-  private static Optional<String> artifact() {
-    try (InputStream in = OrdealVersion.class.getResourceAsStream(ARTIFACT)) {
-      if (in == null) {
-        return Optional.empty();
-      }
-      var properties = new Properties();
-      properties.load(in);
-      return Optional.ofNullable(properties.getProperty("version"));
-    } catch (IOException unreadable) {
-      return Optional.empty();
-    }
+  /** Describes a build, which a release names VERSION+COMMIT. */
+  static String describe(String build, Optional<String> checkedOut) {
+    String[] parts = build.split("\\+", 2);
+    return parts[0]
+        + (parts.length > 1 ? shortened(parts[1]) : checkedOut)
+            .map(commit -> ", commit " + commit)
+            .orElse("");
   }
 
   /** The checked-out commit of the repository {@code git}; empty if it is unknown. */

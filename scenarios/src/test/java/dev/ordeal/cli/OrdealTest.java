@@ -109,4 +109,10 @@ class OrdealTest {
         .startsWith("ordeal ")
         .isEqualTo(Called.with("--version").output());
   }
+
+  @Test
+  void completion_knows_the_options_of_every_command() {
+    assertThat(Called.with("completion").output())
+        .contains("complete -F", "--rto", "--same-cluster");
+  }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,5 +26,14 @@ class OrdealVersionTest {
     Files.createDirectories(git.resolve("refs/heads"));
     Files.writeString(git.resolve("refs/heads/main"), COMMIT.replace('2', 'b') + "\n");
     assertThat(OrdealVersion.commit(git)).contains("bac3f9960b1d");
+  }
+
+  @Test
+  void a_release_names_its_own_commit_even_inside_a_checkout() {
+    assertThat(OrdealVersion.describe("1.0.0+" + "ab".repeat(20), Optional.of("other")))
+        .isEqualTo("1.0.0, commit abababababab");
+    assertThat(OrdealVersion.describe("1.0.0", Optional.of("other")))
+        .isEqualTo("1.0.0, commit other");
+    assertThat(OrdealVersion.describe("1.0.0", Optional.empty())).isEqualTo("1.0.0");
   }
 }
