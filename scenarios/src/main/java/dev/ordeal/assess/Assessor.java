@@ -179,9 +179,7 @@ public final class Assessor {
 
   private void diagnose() {
     weaknesses.clear();
-    weaknesses.addAll(
-        Weakness.in(
-            results, new Situation(subject, results.getFirst().timings(), request.objective())));
+    weaknesses.addAll(Weakness.in(new Situation(subject, results, request.objective())));
   }
 
   private Optional<String> obstacle(Weakness weakness) {

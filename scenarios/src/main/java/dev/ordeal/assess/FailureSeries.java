@@ -90,7 +90,7 @@ final class FailureSeries {
   void run(List<FailureResult> results, Assessor.Progress progress, Runnable save) {
     List<StandardFailure> open = new ArrayList<>(sets.keySet());
     results.forEach(result -> open.remove(result.failure()));
-    try (var series = new TrialSeries(folder, request.seed(), true)) {
+    try (var series = new TrialSeries(folder, request.seed(), false)) {
       progress.interruptibly(
           series,
           () -> {
@@ -106,6 +106,10 @@ final class FailureSeries {
                     save.run();
                     progress.ended(result);
                   });
+              if (!scenarios.plan().offers(Capability.RUNNING_CLUSTER)) {
+                // The next failure gets a new environment: HAProxy can keep dead sessions.
+                series.close();
+              }
             }
           });
     }

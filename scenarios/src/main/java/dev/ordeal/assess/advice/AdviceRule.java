@@ -10,6 +10,7 @@ public interface AdviceRule {
         new AsynchronousReplication(),
         new LocalCommits(),
         new PortChecks(),
+        new LowConnectionLimit(),
         new NoFailsafeMode(),
         new SingleStoreMember(),
         new SingleProxy(),

@@ -1,18 +1,24 @@
 package dev.ordeal.assess.advice;
 
+import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
+import java.util.List;
 
 /**
  * What the rules know about the assessed cluster.
  *
  * @param timings as observed in its runs
  */
-public record Situation(Subject subject, Timings timings, RecoveryObjective objective) {
+public record Situation(Subject subject, List<FailureResult> results, RecoveryObjective objective) {
+  Timings timings() {
+    return results.getFirst().timings();
+  }
+
   EnvironmentPlan plan() {
     return subject.plan();
   }
@@ -35,7 +41,7 @@ public record Situation(Subject subject, Timings timings, RecoveryObjective obje
   double timeForAgent() {
     return objective.rto().orElseThrow()
         - Timings.TAKEOVER
-        - (SlowHealthChecks.areSlow(timings) ? SlowHealthChecks.ADVISED_RISE : timings.rise());
+        - (SlowHealthChecks.areSlow(timings()) ? SlowHealthChecks.ADVISED_RISE : timings().rise());
   }
 
   /** A cause that rests on the absence of a setting. */

@@ -28,8 +28,8 @@ public record Weakness(
   public static final String UNEXPLAINED = "unexplained";
 
   /** The worst first. */
-  public static List<Weakness> in(List<FailureResult> results, Situation situation) {
-    List<Finding> all = Finding.in(results);
+  public static List<Weakness> in(Situation situation) {
+    List<Finding> all = Finding.in(situation.results());
     List<Finding> open = new ArrayList<>(all);
     List<Weakness> found = new ArrayList<>();
     for (AdviceRule rule : AdviceRule.all()) {

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param run its folder, relative to that of the assessment
  * @param recovered whether all nodes worked again after the fault had ended
  * @param commitTime the median before the fault
+ * @param proxySessions the sum of the peak numbers of sessions in HAProxy's sections
  * @param remarks why it is inconclusive, or may be distorted
  */
 public record FailureResult(
@@ -23,6 +24,7 @@ public record FailureResult(
     Optional<Boolean> twoPrimaries,
     Optional<Boolean> recovered,
     Optional<Double> commitTime,
+    Optional<Long> proxySessions,
     Timings timings,
     List<String> remarks,
     List<String> notTested) {

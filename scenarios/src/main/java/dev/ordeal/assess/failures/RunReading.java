@@ -99,6 +99,10 @@ public final class RunReading {
         split,
         recovered(),
         commitTime(),
+        run.evidence()
+            .of(Event.ProxyTotals.class)
+            .flatMap(totals -> Stream.ofNullable(totals.counters().get("smax")))
+            .reduce(Long::sum),
         timings,
         remarks,
         safety.notTested());

@@ -28,6 +28,9 @@ final class HaproxyEdit {
           var edit = new HaproxyEdit(file, section);
           if (setting.equals(Setting.AGENT_CHECK)) {
             edit.askAgents(restPort, hasTls);
+          } else if (setting.equals(Setting.CONNECTION_LIMIT)) {
+            file.connectionLimits()
+                .forEach(limit -> edit.raise(limit, Integer.parseInt(setting.value())));
           } else {
             edit.setOption(setting.name(), setting.value());
           }
@@ -75,6 +78,12 @@ final class HaproxyEdit {
       defaults.ifPresentOrElse(
           line -> replace(line, "^([^#]*[^#\\s])", "$1 " + name + " " + value),
           () -> added.add("default-server " + name + " " + value));
+    }
+  }
+
+  private void raise(HaproxyFile.Word limit, int value) {
+    if (limit.number().filter(number -> number < value).isPresent()) {
+      replace(new Line(List.of(limit)), "(maxconn\\s+)[^\\s#]+", "$1" + value);
     }
   }
 

@@ -16,6 +16,10 @@ public record Setting(
   public static final Setting AGENT_CHECK =
       new Setting(Place.HAPROXY, "option httpchk", "GET /primary", "proxy.check", "http");
 
+  /** Raises each lower {@code maxconn} of HAProxy, except those of servers. */
+  public static final Setting CONNECTION_LIMIT =
+      new Setting(Place.HAPROXY, "maxconn", "2000", "proxy.max-connections", "2000");
+
   public enum Place {
     DYNAMIC,
     HAPROXY,

@@ -176,4 +176,12 @@ public record Subject(
         || UserFile.ofKind(files, Kind.PATRONI).stream()
             .anyMatch(file -> file.at("bootstrap.dcs").isPresent());
   }
+
+  /** The lowest limit of HAProxy's sessions that the files set. */
+  public Optional<Integer> connectionLimit() {
+    return UserFile.ofKind(files, Kind.HAPROXY).stream()
+        .flatMap(UserFile::connectionLimits)
+        .flatMap(word -> word.number().stream())
+        .min(Integer::compare);
+  }
 }

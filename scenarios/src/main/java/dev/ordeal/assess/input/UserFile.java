@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -116,5 +117,16 @@ public record UserFile(Path path, String text, Kind kind) {
   /** HAProxy's section for writes. */
   Optional<Section> writes() {
     return HaproxyRoles.writes(HaproxyFile.read(path.toString(), text, new Problems()));
+  }
+
+  /** The values of {@code maxconn} in an haproxy.cfg that can limit the clients' writes. */
+  Stream<HaproxyFile.Word> connectionLimits() {
+    return Stream.concat(
+            HaproxyFile.read(path.toString(), text, new Problems()).stream()
+                .filter(section ->
+                    List.of("global", "frontend").contains(section.kind())
+                        && section.last("stats", "enable").isEmpty()),
+            writes().stream())
+        .flatMap(section -> section.last("maxconn").flatMap(line -> line.word(1)).stream());
   }
 }

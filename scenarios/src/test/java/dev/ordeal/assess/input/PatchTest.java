@@ -93,4 +93,18 @@ class PatchTest {
     return Subject.ofConfiguration(files, folder, problems)
         .orElseThrow(() -> new AssertionError(problems.inOrder().toString()));
   }
+
+  @Test
+  void only_limits_that_are_too_low_are_raised() throws IOException {
+    PlantedWeakness.write(
+        folder,
+        "defaults\n",
+        "global\n maxconn 100 # few\ndefaults\n maxconn 5000\n",
+        "rise 1",
+        "rise 1 maxconn 50");
+    Subject subject = subject("patroni.yml", "haproxy.cfg");
+    assertThat(subject.connectionLimit()).hasValue(100);
+    assertThat(new Patch(subject, List.of(Setting.CONNECTION_LIMIT)).diff())
+        .endsWith("- maxconn 100 # few\n+ maxconn 2000 # few\n");
+  }
 }
