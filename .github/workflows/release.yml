@@ -23,6 +23,8 @@ jobs:
         run: docker/setup && mvn --batch-mode verify
       - name: Build the packages
         run: .ci/release
+      - name: Test the packages
+        run: .ci/release-test archive && .ci/release-test snapshot && .ci/release-test spring 4.2.0
       - name: Draft the release
         env:
           GH_TOKEN: ${{ github.token }}
