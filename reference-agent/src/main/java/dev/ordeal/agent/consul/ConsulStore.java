@@ -33,6 +33,10 @@ import java.util.TreeMap;
 /**
  * The keys of a cluster in Consul. A lease is a session as Patroni creates it, and a revision is a
  * modify index. Reads are always consistent.
+ *
+ * <p>Consul ends a session after twice its TTL, and its leader answers renewals without a majority,
+ * so only a recorded renewal counts. Locks are advisory, so the leader's writes check the leader
+ * key. The takeover delay replaces Consul's lock delay.
  */
 public final class ConsulStore implements KeyValueStore {
   /** Consul ends a session after this multiple of its TTL. */

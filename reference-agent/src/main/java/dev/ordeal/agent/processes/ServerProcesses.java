@@ -18,6 +18,10 @@ import java.util.Set;
  *
  * <p>The methods throw {@link UncheckedIOException} if {@code /proc} cannot be read.
  *
+ * <p>The postmaster enters the data directory before it writes its lock file ({@code
+ * ChangeToDataDir}), and its children inherit it. A hung disk can delay the exit of a killed
+ * process, but that process runs none of its code again.
+ *
  * @param program file name of the server's program, which {@code bin_name} may change
  */
 public record ServerProcesses(Path dataDirectory, String program) {

@@ -20,6 +20,11 @@ import java.util.Set;
 /**
  * The keys of a cluster in ZooKeeper. A lease is a session, a key under it an ephemeral node, and a
  * revision the ID of the transaction that last wrote the node.
+ *
+ * <p>A follower answers pings and reads even when it is cut off, and {@code sync} needs no
+ * majority, so reads and renewals begin with a transaction that must be committed. Followers report
+ * activity late, so a session can expire before its client expects. The client library keeps the
+ * session of a hung agent alive, so a session that is not renewed is closed.
  */
 public final class ZooKeeperStore implements KeyValueStore {
   private final World world;

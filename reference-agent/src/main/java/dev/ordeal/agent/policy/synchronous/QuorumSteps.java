@@ -27,6 +27,9 @@ import java.util.TreeSet;
  * future names, the names, the final key. Steps that the invariant does not need are skipped. Only
  * the last one may have to wait until standbys have caught up, so a standby that never does delays
  * no commit that others can acknowledge.
+ *
+ * <p>Voters are not kept across a promotion: the remaining standbys may lack earlier commits, and
+ * the former leader could win with diverged WAL. See {@code model/synchronous.pml}.
  */
 final class QuorumSteps {
   private static final String ANY_STANDBY = "*";

@@ -14,7 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether fast failover applies to the cluster. */
+/**
+ * Whether fast failover applies to the cluster.
+ *
+ * <p>Two guards apply even while it is off, since it may be turned off right after a takeover: a
+ * primary does not take a free leader key if {@code sync} and the timeline claim show a successor,
+ * and {@code replicatefrom} never selects a former primary that still runs.
+ */
 public final class FastFailover {
   private static final String DEFAULT_SENDERS = "10";
 

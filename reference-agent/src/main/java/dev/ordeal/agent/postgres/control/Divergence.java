@@ -15,7 +15,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares this member's WAL with the leader's timeline history. */
+/**
+ * Compares this member's WAL with the leader's timeline history.
+ *
+ * <p>After a crash, the control file shows neither the end of a primary's WAL nor the replay
+ * position of a standby: the minimum recovery point advances only when a page is written.
+ */
 public final class Divergence {
   private static final Logger LOG = LoggerFactory.getLogger(Divergence.class);
 

@@ -12,6 +12,12 @@ import java.util.Set;
 /**
  * Which processes have acted on a SIGHUP. PostgreSQL does not report that. A process has reloaded
  * once it sleeps again, or has completed work that it began after its next check for a reload.
+ *
+ * <p>The postmaster forwards SIGHUP before it accepts another connection. Commits wait only once
+ * the checkpointer has set a shared flag ({@code SyncRepUpdateSyncStandbysDefined}), and it does
+ * not reload in an immediate or late checkpoint, or while it syncs files. Each WAL sender releases
+ * commits by its own copy of the names ({@code SyncRepReleaseWaiters}); reading WAL delays its
+ * reload.
  */
 final class ReloadProgress {
   /** The last one before the signal, one that was in progress, and one that began afterwards. */

@@ -12,7 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes the upstream of a replica and removes incomplete WAL segments. */
+/**
+ * Changes the upstream of a replica and removes incomplete WAL segments.
+ *
+ * <p>A vote requires that no WAL receiver runs or can start. The startup process reaches the wait
+ * event {@code RecoveryRetrieveRetryInterval} only when none streams, and reloads after that wait,
+ * before it requests another. A receiver publishes its flush position before it reports it to the
+ * primary, so the vote covers every commit that was confirmed as flushed.
+ */
 public final class ReplicaStreaming {
   private static final Duration RECEIVER_STOP_LIMIT = Duration.ofSeconds(10);
 

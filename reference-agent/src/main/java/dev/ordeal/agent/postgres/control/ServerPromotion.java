@@ -4,7 +4,12 @@ import dev.ordeal.agent.cycle.PortFailure;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** Promotes a running replica. */
+/**
+ * Promotes a running replica.
+ *
+ * <p>PostgreSQL cannot cancel a promotion. The request ends a pause and an apply delay, and all WAL
+ * in the archive and in {@code pg_wal} is replayed first, unless a recovery target is set.
+ */
 public final class ServerPromotion {
   private final ServerComponents parts;
   private final ServerInspection inspection;

@@ -12,7 +12,18 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stops the server with escalating modes. */
+/**
+ * Stops the server with escalating modes.
+ *
+ * <p>A signal is no fence. A hung postmaster forwards none, a backend finishes a commit that it has
+ * begun ({@code CommitTransaction} holds interrupts), and a busy backend notices the death of the
+ * postmaster only when it waits ({@code secure_read}). Commits have ended once every process has
+ * been killed, or with the shutdown checkpoint, which follows the exit of all backends ({@code
+ * PostmasterStateMachine}).
+ *
+ * <p>A stop does not acknowledge a commit that waits for a standby, but a query cancel would
+ * ({@code SyncRepWaitForLSN}).
+ */
 public final class ServerStop {
   private static final Logger LOG = LoggerFactory.getLogger(ServerStop.class);
 

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * Finds out from when commits wait as {@code synchronous_standby_names} says. A session and {@code
  * pg_stat_replication} show a new value at once, but during a checkpoint it can take minutes to
  * have an effect. It also watches a standby, whose result stays valid after a promotion.
+ *
+ * <p>A backend flushes its commit before it checks whether to wait. A position that is queried
+ * after the reloads therefore covers every commit that did not wait.
  */
 final class SynchronousNamesWatch {
   private static final Logger LOG = LoggerFactory.getLogger(SynchronousNamesWatch.class);

@@ -27,7 +27,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs pg_rewind, once its source and its target are ready for it. */
+/**
+ * Runs pg_rewind, once its source and its target are ready for it.
+ *
+ * <p>Before PostgreSQL 16, pg_rewind finds nothing to do until the source has completed the
+ * checkpoint after its promotion. It needs the WAL since the last common checkpoint, which the
+ * checkpoints of crash recovery could remove. The rewound server becomes consistent only with a
+ * record past its minimum recovery point, which an idle source does not write.
+ */
 final class RewindProcedure {
   private static final Logger LOG = LoggerFactory.getLogger(RewindProcedure.class);
 
