@@ -41,13 +41,6 @@ class DocumentsTest {
   private static final Set<String> OTHER_NAMES =
       Set.of(
           "AutoClose",
-          "ChangeToDataDir",
-          "CommitTransaction",
-          "PostmasterStateMachine",
-          "RecoveryRetrieveRetryInterval",
-          "SyncRepReleaseWaiters",
-          "SyncRepUpdateSyncStandbysDefined",
-          "SyncRepWaitForLSN",
           "DataSource",
           "DynamicTest",
           "EnvironmentFile",

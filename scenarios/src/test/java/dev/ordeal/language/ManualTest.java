@@ -41,6 +41,7 @@ class ManualTest {
   private static final Path STORES = HOME.resolve("topology/STORES.md");
 
   private static final Path PRODUCTION = HOME.resolve("topology/PRODUCTION.md");
+  private static final Path DRILLS = HOME.resolve("scenarios/DRILLS.md");
   private static final Path BUSY = HOME.resolve("topology/BUSY.md");
   private static final Path APPLICATIONS = HOME.resolve("scenarios/APPLICATIONS.md");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
@@ -141,6 +142,7 @@ class ManualTest {
     missing.retainAll(missing(EnvironmentReader.schema(), STORES));
     missing.retainAll(missing(EnvironmentReader.schema(), PRODUCTION));
     missing.retainAll(missing(EnvironmentReader.schema(), BUSY));
+    missing.retainAll(missing(EnvironmentReader.schema(), DRILLS));
     assertThat(missing).isEmpty();
   }
 

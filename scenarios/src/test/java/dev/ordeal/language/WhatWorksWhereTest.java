@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,8 @@ class WhatWorksWhereTest {
                               || !EnvironmentKind.SIMULATED.supports(each))
                       .map(Capability::text)
                       .collect(Collectors.joining("; ", "| ", " |")));
-          for (EnvironmentKind kind : EnvironmentKind.values()) {
+          // Drills have their own table, since the environment file decides.
+          for (EnvironmentKind kind : EnumSet.complementOf(EnumSet.of(EnvironmentKind.EXISTING))) {
             EnvironmentPlan plan =
                 kind == copy.kind()
                     ? copy

@@ -18,7 +18,7 @@ public record Setting(
 
   /** Raises each lower {@code maxconn} of HAProxy, except those of servers. */
   public static final Setting CONNECTION_LIMIT =
-      new Setting(Place.HAPROXY, "maxconn", "2000", "proxy.max-connections", "2000");
+      new Setting(Place.HAPROXY, "maxconn", "2000", "proxy.maximum-connections", "2000");
 
   public enum Place {
     DYNAMIC,
