@@ -1,6 +1,7 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.Component;
+import dev.ordeal.environment.fault.DrillPermission;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.names.Internal;
@@ -76,16 +77,16 @@ public final class DrillSteps {
   private static Optional<DrillFault> fault(StepAction action) {
     return switch (action) {
       case StepAction.Switchover _ -> Optional.of(DrillFault.SWITCHOVER);
-      case StepAction.OnNodes step -> DrillFault.of(step.fault().apply(ANY));
+      case StepAction.OnNodes step -> DrillPermission.of(step.fault().apply(ANY));
       case StepAction.OnComponents step ->
           switch (step.part()) {
-            case WHOLE -> DrillFault.of(step.fault().apply(new Component.Node(ANY)));
-            case AGENT -> DrillFault.of(step.fault().apply(new Component.Agent(ANY)));
-            case SERVER -> DrillFault.of(step.fault().apply(new Component.Server(ANY)));
+            case WHOLE -> DrillPermission.of(step.fault().apply(new Component.Node(ANY)));
+            case AGENT -> DrillPermission.of(step.fault().apply(new Component.Agent(ANY)));
+            case SERVER -> DrillPermission.of(step.fault().apply(new Component.Server(ANY)));
             default -> Optional.empty();
           };
       case StepAction.OnFlows step ->
-          DrillFault.of(step.fault().apply(List.of())).flatMap(_ -> cut(step.links()));
+          DrillPermission.of(step.fault().apply(List.of())).flatMap(_ -> cut(step.links()));
       default -> Optional.empty();
     };
   }

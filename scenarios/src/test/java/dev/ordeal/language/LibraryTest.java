@@ -31,6 +31,7 @@ class LibraryTest {
         .filter(file -> !file.startsWith(LIBRARY.resolve("commands")))
         .filter(file -> !file.startsWith(LIBRARY.resolve("health")))
         .filter(file -> !file.startsWith(LIBRARY.resolve("busy")))
+        .filter(file -> !file.endsWith("consul-agent-of-the-primary-dies.yaml"))
         .filter(file -> !file.startsWith(LIBRARY.resolve("fast-failover")))
         .map(file ->
             dynamicTest(

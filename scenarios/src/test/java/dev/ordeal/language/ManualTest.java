@@ -53,6 +53,9 @@ class ManualTest {
       "environment: { based-on: three-nodes, security: on, archive: on, storage: block,"
           + " data: { size: 15MB } }\n";
 
+  private static final String WITH_ADDRESS =
+      "environment: { based-on: three-nodes, route: direct, virtual-address: on }\n";
+
   /** What every promise needs to see something. */
   private static final String ALL_CLIENTS =
       "workload: { writes: 100/s, reads: 50/s, registers: 20/s, long-sessions: 3, idle-clients: 9"
@@ -106,7 +109,12 @@ class ManualTest {
             dynamicTest(
                 promise,
                 () ->
-                    assertThat(problemsOf(ALL_CLIENTS + "promises: { " + promise + " }\n"))
+                    assertThat(
+                            problemsOf(
+                                (promise.startsWith("address-") ? WITH_ADDRESS : ALL_CLIENTS)
+                                    + "promises: { "
+                                    + promise
+                                    + " }\n"))
                         .isEmpty()));
   }
 

@@ -73,8 +73,12 @@ class WhatWorksWhereTest {
     Files.writeString(folder.resolve("compose.yaml"), "services: {}");
     String mode = "replication: { mode: synchronous }, ";
     EnvironmentPlan built = plan(mode + "security: on, archive: on");
-    EnvironmentPlan block = plan(mode + "storage: block");
-    EnvironmentPlan copy = plan(mode + "compose: { file: compose.yaml, keys: /service/x/ }");
+    EnvironmentPlan block = plan(mode + "storage: block, route: direct, virtual-address: on");
+    EnvironmentPlan copy =
+        plan(
+            mode
+                + "compose: { file: compose.yaml, keys: /service/x/ }, virtual-address: { address:"
+                + " 198.18.1.9 }");
     EnvironmentPlan bare =
         plan(
             "nodes: 1, store: { members: 0 }, route: direct, agent: { kind: patroni }, compose: {"
@@ -97,7 +101,10 @@ class WhatWorksWhereTest {
             EnvironmentPlan plan =
                 kind == copy.kind()
                     ? copy
-                    : capabilities.contains(Capability.BLOCK_STORAGE) ? block : built;
+                    : capabilities.contains(Capability.BLOCK_STORAGE)
+                            || capabilities.contains(Capability.VIRTUAL_ADDRESS)
+                        ? block
+                        : built;
             var decided = Applicability.decide(PLACE, needs, plan, kind, List.of());
             boolean runs = decided.decision() == Applicability.Decision.RUN;
             assertThat(runs)

@@ -120,24 +120,18 @@ public final class RunReading {
 
   private Set<Harm> brokenPromises() {
     Set<Harm> harms = EnumSet.noneOf(Harm.class);
-    Map.of(
-            "acknowledged-writes-lost",
-            Harm.LOST_WRITES,
-            "leaders-at-once",
-            Harm.TWO_PRIMARIES,
-            "writes-refused",
-            Harm.MISROUTED,
-            "writes-out",
-            Harm.TOO_SLOW,
-            "leader-changes",
-            Harm.FALSE_FAILOVER,
-            "old-sessions-closed",
-            Harm.HANGING_SESSIONS)
-        .forEach((promise, harm) -> {
-          if (isBroken(promise)) {
-            harms.add(harm);
-          }
-        });
+    for (var harm :
+        List.of(
+            Map.entry("acknowledged-writes-lost", Harm.LOST_WRITES),
+            Map.entry("leaders-at-once", Harm.TWO_PRIMARIES),
+            Map.entry("writes-refused", Harm.MISROUTED),
+            Map.entry("writes-out", Harm.TOO_SLOW),
+            Map.entry("leader-changes", Harm.FALSE_FAILOVER),
+            Map.entry("old-sessions-closed", Harm.HANGING_SESSIONS))) {
+      if (isBroken(harm.getKey())) {
+        harms.add(harm.getValue());
+      }
+    }
     return harms;
   }
 

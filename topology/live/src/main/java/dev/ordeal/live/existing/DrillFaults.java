@@ -3,6 +3,7 @@ package dev.ordeal.live.existing;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.fault.Cut;
+import dev.ordeal.environment.fault.DrillPermission;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.running.AppliedFault;
@@ -94,7 +95,7 @@ final class DrillFaults implements Faults, Operations {
 
   @Override
   public AppliedFault apply(Fault fault) throws FaultUnavailable {
-    DrillFault kind = admit(DrillFault.of(fault));
+    DrillFault kind = admit(DrillPermission.of(fault));
     List<UndoJournal.Entry> entries = entries(kind, fault);
     InjectedFault.Check effect = effect(kind, new NodeName(entries.getFirst().member()));
     boolean isShipped = !drill.commands.own().containsKey(kind);

@@ -13,13 +13,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** An invented project, which an {@link Assessment} looks at once a second. */
+/** An invented project, which an {@link StartProgress} looks at once a second. */
 final class Project {
   private static final int LIMIT_SECONDS = 300;
 
   private final SortedMap<String, Service> services = new TreeMap<>();
   private final Map<ProxyPort, Sample> samples = new HashMap<>();
-  private final Assessment assessment = new Assessment();
+  private final StartProgress assessment = new StartProgress();
   boolean allStarted = true;
   int seconds;
 
@@ -95,7 +95,7 @@ final class Project {
     return this;
   }
 
-  Assessment.Outcome look() {
+  StartProgress.Outcome look() {
     List<SeenService> alone = services.values().stream().map(Service::seen).toList();
     return assessment.assess(
         alone.stream().map(service -> service.withGuests(alone)).toList(),
@@ -113,34 +113,34 @@ final class Project {
 
   /** What is still awaited after looks for {@code duration} seconds. */
   List<String> awaitedAfter(int duration) {
-    Assessment.Outcome outcome = look();
-    for (int i = 0; i < duration && outcome instanceof Assessment.Pending; i++) {
+    StartProgress.Outcome outcome = look();
+    for (int i = 0; i < duration && outcome instanceof StartProgress.Pending; i++) {
       outcome = look();
     }
-    assertThat(outcome).isInstanceOf(Assessment.Pending.class);
-    return ((Assessment.Pending) outcome)
+    assertThat(outcome).isInstanceOf(StartProgress.Pending.class);
+    return ((StartProgress.Pending) outcome)
         .obstacles().stream().map(Obstacle::reason).distinct().toList();
   }
 
-  private Assessment.Outcome end() {
-    Assessment.Outcome outcome = look();
-    while (outcome instanceof Assessment.Pending && seconds < LIMIT_SECONDS) {
+  private StartProgress.Outcome end() {
+    StartProgress.Outcome outcome = look();
+    while (outcome instanceof StartProgress.Pending && seconds < LIMIT_SECONDS) {
       outcome = look();
     }
     return outcome;
   }
 
   ObservedProject result() {
-    Assessment.Outcome outcome = end();
-    assertThat(outcome).isInstanceOf(Assessment.Complete.class);
-    return ((Assessment.Complete) outcome).project(Duration.ofSeconds(seconds - 1));
+    StartProgress.Outcome outcome = end();
+    assertThat(outcome).isInstanceOf(StartProgress.Complete.class);
+    return ((StartProgress.Complete) outcome).project(Duration.ofSeconds(seconds - 1));
   }
 
   /** The reason of the refusal. */
   String refusal() {
-    Assessment.Outcome outcome = end();
-    assertThat(outcome).isInstanceOf(Assessment.Refused.class);
-    return ((Assessment.Refused) outcome).obstacle().reason();
+    StartProgress.Outcome outcome = end();
+    assertThat(outcome).isInstanceOf(StartProgress.Refused.class);
+    return ((StartProgress.Refused) outcome).obstacle().reason();
   }
 
   static List<String> names(List<ObservedProject.Member> members) {

@@ -1,16 +1,7 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.environment.Component;
-import dev.ordeal.environment.Link;
-import dev.ordeal.environment.fault.Cut;
-import dev.ordeal.environment.fault.Fault;
-import dev.ordeal.environment.fault.Kill;
-import dev.ordeal.environment.fault.Pause;
-import dev.ordeal.environment.fault.PowerOff;
-import dev.ordeal.environment.fault.Stop;
 import dev.ordeal.names.Internal;
 import dev.ordeal.yaml.Scalars;
-import java.util.Optional;
 
 /** All that a drill can do to a cluster that already runs. Its owner allows each one separately. */
 @Internal
@@ -46,23 +37,5 @@ public enum DrillFault {
   /** Its key in the environment file. */
   public String word() {
     return Scalars.word(this);
-  }
-
-  /** Empty if no drill can do that. A cut that includes the clients isolates its nodes. */
-  public static Optional<DrillFault> of(Fault fault) {
-    return Optional.ofNullable(
-        switch (fault) {
-          case PowerOff _ -> POWER_OFF;
-          case Kill(Component.Node _) -> KILL;
-          case Kill(Component.Server _) -> KILL_SERVER;
-          case Stop(Component.Node _), Stop(Component.Agent _) -> STOP;
-          case Pause(Component.Node _) -> FREEZE;
-          case Pause(Component.Agent _) -> FREEZE_AGENT;
-          case Cut cut when cut.manner() == Cut.Manner.SILENCE ->
-              cut.links().stream().anyMatch(link -> link.source().equals(Link.CLIENTS))
-                  ? ISOLATE
-                  : CUT_REPLICATION;
-          default -> null;
-        });
   }
 }

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Decides after each look at a copy whether its survey goes on, fails, or has its result. */
-final class Assessment {
+final class StartProgress {
   private final Patience startup = new Patience();
   private final Patience health = new Patience();
   private final Patience settling = new Patience();
