@@ -5,6 +5,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the times in which a node's state is unknown because the requests of its sensors timed out.
@@ -47,7 +48,9 @@ public final class Timeouts {
    * The times longer than {@code maxNs} in which it is unknown whether {@code node} committed
    * writes: every test write timed out, and so did the server sensor. A server that was read-only
    * before and afterwards was a standby in between; one that answers queries but not commits waits
-   * for a synchronous standby.
+   * for a synchronous standby. One that rejected writes before and had exited afterwards, while its
+   * agent was stopping it, was in the last stage of a shutdown, in which PostgreSQL leaves new
+   * connections unanswered.
    */
   public static List<Span> hidingCommits(Run run, String node, long maxNs) {
     List<Event.CommitProbe> probes =
@@ -61,15 +64,29 @@ public final class Timeouts {
       }
       boolean isStandby =
           is(probes, first - 1, CommitResult.READ_ONLY) && is(probes, end, CommitResult.READ_ONLY);
+      boolean rejectsThenExits =
+          is(probes, first - 1, CommitResult.FAILED) && is(probes, end, CommitResult.REFUSED);
       if (end > first && !isStandby) {
         var silence = new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs());
         betweenFaults(run, silence).stream()
             .filter(part -> isSilent(run, part, maxNs))
+            .filter(part -> !(rejectsThenExits && isStopping(run, part)))
             .forEach(found::add);
       }
       first = end + 1;
     }
     return found;
+  }
+
+  private static boolean isStopping(Run run, Span span) {
+    return run.evidence()
+        .of(Event.AgentSample.class)
+        .filter(sample ->
+            sample.node().equals(span.node()) && span.overlaps(sample.atNs(), sample.atNs()))
+        .map(Event.AgentSample::state)
+        .distinct()
+        .toList()
+        .equals(List.of(Optional.of("stopping")));
   }
 
   private static boolean is(List<Event.CommitProbe> probes, int index, CommitResult result) {

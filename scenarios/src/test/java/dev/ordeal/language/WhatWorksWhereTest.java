@@ -74,11 +74,12 @@ class WhatWorksWhereTest {
     String mode = "replication: { mode: synchronous }, ";
     EnvironmentPlan built = plan(mode + "security: on, archive: on");
     EnvironmentPlan block = plan(mode + "storage: block, route: direct, virtual-address: on");
-    EnvironmentPlan copy =
+    String compose = mode + "compose: { file: compose.yaml, keys: /service/x/ }";
+    EnvironmentPlan copy = plan(compose);
+    EnvironmentPlan copyWithAddress =
         plan(
-            mode
-                + "compose: { file: compose.yaml, keys: /service/x/ }, virtual-address: { address:"
-                + " 198.18.1.9 }");
+            compose
+                + ", route: { writes: [node1, node2] }, virtual-address: { address: 198.18.1.9 }");
     EnvironmentPlan bare =
         plan(
             "nodes: 1, store: { members: 0 }, route: direct, agent: { kind: patroni }, compose: {"
@@ -100,7 +101,7 @@ class WhatWorksWhereTest {
           for (EnvironmentKind kind : EnumSet.complementOf(EnumSet.of(EnvironmentKind.EXISTING))) {
             EnvironmentPlan plan =
                 kind == copy.kind()
-                    ? copy
+                    ? (capabilities.contains(Capability.VIRTUAL_ADDRESS) ? copyWithAddress : copy)
                     : capabilities.contains(Capability.BLOCK_STORAGE)
                             || capabilities.contains(Capability.VIRTUAL_ADDRESS)
                         ? block

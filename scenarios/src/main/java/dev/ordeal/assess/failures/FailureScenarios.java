@@ -50,6 +50,8 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
     text.append(
         PageFrame.resource(FailureScenarios.class, failure.word() + ".template")
             .replace("steps:\n", "steps:\n" + first)
+            // The clients recover from their backlog before the healing.
+            .replace("promises:\n", "  - wait: 2s\npromises:\n")
             .replace("${FAILOVER}", time(patience()))
             .replace("${LEASE}", time(timings.ttl() + timings.loopWait()))
             .replace("${CYCLE}", time(timings.loopWait() + 5))
