@@ -27,7 +27,8 @@ require_default_address() {
 
 # Fails if the stopped engine is the user's: start_engine would open its data with other options.
 require_own_data() {
-    if command -v docker >/dev/null && command -v dockerd >/dev/null && [[ -d /var/lib/docker && ! -e $engine_log ]]; then
+    if command -v docker >/dev/null && command -v dockerd >/dev/null && [[ ! -e $engine_log ]] &&
+        as_root sh -c 'test -d /var/lib/docker/containers'; then
         die "Docker is installed but not running; start it, for example with 'sudo systemctl start docker'"
     fi
 }

@@ -16,6 +16,9 @@ import java.util.Optional;
 public final class Timeouts {
   private static final long BOOT_NS = 5_000_000_000L;
 
+  /** Allows for one unanswered sample. */
+  private static final long AGENT_GAP_NS = 2_000_000_000L;
+
   private Timeouts() {}
 
   /**
@@ -64,13 +67,16 @@ public final class Timeouts {
       }
       boolean isStandby =
           is(probes, first - 1, CommitResult.READ_ONLY) && is(probes, end, CommitResult.READ_ONLY);
-      boolean rejectsThenExits =
-          is(probes, first - 1, CommitResult.FAILED) && is(probes, end, CommitResult.REFUSED);
-      if (end > first && !isStandby) {
+      boolean isShutdown =
+          end > first
+              && is(probes, first - 1, CommitResult.FAILED)
+              && is(probes, end, CommitResult.REFUSED)
+              && isStopping(
+                  run, new Span(node, probes.get(first - 1).sentNs(), probes.get(end).atNs()));
+      if (end > first && !isStandby && !isShutdown) {
         var silence = new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs());
         betweenFaults(run, silence).stream()
             .filter(part -> isSilent(run, part, maxNs))
-            .filter(part -> !(rejectsThenExits && isStopping(run, part)))
             .forEach(found::add);
       }
       first = end + 1;
@@ -78,15 +84,17 @@ public final class Timeouts {
     return found;
   }
 
+  /** Whether the agent reported a stop from before the span until its end. */
   private static boolean isStopping(Run run, Span span) {
-    return run.evidence()
-        .of(Event.AgentSample.class)
-        .filter(sample ->
-            sample.node().equals(span.node()) && span.overlaps(sample.atNs(), sample.atNs()))
-        .map(Event.AgentSample::state)
-        .distinct()
-        .toList()
-        .equals(List.of(Optional.of("stopping")));
+    long knownUntilNs = span.fromNs();
+    for (var sample : run.evidence().of(Event.AgentSample.class).toList()) {
+      if (sample.node().equals(span.node())
+          && sample.state().equals(Optional.of("stopping"))
+          && sample.atNs() <= knownUntilNs) {
+        knownUntilNs = Math.max(knownUntilNs, sample.atNs() + AGENT_GAP_NS);
+      }
+    }
+    return span.toNs() <= knownUntilNs;
   }
 
   private static boolean is(List<Event.CommitProbe> probes, int index, CommitResult result) {

@@ -9,6 +9,7 @@ import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -271,42 +272,47 @@ class LeadersAtOnceTest {
 
   @Test
   void silence_at_the_end_of_a_shutdown_hides_no_commit() {
-    Runs.passes(ONE, silentBetween(CommitResult.FAILED, "stopping", CommitResult.REFUSED));
-    Runs.cannotSay(
-        ONE, silentBetween(CommitResult.FAILED, "running", CommitResult.REFUSED), "did not answer");
-    Runs.cannotSay(
-        ONE,
-        silentBetween(CommitResult.READ_ONLY, "stopping", CommitResult.REFUSED),
-        "did not answer");
-    Runs.cannotSay(
-        ONE, silentBetween(CommitResult.FAILED, "stopping", CommitResult.FAILED), "did not answer");
+    Runs.passes(ONE, silentBetween(CommitResult.FAILED, CommitResult.REFUSED, 1, 3, 5));
+    for (var run :
+        List.of(
+            silentBetween(CommitResult.FAILED, CommitResult.REFUSED, 3, 5),
+            silentBetween(CommitResult.FAILED, CommitResult.REFUSED, 1, 5),
+            silentBetween(CommitResult.READ_ONLY, CommitResult.REFUSED, 1, 3, 5),
+            silentBetween(CommitResult.FAILED, CommitResult.FAILED, 1, 3, 5))) {
+      Runs.cannotSay(ONE, run, "did not answer");
+    }
     Runs.fails(
         ONE,
-        silentBetween(CommitResult.COMMITTED, "stopping", CommitResult.REFUSED),
+        silentBetween(CommitResult.COMMITTED, CommitResult.REFUSED, 1, 3, 5),
         "at the same time");
   }
 
+  /** node1 is silent from 2 to 6 s. */
   private static EvidenceBuilder silentBetween(
-      CommitResult before, String state, CommitResult after) {
-    return new EvidenceBuilder()
-        .sensor(0, Sensor.LEADER_KEY, "store", 0)
-        .leader(1, "node2")
-        .commits("node1", 0, 2_000, before, 1)
-        .commits("node1", 2_000, 6_000, CommitResult.SILENT, 1)
-        .commits("node1", 6_000, 8_000, after, 1)
-        .commits("node2", 0, 8_000, CommitResult.COMMITTED, 2)
-        .commits("node3", 0, 8_000, CommitResult.READ_ONLY, 2)
-        .add(
-            new Event.AgentSample(
-                4_000_000_000L,
-                4_000_000_000L,
-                "node1",
-                Reach.ANSWERED,
-                Optional.of(503),
-                Optional.of(503),
-                Optional.of(state),
-                Optional.empty(),
-                Optional.empty()))
-        .ended(8_000);
+      CommitResult before, CommitResult after, long... stoppingAtSeconds) {
+    var run =
+        new EvidenceBuilder()
+            .sensor(0, Sensor.LEADER_KEY, "store", 0)
+            .leader(1, "node2")
+            .commits("node1", 0, 2_000, before, 1)
+            .commits("node1", 2_000, 6_000, CommitResult.SILENT, 1)
+            .commits("node1", 6_000, 8_000, after, 1)
+            .commits("node2", 0, 8_000, CommitResult.COMMITTED, 2)
+            .commits("node3", 0, 8_000, CommitResult.READ_ONLY, 2);
+    for (long second : stoppingAtSeconds) {
+      long atNs = second * 1_000_000_000;
+      run.add(
+          new Event.AgentSample(
+              atNs,
+              atNs,
+              "node1",
+              Reach.ANSWERED,
+              Optional.of(503),
+              Optional.of(503),
+              Optional.of("stopping"),
+              Optional.empty(),
+              Optional.empty()));
+    }
+    return run.ended(8_000);
   }
 }

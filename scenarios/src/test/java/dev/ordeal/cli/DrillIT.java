@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * Three hosts with systemd and Debian's Patroni, etcd, HAProxy and keepalived, which Ordeal reaches
@@ -32,6 +33,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DrillIT {
   private static final String PASSWORD = "made-up-for-the-application";
   private static final Duration RECOVERY = Duration.ofMinutes(3);
+  static final List<String> FAULTS =
+      List.of(
+          "power-off: any-replica",
+          "kill: any-replica",
+          "stop: any-replica",
+          "pause: any-replica",
+          "pause: { agent: any-replica }",
+          "kill: { server: any-replica }",
+          "cut: { between: any-replica, and: everything-else, by: silence }",
+          "cut: { between: leader, and: every-replica, services: postgresql, by: silence }");
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private static Path folder;
@@ -121,17 +132,7 @@ class DrillIT {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "power-off: any-replica",
-        "kill: any-replica",
-        "stop: any-replica",
-        "pause: any-replica",
-        "pause: { agent: any-replica }",
-        "kill: { server: any-replica }",
-        "cut: { between: any-replica, and: everything-else, by: silence }",
-        "cut: { between: leader, and: every-replica, services: postgresql, by: silence }"
-      })
+  @FieldSource("FAULTS")
   void the_hosts_heal_by_the_deadline_if_ordeal_is_killed(String step) throws Exception {
     allow("deadline: 5m", "deadline: 8s");
     try (var ordeal = process(drill(step + ", wait: 10m"))) {
@@ -150,12 +151,16 @@ class DrillIT {
     assertThat(ordeal(0, "undo", "environment.yaml")).contains("undone: the tables");
   }
 
-  @Test
-  void a_host_heals_by_the_deadline_if_ssh_is_lost() throws Exception {
-    Files.writeString(folder.resolve("once"), "mkdir used && exec \"$@\"");
-    allow("deadline: 5m", "deadline: 8s", "[ssh,", "[sh, once, ssh,");
-    assertThat(ordeal(3, drill("stop: asynchronous-standby")))
-        .contains("could not undo `stop`", "ordeal undo");
+  @ParameterizedTest
+  @FieldSource("FAULTS")
+  void the_hosts_heal_by_the_deadline_if_ssh_is_lost(String step) throws Exception {
+    Files.writeString(
+        folder.resolve("no-undo"),
+        "script=$(cat); case $script in *action=?undo*) exit 255; esac; printf '%s\\n' \"$script\""
+            + " | \"$@\"");
+    allow("deadline: 5m", "deadline: 8s", "[ssh,", "[sh, no-undo, ssh,");
+    assertThat(ordeal(3, drill(step))).contains("could not undo `", "ordeal undo");
+    await().atMost(Duration.ofSeconds(8 + 4)).untilAsserted(DrillIT::assertNoFault);
     awaitHealth();
     allow();
     ordeal(0, "undo", "environment.yaml");

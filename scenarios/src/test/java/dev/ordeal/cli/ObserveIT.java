@@ -3,9 +3,11 @@ package dev.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.ordeal.analysis.Run;
 import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.environment.Database;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
@@ -16,9 +18,13 @@ import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -55,6 +61,7 @@ class ObserveIT {
           """
           initdb --auth=trust -c listen_addresses='*'
           echo 'host replication all samenet trust' >>$PGDATA/pg_hba.conf
+          echo 'host all app samenet trust' >>$PGDATA/pg_hba.conf
           pg_ctl -l /tmp/log start
           psql -c 'create user app; grant create on schema public to app; set role app; create table register as select 1'
           """
@@ -103,6 +110,20 @@ class ObserveIT {
             .contains("no write for");
       }
       assertThat(hosts.on(2, "postgres", "pg_dump")).contains("register").doesNotContain("ordeal");
+      try (var ordeal =
+          CommandLineProcess.start(
+              folder, Map.of(), "observe", "postgresql://app@" + hosts.address(12) + "/postgres")) {
+        ordeal.awaitPrinted("watching", LIMIT);
+        String backends =
+            hosts.on(
+                2,
+                "postgres",
+                """
+                waits_for() { psql -qo /dev/null -c "alter system set synchronous_standby_names = '$1'" -c 'select pg_reload_conf()'; }
+                waits_for nobody; sleep 9; psql -Atc "select count(*) from pg_stat_activity where usename = 'app'"; waits_for ''
+                """);
+        assertThat(Integer.parseInt(backends)).as("backends while commits hang").isBetween(10, 40);
+      }
       hosts.on(2, "postgres", "psql -c 'create publication everything for all tables'");
       try (var ordeal =
           CommandLineProcess.start(
@@ -145,8 +166,17 @@ class ObserveIT {
                       List.of())
                   .run(_ -> {})
                   .safety();
+          Set<String> stored = storedRows(database, ordeal);
           ordeal.interrupt();
           ordeal.await(LIMIT);
+          var acknowledged = Run.of(evidence(ordeal)).acknowledgedWrites();
+          long lost =
+              acknowledged.stream()
+                  .filter(write -> !write.timeline().equals(acknowledged.getLast().timeline()))
+                  .filter(
+                      write -> !stored.contains(write.key() + " " + write.value().orElseThrow()))
+                  .count();
+          assertThat(safety(ordeal).lostWrites().value()).hasValue((double) lost);
           System.out.printf(
               "outage of the run %s, observed %s%n",
               ordinary.outage().value(), safety(ordeal).outage().value());
@@ -157,14 +187,31 @@ class ObserveIT {
     }
   }
 
+  private static Set<String> storedRows(Database database, CommandLineProcess ordeal)
+      throws IOException, SQLException {
+    String prefix = ordeal.printed().replaceFirst("(?s).*tables are named (\\w+).*", "$1");
+    Set<String> found = new HashSet<>();
+    try (var connection =
+            DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+        var rows =
+            connection
+                .createStatement()
+                .executeQuery("select writer || ' ' || number from " + prefix + "append")) {
+      while (rows.next()) {
+        found.add(rows.getString(1));
+      }
+    }
+    return found;
+  }
+
   private RunSafety safety(CommandLineProcess ordeal) throws IOException {
+    return RunSafety.of(evidence(ordeal), List.of());
+  }
+
+  private Evidence evidence(CommandLineProcess ordeal) throws IOException {
     assertThat(ordeal.printed()).contains("page: ");
-    return RunSafety.of(
-        new RunFolder(
-                folder
-                    .resolve(ordeal.printed().replaceFirst("(?s).*page: (\\S+).*", "$1"))
-                    .resolveSibling(""))
-            .read(),
-        List.of());
+    return new RunFolder(
+            folder.resolve(ordeal.printed().replaceFirst("(?s).*page: (\\S+)/page.html.*", "$1")))
+        .read();
   }
 }

@@ -10,14 +10,23 @@ import java.util.List;
  * stays full after the failover.
  */
 final class LowConnectionLimit implements AdviceRule {
+  /** A few of the sessions end when the old primary returns. */
+  private static final double FULL = 0.8;
+
   @Override
   public boolean explains(Finding finding, Situation situation) {
     return List.of(Harm.NO_WRITES, Harm.NOT_RECOVERED).contains(finding.harm())
         && situation.results().stream()
             .filter(result -> result.failure() == finding.failure())
             .flatMap(result -> result.proxySessions().stream())
-            .anyMatch(peak ->
-                situation.subject().connectionLimit().filter(limit -> peak >= limit).isPresent());
+            .anyMatch(left ->
+                situation
+                    .subject()
+                    .connectionLimit()
+                    .filter(limit ->
+                        left >= FULL * limit
+                            && limit < Integer.parseInt(Setting.CONNECTION_LIMIT.value()))
+                    .isPresent());
   }
 
   @Override

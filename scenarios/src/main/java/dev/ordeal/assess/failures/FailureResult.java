@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param run its folder, relative to that of the assessment
  * @param recovered whether all nodes worked again after the fault had ended
  * @param commitTime the median before the fault
- * @param proxySessions the sum of the peak numbers of sessions in HAProxy's sections
+ * @param proxySessions how many remained at the end, in HAProxy's fullest section
  * @param remarks why it is inconclusive, or may be distorted
  */
 public record FailureResult(

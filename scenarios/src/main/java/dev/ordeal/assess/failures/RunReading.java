@@ -110,8 +110,8 @@ public final class RunReading {
         commitTime(),
         run.evidence()
             .of(Event.ProxyTotals.class)
-            .flatMap(totals -> Stream.ofNullable(totals.counters().get("smax")))
-            .reduce(Long::sum),
+            .flatMap(totals -> Stream.ofNullable(totals.counters().get("scur")))
+            .max(Long::compare),
         timings,
         remarks,
         safety.notTested());

@@ -124,8 +124,10 @@ public record UserFile(Path path, String text, Kind kind) {
     return Stream.concat(
             HaproxyFile.read(path.toString(), text, new Problems()).stream()
                 .filter(section ->
-                    List.of("global", "frontend").contains(section.kind())
-                        && section.last("stats", "enable").isEmpty()),
+                    section.kind().equals("global")
+                        || writes()
+                            .flatMap(backend -> section.last("default_backend", backend.name()))
+                            .isPresent()),
             writes().stream())
         .flatMap(section -> section.last("maxconn").flatMap(line -> line.word(1)).stream());
   }

@@ -83,7 +83,7 @@ record ClusterHealth(
     NodeName leader = view.leader().get();
     for (NodeName node : plan.nodes()) {
       if (!node.equals(leader) && !view.streaming().contains(node)) {
-        return Optional.of(node + " does not stream from " + leader);
+        return writeWal(leader).or(() -> Optional.of(node + " does not stream from " + leader));
       }
     }
     try {
@@ -106,6 +106,19 @@ record ClusterHealth(
                 .isEmpty())
         .findFirst()
         .map(node -> node + " lags by more than `maximum-lag-on-failover`");
+  }
+
+  /**
+   * Commits an empty transaction. An ordinary user cannot see that a replica streams until it has
+   * received WAL, which an idle primary does not write.
+   */
+  private Optional<String> writeWal(NodeName leader) {
+    try {
+      ask(leader, "select txid_current()");
+      return Optional.empty();
+    } catch (SQLException e) {
+      return Optional.of("could not query the primary: " + OwnTables.reason(e));
+    }
   }
 
   private Optional<String> ofAgents() {

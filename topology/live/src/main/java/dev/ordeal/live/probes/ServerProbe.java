@@ -55,6 +55,12 @@ final class ServerProbe implements AutoCloseable {
   private static final Pattern RECOVERING =
       Pattern.compile("system is (starting up|in recovery mode|not yet accepting)");
 
+  /**
+   * After this, the connections to a running cluster are opened anew: TCP retransmits ever more
+   * rarely, and would notice the end of a partition much too late.
+   */
+  private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
+
   private static final int FIRST_VERSION_WITH_WRITTEN_LSN = 13;
   private static final String OLDER_VIEW = viewQuery("received_lsn");
 
@@ -72,6 +78,7 @@ final class ServerProbe implements AutoCloseable {
   private final KeptConnection views;
   private final KeptConnection commits;
   private final KeptConnection queries;
+  private volatile long connectedNs = System.nanoTime();
 
   ServerProbe(Endpoint endpoint, Login login) {
     this.prefix = WorkloadTables.prefix(login);
@@ -94,8 +101,16 @@ final class ServerProbe implements AutoCloseable {
 
   ServerView view(Duration limit) {
     try {
-      return views.executeWithRetry(limit, ServerProbe::readView);
-    } catch (SQLException | TimeoutException e) {
+      ServerView view = views.executeWithRetry(limit, ServerProbe::readView);
+      connectedNs = System.nanoTime();
+      return view;
+    } catch (SQLException e) {
+      return noView(e);
+    } catch (TimeoutException e) {
+      if (!prefix.isEmpty() && System.nanoTime() - connectedNs > LONGEST_SILENCE.toNanos()) {
+        connectedNs = System.nanoTime();
+        disconnect();
+      }
       return noView(e);
     }
   }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
 
 /** A session over one JDBC connection; every operation is one statement and one round trip. */
 final class JdbcSession implements Session {
@@ -124,6 +125,9 @@ final class JdbcSession implements Session {
     } catch (SQLException e) {
       abort.close();
       if (abort.fired()) {
+        if (sql.sharesDatabase) {
+          Thread.ofVirtual().name("cancel").start(this::cancel);
+        }
         throw new SessionFailure(
             ClientOutcome.INDEFINITE,
             ClientErrors.TIMEOUT,
@@ -135,6 +139,18 @@ final class JdbcSession implements Session {
           ClientErrors.name(e),
           String.valueOf(e.getMessage()),
           e);
+    }
+  }
+
+  /**
+   * A backend that waits for a synchronous standby outlives its client, so retries would use up the
+   * connections of the database's other users.
+   */
+  private void cancel() {
+    try {
+      ((BaseConnection) connection).getQueryExecutor().sendQueryCancel();
+    } catch (SQLException e) {
+      // The server is not reachable, so no retry reaches it either.
     }
   }
 

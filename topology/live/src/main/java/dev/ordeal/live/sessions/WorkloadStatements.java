@@ -21,11 +21,15 @@ final class WorkloadStatements {
 
   final String swap;
 
+  /** Whether this is a running cluster, in which tables have a prefix. */
+  final boolean sharesDatabase;
+
   /**
    * @param prefix the schema of the tables with a dot, or nothing for the default schema
    * @param forPrimary whether reads are meant for the primary too
    */
   WorkloadStatements(String prefix, boolean forPrimary) {
+    sharesDatabase = !prefix.isEmpty();
     String read =
         (forPrimary ? TO_PRIMARY : "")
             + "select server.*, coalesce((%s), 0) from %sserver as server";

@@ -16,9 +16,7 @@ family() { case $1 in *:*) echo ip6 ;; *) echo ip ;; esac }
 
 # The PIDs of PostgreSQL in the agent's service.
 servers() {
-    grep -slxE 'postgres|postmaster' /proc/[0-9]*/comm | cut -d/ -f3 | while read -r pid; do
-        if grep -qsF "/$unit" "/proc/$pid/cgroup"; then echo "$pid"; fi
-    done
+    grep -slF "/$unit" /proc/[0-9]*/cgroup | sed 's/cgroup$/comm/' | xargs grep -slxE 'postgres|postmaster' | cut -d/ -f3
 }
 
 # Sets server_user. The system identifier is the first field of pg_control.
