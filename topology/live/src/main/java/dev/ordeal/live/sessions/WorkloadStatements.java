@@ -25,11 +25,12 @@ final class WorkloadStatements {
   final boolean sharesDatabase;
 
   /**
-   * @param prefix the schema of the tables with a dot, or nothing for the default schema
+   * @param prefix the schema of the tables with a dot, the start of their names in a running
+   *     cluster, or nothing
    * @param forPrimary whether reads are meant for the primary too
    */
   WorkloadStatements(String prefix, boolean forPrimary) {
-    sharesDatabase = !prefix.isEmpty();
+    sharesDatabase = !prefix.isEmpty() && !prefix.endsWith(".");
     String read =
         (forPrimary ? TO_PRIMARY : "")
             + "select server.*, coalesce((%s), 0) from %sserver as server";
