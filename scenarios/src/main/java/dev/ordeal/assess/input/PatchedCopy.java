@@ -4,6 +4,7 @@ import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.yaml.JsonWriter;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
@@ -51,7 +52,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
       Path copy =
           Files.createDirectories(folder.resolve("" + copies.size()))
               .resolve(file.path().getFileName());
-      copies.add(new UserFile(Files.writeString(copy, file.text()), file.text(), file.kind()));
+      copies.add(new UserFile(AtomicFile.save(copy, file.text()), file.text(), file.kind()));
     }
     Subject subject = patch.subject;
     ObjectNode keys =
@@ -66,7 +67,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
           .files()
           .forEach(file -> files.add(file.toAbsolutePath().toString()));
       files.add(
-          Files.writeString(folder.resolve("override.yaml"), "services: " + mounts(patch, copies))
+          AtomicFile.save(folder.resolve("override.yaml"), "services: " + mounts(patch, copies))
               .toString());
       patch.settings.stream()
           .filter(each -> each.place() == Setting.Place.DYNAMIC)
@@ -81,7 +82,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
           each -> Setting.put(keys, each.environmentKey(), each.environmentValue()));
     }
     return new PatchedCopy(
-        Files.writeString(folder.resolve("advised.yaml"), Subject.yaml(keys)),
+        AtomicFile.save(folder.resolve("advised.yaml"), Subject.yaml(keys)),
         Optional.of(dynamic.toString()).filter(_ -> !dynamic.isEmpty()));
   }
 

@@ -223,7 +223,7 @@ public final class AssessCommand extends Subcommand {
     }
     if (markdown != null) {
       Files.createDirectories(markdown.toAbsolutePath().resolveSibling(""));
-      Files.writeString(markdown, Files.readString(folder.resolve(AssessmentFiles.MARKDOWN)));
+      AtomicFile.save(markdown, Files.readString(folder.resolve(AssessmentFiles.MARKDOWN)));
     }
     List<RunResult> results = new ArrayList<>();
     for (FailureResult result :

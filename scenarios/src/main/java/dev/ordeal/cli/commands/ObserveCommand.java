@@ -22,12 +22,12 @@ import dev.ordeal.terminal.Terminal;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.JavaErrors;
 import dev.ordeal.trials.Trial;
+import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -108,9 +108,9 @@ public final class ObserveCommand extends Subcommand {
             ? ClusterDescription.ofServers(servers)
             : ClusterDescription.of(new PatroniApi(patroni));
     try (var scratch = new ScratchFolder()) {
-      Files.writeString(scratch.path().resolve("observed.yaml"), cluster.forObservation(writes));
+      AtomicFile.save(scratch.path().resolve("observed.yaml"), cluster.forObservation(writes));
       Path file =
-          Files.writeString(
+          AtomicFile.save(
               scratch.path().resolve("observation.yaml"),
               scenario(writes, !cluster.members().isEmpty()));
       var problems = new Problems();

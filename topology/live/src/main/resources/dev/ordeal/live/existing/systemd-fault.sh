@@ -5,7 +5,7 @@
 set -eu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 name=ordeal_$ORDEAL_ID client=$1 own=$3 ssh_port=$4
-file=/run/$name.undo
+file=/run/$name.undo raw_rules=''
 
 fail() {
     echo "$1" >&2
@@ -34,6 +34,7 @@ check_host() {
 # Only the agent may start PostgreSQL: it knows whether the node is still the primary.
 undo_script() {
     echo "set -e"
+    [ -z "$raw_rules" ] || echo "nft 'table netdev $name {}; delete table netdev $name'"
     case $fault in isolate | power-off) echo "nft 'table arp $name {}; delete table arp $name'" ;; esac
     case $fault in isolate | power-off | cut-replication) echo "nft 'table inet $name {}; delete table inet $name'" ;; esac
     case $fault in
@@ -43,12 +44,28 @@ undo_script() {
     echo "rm -f $file"
 }
 
+# Sets ip, spared and raw_rules. An isolated keepalived announces the virtual address through a raw socket, which
+# only the egress hook can filter.
+prepare_isolation() {
+    ip=$(family "$own") spared=0.0.0.0 raw_rules="table netdev $name {"
+    [ "$ip" = ip6 ] || spared=$own
+    for device in $(grep -slx 1 /sys/class/net/*/type | cut -d/ -f5); do
+        raw_rules="$raw_rules chain device_$(cat "/sys/class/net/$device/ifindex") {
+            type filter hook egress device \"$device\" priority 0; arp saddr ip != $spared drop; };"
+    done
+    raw_rules="$raw_rules }"
+    if ! nft --check "$raw_rules" 2>/dev/null; then
+        raw_rules=''
+        ! grep -qsxE 'keepalived|vip-manager' /proc/[0-9]*/comm ||
+            fail "isolating a host with a virtual address needs Linux 5.16 and nftables 1.0.1"
+    fi
+}
+
 # isolate PORTS: drops all but SSH, DHCP, neighbor discovery, and Ordeal's connections to these ports. A virtual
 # address must not attract clients either.
 isolate() {
-    ip=$(family "$own") spared=0.0.0.0
-    [ "$ip" = ip6 ] || spared=$own
     nft -f - <<RULES
+$raw_rules
 table inet $name {
     chain incoming {
         type filter hook input priority -10; policy drop;
@@ -94,6 +111,7 @@ kill_service() {
 apply() {
     check_host
     case $fault in isolate | power-off | cut-replication) nft list tables >/dev/null ;; esac
+    case $fault in isolate | power-off) prepare_isolation ;; esac
     undo_script >"$file"
     systemd-run --quiet --collect --unit="$name" --on-active="$ORDEAL_DEADLINE" --timer-property=AccuracySec=100ms \
         --property=Restart=on-failure --property=RestartSec=5 /bin/sh "$file"
