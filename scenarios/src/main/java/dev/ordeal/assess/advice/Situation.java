@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * What the rules know about the assessed cluster.
  *
- * @param timings as observed in its runs
+ * @param results of its runs; at least one
  */
 public record Situation(Subject subject, List<FailureResult> results, RecoveryObjective objective) {
   Timings timings() {

@@ -1,5 +1,6 @@
 package dev.ordeal.live.existing;
 
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ExistingPlan;
