@@ -19,6 +19,9 @@ public record FaultSpan(
     Optional<Long> appliedNs,
     Optional<Long> healedNs,
     Optional<String> failure) {
+  /** Marks the time in which the operator of an observed cluster may cause any fault. */
+  @Internal public static final String OBSERVATION = "observation";
+
   public FaultSpan {
     targets = List.copyOf(targets);
   }

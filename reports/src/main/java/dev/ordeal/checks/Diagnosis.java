@@ -90,6 +90,7 @@ public final class Diagnosis {
         longest.stream()
             .limit(1)
             .flatMap(this::faults)
+            .filter(fault -> !fault.fault().equals(FaultSpan.OBSERVATION))
             .filter(fault -> named.stream().noneMatch(fault::concerns))
             .map(fault -> "`" + fault.words() + "`")
             .distinct()

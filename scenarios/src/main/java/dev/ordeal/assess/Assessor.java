@@ -14,6 +14,7 @@ import dev.ordeal.assess.input.PatchedCopy;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
@@ -267,7 +268,9 @@ public final class Assessor {
         "%d nodes under %s, %s replication%s"
             .formatted(
                 plan.nodes().size(),
-                AgentDescription.of(plan),
+                plan.agent().kind() == AgentPlan.Kind.OTHER
+                    ? "another agent"
+                    : AgentDescription.of(plan),
                 Scalars.word(plan.replication().mode()),
                 request.simulated() ? ", simulated" : "");
     return new Assessment(

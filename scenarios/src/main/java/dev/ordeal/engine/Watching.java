@@ -1,5 +1,6 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
@@ -15,7 +16,7 @@ record Watching(RunContext run, Scenario scenario) {
    * Checks measure from the first fault, so the whole time counts as one. It has no target, and so
    * excuses no node.
    */
-  private static final String FAULT = "observation";
+  private static final String FAULT = FaultSpan.OBSERVATION;
 
   static boolean is(Scenario scenario) {
     return scenario.plan().existing().filter(cluster -> cluster.cluster().isEmpty()).isPresent();

@@ -57,6 +57,7 @@ class CompositionTest {
           "StorePortKeys",
           // The names of sections in the user's patroni.yml.
           "PatroniKeys",
+          "DerivedEnvironment",
           // `adopt` recognizes the kind of store in the user's Compose file.
           "ServiceKind",
           "PatroniSettings",

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,5 +115,14 @@ class OrdealTest {
   void completion_knows_the_options_of_every_command() {
     assertThat(Called.with("completion").output())
         .contains("complete -F", "--rto", "--same-cluster");
+  }
+
+  @Test
+  void a_surplus_argument_is_quoted_without_its_password() {
+    for (String surplus : List.of("postgresql://app:sekret@db.invalid/shop", "password=sekret")) {
+      assertThat(Called.with("observe", "host=db.invalid", surplus).error())
+          .contains("unexpected argument")
+          .doesNotContain("sekret");
+    }
   }
 }

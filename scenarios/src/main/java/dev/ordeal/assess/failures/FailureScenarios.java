@@ -106,7 +106,11 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
         failure.waitsForLease()
             || failure == StandardFailure.STORE_OUTAGE
             || failure == StandardFailure.FULL_DISK;
-    return 20 + 3 * timings.loopWait() + (isLong ? timings.failover() : 0);
+    int startAndEnd =
+        plan.offers(Capability.MANAGED_SETTINGS) || plan.offers(Capability.RUNNING_CLUSTER)
+            ? 20
+            : 70;
+    return startAndEnd + 3 * timings.loopWait() + (isLong ? timings.failover() : 0);
   }
 
   public static String time(double seconds) {

@@ -58,11 +58,10 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
     ObjectNode keys =
         subject.isDerived() ? new DerivedEnvironment(copies, folder).keys : movable(subject);
     ObjectNode dynamic = keys.objectNode();
-    if (subject.plan().compose().isPresent()) {
+    if (subject.composePlan().isPresent()) {
       ArrayNode files = keys.withObjectProperty("compose").putArray("file");
       subject
-          .plan()
-          .compose()
+          .composePlan()
           .get()
           .files()
           .forEach(file -> files.add(file.toAbsolutePath().toString()));
@@ -104,8 +103,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
                   .put("file", file.resolveSibling(parent.path("file").asString()).toString()));
     }
     subject
-        .plan()
-        .compose()
+        .composePlan()
         .filter(compose -> !compose.variableFiles().isEmpty())
         .ifPresent(compose -> {
           ArrayNode files = keys.withObjectProperty("compose").putArray("variables");
@@ -117,7 +115,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
   /** The services of a Compose file that mounts each changed haproxy.cfg over the original. */
   private static ObjectNode mounts(Patch patch, List<UserFile> copies) {
     ObjectNode services = JsonMapper.shared().createObjectNode();
-    JsonNode model = Subject.model(patch.subject.plan().compose().orElseThrow().project());
+    JsonNode model = Subject.model(patch.subject.composePlan().orElseThrow().project());
     for (UserFile file : UserFile.ofKind(patch.files, Kind.HAPROXY)) {
       model
           .path("services")

@@ -7,6 +7,7 @@ import dev.ordeal.environment.compose.ComposeFiles;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.configuration.HaproxyCheck;
 import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -183,5 +184,9 @@ public record Subject(
         .flatMap(UserFile::connectionLimits)
         .flatMap(word -> word.number().stream())
         .min(Integer::compare);
+  }
+
+  Optional<ComposePlan> composePlan() {
+    return plan.compose();
   }
 }

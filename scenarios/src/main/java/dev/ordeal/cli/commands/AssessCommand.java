@@ -122,6 +122,7 @@ public final class AssessCommand extends Subcommand {
       }
       TrialOptions.checkCopies(assessor.sets(), errors, problems);
       requireNone(problems);
+      printer.printPlan(assessor.state(false));
       session =
           new DrillSession(
               drill,
@@ -136,7 +137,7 @@ public final class AssessCommand extends Subcommand {
       }
       throw e;
     }
-    printer.printPlan(assessor.state(false), folder);
+    printer.out().println("folder: " + folder);
     try (session;
         var scratch = new ScratchFolder()) {
       return report(assessor.run(scratch.path()), earlier, folder, printer);

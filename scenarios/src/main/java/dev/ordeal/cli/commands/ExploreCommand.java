@@ -120,7 +120,7 @@ public final class ExploreCommand extends Subcommand {
     environments.checkGenerator(version, errors);
     Optional<Duration> limit = Optional.ofNullable(time).flatMap(Quantity::duration);
     if (time != null && limit.isEmpty()) {
-      errors.add(InputErrors.invalidTime(time));
+      errors.add(InputErrors.invalidTime("--time", time));
     }
     OutputFolder.problem("--folder", folder).ifPresent(errors::add);
     InputErrors.checkPositive("--runs", runs, errors);

@@ -89,7 +89,7 @@ public final class SoakCommand extends Subcommand {
     }
     Optional<Duration> limit = Quantity.duration(time);
     if (limit.isEmpty()) {
-      errors.add(InputErrors.invalidTime(time));
+      errors.add(InputErrors.invalidTime("--time", time));
     }
     runs.check(errors);
     InputErrors.checkPositive("--rounds", rounds, errors);

@@ -105,7 +105,7 @@ public final class AssessOptions {
     Optional<Duration> time =
         text.matches("0(m?s)?") ? Optional.of(Duration.ZERO) : Quantity.duration(text);
     if (time.isEmpty()) {
-      errors.add(option + ": " + InputErrors.invalidTime(text));
+      errors.add(InputErrors.invalidTime(option, text));
     } else if (time.get().compareTo(least) < 0 || time.get().compareTo(most) > 0) {
       errors.add(
           "%s: %s cannot be tested; use %s to %s"

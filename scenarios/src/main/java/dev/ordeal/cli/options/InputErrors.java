@@ -1,5 +1,6 @@
 package dev.ordeal.cli.options;
 
+import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.ShellCommand;
@@ -45,8 +46,11 @@ public final class InputErrors {
     }
   }
 
-  public static String invalidTime(String time) {
-    return "--time: invalid duration `" + time + "`; use a number with a unit, such as 90s or 10m";
+  public static String invalidTime(String option, String time) {
+    return option
+        + ": invalid duration `"
+        + time
+        + "`; use a number with a unit, such as 90s or 10m";
   }
 
   public static String invalidShard(String shard) {
@@ -70,7 +74,12 @@ public final class InputErrors {
 
   private static String describe(ParameterException errors, CommandLine command) {
     if (errors instanceof UnmatchedArgumentException unmatched) {
-      String argument = unmatched.getUnmatched().getFirst();
+      // It may be a URL or a part of a connection string.
+      String argument =
+          unmatched
+              .getUnmatched()
+              .getFirst()
+              .replaceAll("(?is)(://[^:/]*:).*(?=@)|(password\\s*=).*", "$1$2" + SecretMask.HIDDEN);
       return argument.startsWith("-")
           ? "there is no option `%s`; %s"
               .formatted(

@@ -22,12 +22,11 @@ import java.util.stream.IntStream;
 
 /** Prints the progress and the result of an assessment. */
 public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
-  public void printPlan(Assessment assessment, Path folder) {
+  public void printPlan(Assessment assessment) {
     line("cluster: " + assessment.tested().cluster());
     assessment.tested().assumptions().forEach(each -> line("assumed: " + each));
     assessment.tested().notes().forEach(each -> line("note: " + each));
     new AssessmentText(assessment, List.of()).skipped().forEach(this::line);
-    line("folder: " + folder);
   }
 
   @Override
@@ -102,8 +101,10 @@ public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
         .ifPresent(file -> line("all changes: " + file));
     Optional.of(folder.resolve(AssessmentFiles.OBJECTIVE))
         .filter(Files::exists)
-        .ifPresent(
-            file -> line("for a certificate: " + ShellCommand.of("certify", file.toString())));
+        .ifPresent(file ->
+            line(
+                "for a certificate, review the objective and run: "
+                    + ShellCommand.of("certify", file.toString())));
   }
 
   private void line(String text) {

@@ -108,7 +108,7 @@ final class DrillFaults implements Faults, Operations {
         drill.apply(entry);
       }
     } catch (IOException e) {
-      throw new FaultUnavailable(e.getMessage() + undo(begun).map("; "::concat).orElse(""), e);
+      throw new FaultUnavailable(e.getMessage() + "; " + undo(begun).orElse("its undo was run"), e);
     }
     if (kind == DrillFault.KILL_SERVER) {
       String repair = undo(entries).orElse("the agent starts the server");

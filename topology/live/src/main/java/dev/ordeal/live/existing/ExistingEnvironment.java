@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,8 +123,13 @@ public final class ExistingEnvironment implements Environment {
       server = route.column(LIMIT, "select current_database()", "show server_version");
     } catch (SQLException e) {
       throw new UnsupportedProject(
-          "could not connect to %s: %s; check the URL, and PGPASSWORD or ~/.pgpass"
-              .formatted(route, OwnTables.reason(e)));
+          "could not connect to %s: %s; check the URL%s"
+              .formatted(
+                  route,
+                  OwnTables.reason(e),
+                  String.valueOf(e.getSQLState()).matches("28...|08004")
+                      ? ", and PGPASSWORD or ~/.pgpass"
+                      : ""));
     }
     versions.put("postgresql", server.getLast());
     // A pooler may know the database under another name.
@@ -244,6 +250,10 @@ public final class ExistingEnvironment implements Environment {
     List<String> notes =
         new ArrayList<>(List.of("Ordeal's tables are named " + tables.prefix() + "*"));
     if (probes() instanceof LiveProbes live) {
+      notes.add(
+          addresses.plan().members().entrySet().stream()
+              .map(member -> member.getKey() + " is " + member.getValue().postgresql())
+              .collect(Collectors.joining(", ")));
       notes.addAll(live.notes());
     } else {
       notes.add(
