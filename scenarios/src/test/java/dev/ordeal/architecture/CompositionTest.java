@@ -95,12 +95,15 @@ class CompositionTest {
         .containsExactlyInAnyOrderElementsOf(MAY_NAME_ETCD);
   }
 
-  /** The agent reads its security settings from its own configuration, not from a plan. */
+  /**
+   * The agent reads its security settings from its own configuration, not from a plan. The host db1
+   * is an example in hints.
+   */
   @Test
   void the_scheme_of_urls_comes_from_the_plan() throws IOException {
     assertThat(
             sourcesWith(
-                Pattern.compile("\"[^\"\\n]*http://(?!www\\.w3\\.org)"),
+                Pattern.compile("\"[^\"\\n]*http://(?!www\\.w3\\.org|db1:8008)"),
                 file -> !file.startsWith("dev/ordeal/agent/")))
         .containsExactly("ConnectionSecurity");
   }

@@ -31,7 +31,7 @@ final class OneSynchronousStandby implements AdviceRule {
         "It needs Patroni 4. A failover needs the answers of more standbys."
             + (situation.subject().routesBySyncState()
                 ? " Your ports that check `/sync` or `/async` lose their servers; change them to"
-                      + " `/quorum` or `/replica`."
+                    + " `/quorum` or `/replica`."
                 : ""),
         settings);
   }

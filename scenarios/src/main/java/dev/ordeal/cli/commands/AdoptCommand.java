@@ -56,7 +56,7 @@ public final class AdoptCommand extends Subcommand {
       description =
           "Compose files, as with -f. A folder (default: the current one) or its default file"
               + " stands for the files that `docker compose up` reads there. Or the URL of one"
-              + " Patroni, such as https://db1:8008.")
+              + " Patroni, such as http://db1:8008.")
   private List<Path> files = List.of(Path.of("."));
 
   @Option(

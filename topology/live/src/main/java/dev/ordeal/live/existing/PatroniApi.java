@@ -45,7 +45,7 @@ public record PatroniApi(String url) {
             .matcher(url);
     if (!parts.matches()) {
       throw new UnsupportedProject(
-          "invalid URL of Patroni's REST API; write it like https://db1:8008");
+          "invalid URL of Patroni's REST API; write it like http://db1:8008");
     }
     url = parts.group(1) + "://" + parts.group(2) + Objects.toString(parts.group(3), ":8008");
   }

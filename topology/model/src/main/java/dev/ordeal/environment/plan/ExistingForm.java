@@ -61,7 +61,7 @@ final class ExistingForm {
   private static final Field<String> REST_API =
       Field.optional(
           "rest-api",
-          matching("https?://" + ADDRESS, "https://db1:8008"),
+          matching("https?://" + ADDRESS, "http://db1:8008"),
           "The URL of its Patroni.");
   private static final Field<String> HOST =
       Field.optional(
