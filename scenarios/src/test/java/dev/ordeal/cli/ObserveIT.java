@@ -137,9 +137,7 @@ class ObserveIT {
   @Test
   void it_measures_the_same_outage_as_an_ordinary_run() throws Exception {
     Path file =
-        Path.of(
-            System.getProperty("ordeal.home"),
-            "scenarios/library/least-times/primary-loses-power-at-the-least-times.yaml");
+        Path.of(System.getProperty("ordeal.home"), "scenarios/library/primary-loses-power.yaml");
     Scenario scenario = ScenarioReader.read(file, new Problems()).orElseThrow();
     try (var environment = Environments.of(scenario.plan(), RealWorld.of(1))) {
       environment.start();

@@ -87,13 +87,8 @@ public final class RunReading {
             each -> each.outcome() == Outcome.FAIL && harms.stream().allMatch(Harm.AT_RISK::equals))
         .map(Verdict::words)
         .forEach(remarks::add);
-    if (outage
-        .flatMap(time ->
-            worst.filter(limit ->
-                time
-                    > limit
-                        + (failure == StandardFailure.LAGGING_REPLICATION ? objective.lag() : 0)))
-        .isPresent()) {
+    double lag = failure == StandardFailure.LAGGING_REPLICATION ? objective.lag() : 0;
+    if (outage.isPresent() && worst.isPresent() && outage.get() > worst.get() + lag) {
       remarks.add("the outage is longer than the settings explain; see the page of the run");
     }
     safety.overload().map(Overload::explanation).ifPresent(remarks::add);

@@ -102,9 +102,7 @@ final class DerivedEnvironment {
             .toList());
     ObjectNode parameters = postgresql.withObjectProperty("parameters");
     parameters.remove(
-        parameters.propertyNames().stream()
-            .filter(name -> ForeignParameters.contain(name))
-            .toList());
+        parameters.propertyNames().stream().filter(ForeignParameters::contain).toList());
   }
 
   private JsonNode local(String path) {
