@@ -37,8 +37,12 @@ class PostmasterTest {
   }
 
   @AfterEach
-  void endProcesses() {
-    started.forEach(Process::destroyForcibly);
+  void endProcesses() throws InterruptedException {
+    for (Process process : started) {
+      process.destroyForcibly().waitFor();
+    }
+    // Or its watcher would look for orphans during the next test, whose folder can reuse the inode.
+    assertThat(postmaster.isAlive()).isFalse();
   }
 
   private Process start(String name, Path directory) throws IOException {
