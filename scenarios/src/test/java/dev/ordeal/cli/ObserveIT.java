@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.assertj.core.api.AutoCloseableSoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -139,7 +140,8 @@ class ObserveIT {
     Path file =
         Path.of(System.getProperty("ordeal.home"), "scenarios/library/primary-loses-power.yaml");
     Scenario scenario = ScenarioReader.read(file, new Problems()).orElseThrow();
-    try (var environment = Environments.of(scenario.plan(), RealWorld.of(1))) {
+    try (var allRounds = new AutoCloseableSoftAssertions();
+        var environment = Environments.of(scenario.plan(), RealWorld.of(1))) {
       environment.start();
       Database database = environment.database().orElseThrow();
       for (int seed = 1; seed <= Integer.getInteger("ordeal.rounds", 10); seed++) {
@@ -178,7 +180,8 @@ class ObserveIT {
           System.out.printf(
               "outage of the run %s, observed %s%n",
               ordinary.outage().value(), safety(ordeal).outage().value());
-          assertThat(safety(ordeal).outage().value().orElseThrow())
+          allRounds
+              .assertThat(safety(ordeal).outage().value().orElseThrow())
               .isCloseTo(ordinary.outage().value().orElseThrow(), within(0.2));
         }
       }
