@@ -12,12 +12,6 @@ import java.util.List;
 
 /** The steps of {@code observe}: Ordeal only watches while the operator causes the faults. */
 record Watching(RunContext run, Scenario scenario) {
-  /**
-   * Checks measure from the first fault, so the whole time counts as one. It has no target, and so
-   * excuses no node.
-   */
-  private static final String FAULT = FaultSpan.OBSERVATION;
-
   static boolean is(Scenario scenario) {
     return scenario.plan().existing().filter(cluster -> cluster.cluster().isEmpty()).isPresent();
   }
@@ -48,8 +42,14 @@ record Watching(RunContext run, Scenario scenario) {
     }
   }
 
+  /**
+   * Checks measure from the first fault, so the whole time counts as one. It has no target, and so
+   * excuses no node.
+   */
   private void mark(FaultMark mark) {
     run.recorder()
-        .record(new Event.FaultMarked(run.nowNs(), 1, FAULT, List.of(), mark, "the operator", ""));
+        .record(
+            new Event.FaultMarked(
+                run.nowNs(), 1, FaultSpan.OBSERVATION, List.of(), mark, "the operator", ""));
   }
 }

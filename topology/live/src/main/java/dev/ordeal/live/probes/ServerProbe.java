@@ -56,8 +56,8 @@ final class ServerProbe implements AutoCloseable {
       Pattern.compile("system is (starting up|in recovery mode|not yet accepting)");
 
   /**
-   * After this, the connections to a running cluster are opened anew: TCP retransmits ever more
-   * rarely, and would notice the end of a partition much too late.
+   * The probes of a running cluster reconnect after this time. Otherwise TCP retransmission backoff
+   * delays the first answer after a partition.
    */
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
 

@@ -48,7 +48,11 @@ public final class ComposeCommand {
         .path("services")
         .valueStream()
         .anyMatch(service -> service.has("post_start") || service.has("pre_stop"))) {
-      String version = call(List.of("version", "--short"), "").out().strip();
+      Answer answer = call(List.of("version", "--short"), "");
+      String version = answer.out().strip();
+      if (answer.code() != 0 || version.isEmpty()) {
+        throw new ComposeFailed("could not read the version of Docker Compose; hooks need 2.30");
+      }
       if (ignoresHooks(version)) {
         throw new ComposeFailed(
             "Docker Compose "
