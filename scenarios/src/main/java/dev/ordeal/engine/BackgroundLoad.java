@@ -19,6 +19,11 @@ final class BackgroundLoad {
     }
   }
 
+  /** Like a fault, they would keep the standbys from catching up. False if there are none. */
+  boolean stopLongQueries() {
+    return running.stopLongQueries();
+  }
+
   /** Idempotent. */
   void stop() {
     BackgroundJob.Running started = running;

@@ -169,7 +169,8 @@ final class ScenarioRunner {
     enter(Phase.HEAL);
     try (var _ = Waiting.begin(run.world(), "all faults to be healed")) {
       steps.injector().healAll();
-      if (steps.commands().undoAll() > 0) {
+      boolean hadLongQueries = background.stopLongQueries();
+      if (steps.commands().undoAll() > 0 || hadLongQueries) {
         run.note(OutageAtHealing.COMMANDS_UNDONE);
       }
       steps.operations().awaitAnswers();

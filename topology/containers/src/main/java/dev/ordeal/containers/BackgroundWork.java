@@ -47,7 +47,9 @@ record BackgroundWork(EnvironmentContainers containers, List<BackgroundJob> jobs
     try (var _ = Waiting.begin("the background work to start")) {
       MemberContainer tools = containers.startTools(plan, NAME, Map.of());
       jobs.forEach(job -> run(tools, job, connection, "check"));
-      jobs.forEach(job -> run(tools, job, connection, ">>/tmp/log 2>&1 &"));
+      // Each job stays in the process group of the script that starts it.
+      jobs.forEach(
+          job -> run(tools, job, connection, ">>/tmp/log 2>&1 & echo $$ >/tmp/" + job.kind()));
       return new BackgroundWork(containers, jobs);
     } catch (RuntimeException e) {
       containers.remove(NAME);
@@ -69,6 +71,21 @@ record BackgroundWork(EnvironmentContainers containers, List<BackgroundJob> jobs
           "`%s` failed before any fault: %s".formatted(job.kind(), result.output()),
           "check that it suits the environment's `data`");
     }
+  }
+
+  @Override
+  public boolean stopLongQueries() {
+    if (jobs.stream().noneMatch(job -> job.kind().equals("long-query"))) {
+      return false;
+    }
+    ExecAnswer answer =
+        containers
+            .member(NAME)
+            .exec("postgres", LIMIT, "sh", "-c", "kill -KILL -$(cat /tmp/long-query)");
+    if (!answer.ok()) {
+      throw new EnvironmentFailed("could not stop the long queries: " + answer.describe());
+    }
+    return true;
   }
 
   @Override

@@ -29,5 +29,10 @@ public record BackgroundJob(Position position, String kind, Map<String, String> 
   public interface Running {
     /** Ends them; to be called once. */
     List<Summary> stop();
+
+    /** Ends only the queries that hold up replay on the standbys; false if there are none. */
+    default boolean stopLongQueries() {
+      return false;
+    }
   }
 }
