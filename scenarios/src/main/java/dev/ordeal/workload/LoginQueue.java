@@ -37,6 +37,7 @@ final class LoginQueue {
   private final Runnable onRecovery;
   private final AtomicBoolean outage = new AtomicBoolean();
   private volatile Moment nextRecovery;
+  private volatile Moment exclusiveUntil;
 
   /** Permission for the next login, from that moment on. */
   private record Turn(Moment from) {}
@@ -49,6 +50,7 @@ final class LoginQueue {
     this.sessions = sessions;
     this.onRecovery = onRecovery;
     this.nextRecovery = world.monotonic();
+    this.exclusiveUntil = nextRecovery;
     this.turns = world.mailbox();
     turns.put(new Turn(world.monotonic()));
   }
@@ -61,7 +63,7 @@ final class LoginQueue {
   /** A client's sessions may come from an address of its own. */
   record OfClient(LoginQueue pool, Sessions sessions) {
     /**
-     * Waits for its turn, for {@link #TURN_LIMIT} at most, and opens a session.
+     * Waits for its turn, for twice {@link #TURN_LIMIT} at most, and opens a session.
      *
      * @param limit for the login itself
      */
@@ -76,10 +78,11 @@ final class LoginQueue {
   }
 
   private Session open(Sessions own, Entry entry, Duration limit) throws SessionFailure {
-    Optional<Turn> turn = turns.take(TURN_LIMIT);
+    Optional<Turn> turn = turns.take(TURN_LIMIT).or(this::awaitCurrentLogin);
     turn.map(taken -> taken.from().since(world.monotonic()))
         .filter(Duration::isPositive)
         .ifPresent(world::sleep);
+    Moment start = world.monotonic();
     Duration pause = PAUSE_AFTER_FAILURE;
     try {
       Session session = own.open(entry, limit);
@@ -88,12 +91,27 @@ final class LoginQueue {
       return session;
     } catch (SessionFailure failure) {
       lost();
+      Moment now = world.monotonic();
+      if (turn.isPresent() && now.since(start).compareTo(TURN_LIMIT) < 0) {
+        exclusiveUntil = now.plus(TURN_LIMIT);
+      }
       throw failure;
     } finally {
       if (turn.isPresent()) {
         turns.put(new Turn(world.monotonic().plus(pause)));
       }
     }
+  }
+
+  /**
+   * While logins are refused, the queue is full of clients whose wait is nearly over. If they all
+   * went ahead during the first login that succeeds, they would slow it down, and lengthen the
+   * measured outage.
+   */
+  private Optional<Turn> awaitCurrentLogin() {
+    return Optional.of(exclusiveUntil.since(world.monotonic()))
+        .filter(Duration::isPositive)
+        .flatMap(turns::take);
   }
 
   /** Notes that a session broke or could not be opened. */

@@ -90,4 +90,9 @@ class LoginQueueTest {
     assertThat(loginStarts(3, database -> database.silent = 1))
         .containsExactly(0L, turnLimit, turnLimit);
   }
+
+  @Test
+  void clients_that_waited_through_refusals_do_not_all_go_ahead_at_once() {
+    assertThat(loginStarts(12, database -> database.refuses = true)).endsWith(270L, 300L, 330L);
+  }
 }
