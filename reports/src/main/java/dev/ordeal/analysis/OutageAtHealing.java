@@ -109,11 +109,18 @@ public final class OutageAtHealing {
   }
 
   private static boolean isNoticeable(Run run, Outage outage) {
+    // Clients that log in again after an outage skip writes, although the cluster serves them.
+    boolean followsFault =
+        run.faults().stream()
+            .flatMap(fault -> fault.appliedNs().stream())
+            .anyMatch(at -> outage.fromNs() - at < LEAST_PAUSE_NS);
     return outage.lengthNs() >= LEAST_PAUSE_NS
         || !run.operations().stream()
             .filter(Run::isPrimaryWrite)
             .filter(write ->
                 outage.fromNs() <= write.scheduledNs() && write.scheduledNs() < outage.toNs())
+            .filter(write ->
+                followsFault || !write.error().equals(Optional.of(Event.ClientOperation.NOT_SENT)))
             .allMatch(Run::isServed);
   }
 }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Phase;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** node1 fails at 5 s, node2 leads from 9 s, the steps end at 10 s, and writes resume at 12 s. */
 class OutageAtHealingTest {
@@ -54,5 +57,38 @@ class OutageAtHealingTest {
   @Test
   void missing_samples_do_not_show_that_it_did_not_stream() {
     assertThat(explanation(11_500, false)).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5000, not-sent, false", "5000, 08001, true", "9900, not-sent, true"})
+  void a_write_that_busy_clients_skipped_counts_only_just_after_a_fault(
+      long faultMs, String error, boolean counts) {
+    long atNs = 10_050_000_000L;
+    var resumed =
+        new EvidenceBuilder()
+            .leader(1, "node1")
+            .fault(faultMs, 10_100, 1, "power-off", "node2")
+            .appends("node1", 9_900, 10_000, 100, 1)
+            .add(new Event.PhaseStarted(10_000_000_000L, Phase.HEAL))
+            .add(
+                new Event.ClientOperation(
+                    atNs,
+                    999,
+                    "w9",
+                    "s9",
+                    Event.PRIMARY,
+                    OperationKind.APPEND,
+                    atNs,
+                    atNs,
+                    ClientOutcome.DEFINITE,
+                    "w9",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(error)))
+            .appends("node1", 10_200, 11_000, 100, 100)
+            .ended(11_000);
+    assertThat(OutageAtHealing.explain(Run.of(resumed.build())).isPresent()).isEqualTo(counts);
   }
 }
