@@ -2,6 +2,7 @@ package dev.ordeal.engine;
 
 import dev.ordeal.analysis.ArchiveFedStandbys;
 import dev.ordeal.analysis.OutageAtHealing;
+import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.engine.RunInterruption.Aborted;
 import dev.ordeal.environment.Waiting;
@@ -182,6 +183,10 @@ final class ScenarioRunner {
     if (hasSettled) {
       awaitIdleClients("to be served again", healedNs, scenario.settle());
       awaitService();
+      if (!scenario.workload().background().isEmpty()
+          && scenario.promises().stream().anyMatch(EveryNodeStreamsAgain.class::isInstance)) {
+        new ReplayBacklog(run).awaitNone(scenario.settle());
+      }
     }
   }
 
