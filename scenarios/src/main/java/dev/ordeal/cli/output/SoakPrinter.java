@@ -46,11 +46,15 @@ public final class SoakPrinter {
 
   /**
    * Prints the result; the exit code is {@link ExitCode#BROKEN} if a promise was broken or an agent
-   * leaks.
+   * leaks, and {@link ExitCode#INCONCLUSIVE} if no round has a verdict.
    */
   public ExitCode print(List<SoakRound> rounds) {
     List<SoakRound> broken =
         rounds.stream().filter(round -> round.judgement().outcome() == Outcome.FAIL).toList();
+    long inconclusive =
+        rounds.stream()
+            .filter(round -> round.judgement().outcome() == Outcome.INCONCLUSIVE)
+            .count();
     out.println();
     List<SafetyFinding> safety =
         SafetyFinding.ofRuns(rounds.stream().map(SoakRound::safety).toList());
@@ -60,7 +64,12 @@ public final class SoakPrinter {
         "%s in %.0f min, %s.%n",
         TerminalText.count(rounds.size(), "round"),
         rounds.stream().mapToLong(round -> round.lasted().toMillis()).sum() / 60e3,
-        SafetyFinding.qualified(broken.size() + " broken", broken.isEmpty(), safety));
+        SafetyFinding.qualified(
+            broken.size()
+                + " broken"
+                + (inconclusive == 0 ? "" : ", " + inconclusive + " inconclusive"),
+            broken.isEmpty(),
+            safety));
     for (SoakRound round : broken) {
       round.judgement().verdicts().stream()
           .filter(verdict -> verdict.outcome() == Outcome.FAIL)
@@ -81,7 +90,10 @@ public final class SoakPrinter {
     }
     out.flush();
     boolean held = broken.isEmpty() && growth.stream().noneMatch(AgentGrowth::isLeak);
-    return rounds.isEmpty() ? ExitCode.INCONCLUSIVE : held ? ExitCode.HELD : ExitCode.BROKEN;
+    if (!held) {
+      return ExitCode.BROKEN;
+    }
+    return inconclusive == rounds.size() ? ExitCode.INCONCLUSIVE : ExitCode.HELD;
   }
 
   private void print(AgentGrowth growth) {

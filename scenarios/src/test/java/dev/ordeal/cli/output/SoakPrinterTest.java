@@ -1,0 +1,45 @@
+package dev.ordeal.cli.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.certificate.RunSafety;
+import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.engine.Judgement;
+import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.trials.SoakRound;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SoakPrinterTest {
+  @ParameterizedTest
+  @CsvSource({"PASS, HELD, 1", "INCONCLUSIVE, INCONCLUSIVE, 2", "FAIL, BROKEN, 1"})
+  void inconclusive_rounds_are_counted_and_alone_are_no_success(
+      Outcome other, ExitCode code, int count) {
+    var text = new StringWriter();
+    assertThat(
+            new SoakPrinter(new PrintWriter(text))
+                .print(List.of(round(Outcome.INCONCLUSIVE), round(other))))
+        .isEqualTo(code);
+    assertThat(text.toString()).contains("broken, " + count + " inconclusive");
+  }
+
+  private static SoakRound round(Outcome outcome) {
+    var verdict = new Verdict("data-intact", "", outcome, "", List.of(), List.of());
+    return new SoakRound(
+        1,
+        Path.of("round.yaml"),
+        Path.of("round"),
+        1,
+        new Judgement(List.of(verdict), Expected.HOLDS),
+        RunSafety.UNKNOWN,
+        Duration.ZERO,
+        List.of());
+  }
+}
