@@ -1,6 +1,7 @@
 package dev.ordeal.containers.compose;
 
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.compose.ComposeCommand;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposeProject;
@@ -45,7 +46,7 @@ record ComposeUp(String id, ComposeProject original, String model, Runnable chec
     try {
       ComposeCommand.requireHooks(model);
     } catch (ComposeFailed e) {
-      throw new EnvironmentFailed(String.valueOf(e.getMessage()), e);
+      throw new UnsupportedProject(compose.project().file() + ": " + e.getMessage());
     }
     return new ComposeUp(id, compose.project(), model.toString(), check);
   }

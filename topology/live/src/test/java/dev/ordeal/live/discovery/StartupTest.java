@@ -188,6 +188,15 @@ class StartupTest {
   }
 
   @Test
+  void an_agent_that_keeps_exiting_is_refused_although_it_is_always_seen_running() {
+    Service east = new Service("east").waitingPatroni();
+    east.restarts = 10;
+
+    assertThat(new Project().with(east).refusal())
+        .isEqualTo("service `east` was restarted 10 times and has no server");
+  }
+
+  @Test
   void an_omitted_proxy_does_not_make_the_route_direct_but_other_omissions_do_not_matter() {
     var omitted = new Service("extra");
     omitted.status = Status.CREATED;
