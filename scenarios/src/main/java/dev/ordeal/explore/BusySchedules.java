@@ -135,21 +135,20 @@ public final class BusySchedules {
    * delays.
    */
   private List<DraftStep> standbysReturnDuringCheckpoint(RandomSteps random) {
-    Duration away = plan.agent().loopWait().plusSeconds(2);
+    Duration removal = plan.agent().loopWait().plusSeconds(2);
     return List.of(
-        lasting(
-            Duration.ZERO,
+        lasting(Duration.ZERO, "cut", replication("refusal"), removal.plusSeconds(2)),
+        DraftStep.once(
+            removal,
             "slow-disk",
-            group("node", "leader", "fsync", random.between(50, 400) + "ms"),
-            away.plus(beyondLease())),
-        lasting(Duration.ZERO, "cut", replication("refusal"), away),
+            group("node", "leader", "fsync", random.between(200, 600) + "ms")),
         lasting(
-            away.plusMillis(random.between(1000, 5000)),
+            removal.plusMillis(random.between(2000, 6000)),
             "cut",
             replication("silence"),
             beyondLease()),
         lasting(
-            Duration.ofMillis(random.between(500, 1500)), "power-off", "leader", beyondLease()));
+            Duration.ofMillis(random.between(1500, 2500)), "power-off", "leader", beyondLease()));
   }
 
   private static Object replication(String manner) {
