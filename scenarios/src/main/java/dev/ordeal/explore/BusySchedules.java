@@ -59,6 +59,11 @@ public final class BusySchedules {
     if (random.between(1, 5) == 1) {
       background.put("checkpoint", group("pause", "100ms"));
       steps.addAll(standbysReturnDuringCheckpoint(random));
+    } else if (random.between(1, 8) == 1) {
+      background.put("checkpoint", group("pause", "2m"));
+      background.put("bulk-load", group("rows", random.between(50, 70) * 1000));
+      background.remove("base-backup");
+      steps.addAll(primaryDivergesDuringSpreadCheckpoint(random));
     } else {
       Stream.generate(() -> fault(random))
           .limit(random.between(1, MOST_FAULTS))
@@ -149,6 +154,18 @@ public final class BusySchedules {
             beyondLease()),
         lasting(
             Duration.ofMillis(random.between(1500, 2500)), "power-off", "leader", beyondLease()));
+  }
+
+  /** The load has started the next checkpoint, so the rewind needs WAL that no slot retains. */
+  private List<DraftStep> primaryDivergesDuringSpreadCheckpoint(RandomSteps random) {
+    return List.of(
+        lasting(
+            Duration.ofSeconds(random.between(10, 16)),
+            "cut",
+            replication("silence"),
+            beyondLease()),
+        lasting(
+            Duration.ofMillis(random.between(200, 1000)), "power-off", "leader", beyondLease()));
   }
 
   private static Object replication(String manner) {
