@@ -31,6 +31,7 @@ public final class BusySchedules {
           FaultKind.CUT_REPLICATION,
           FaultKind.CUT_NODE_FROM_STORE);
   private static final int MOST_FAULTS = 3;
+  private static final Duration SHORTEST_FAULT = Duration.ofMillis(1500);
 
   private final DraftEnvironment environment;
   private final EnvironmentPlan plan;
@@ -67,6 +68,7 @@ public final class BusySchedules {
     } else {
       Stream.generate(() -> fault(random))
           .limit(random.between(1, MOST_FAULTS))
+          .map(BusySchedules::observable)
           .forEach(steps::add);
     }
     steps.add(
@@ -166,6 +168,13 @@ public final class BusySchedules {
             beyondLease()),
         lasting(
             Duration.ofMillis(random.between(200, 1000)), "power-off", "leader", beyondLease()));
+  }
+
+  /** On a busy machine a shorter fault is healed before it is seen to take effect. */
+  private static DraftStep observable(DraftStep step) {
+    return step.lasts().filter(time -> time.compareTo(SHORTEST_FAULT) < 0).isPresent()
+        ? lasting(step.after(), step.verb(), step.meaning(), SHORTEST_FAULT)
+        : step;
   }
 
   private static Object replication(String manner) {
