@@ -83,8 +83,9 @@ final class Startup {
         if (service.server().flatMap(SeenServer::port).isPresent()) {
           yield Optional.empty();
         }
-        yield restartLoop(service)
-            .or(() -> service.patroni().flatMap(patroni -> store(service, patroni)))
+        yield service
+            .patroni()
+            .flatMap(patroni -> store(service, patroni))
             .or(() -> missingServer(service))
             .or(() -> missingPort(service));
       }
@@ -116,17 +117,6 @@ final class Startup {
                     : "was restarted " + state.restarts() + " times and exited again",
                 state.exitCodeText());
     return Obstacle.refusal(reason, Duration.ZERO, CHECK_PROJECT).withLogOf(service);
-  }
-
-  /** The engine restarts a service that ran for 10 s at once, so it is rarely seen to be down. */
-  private static Optional<Obstacle> restartLoop(SeenService service) {
-    if (!isConfiguredAgent(service) || service.state().restarts() <= MOST_RESTARTS) {
-      return Optional.empty();
-    }
-    String reason =
-        "service `%s` was restarted %d times and has no server"
-            .formatted(service.name(), service.state().restarts());
-    return Optional.of(Obstacle.refusal(reason, Duration.ZERO, CHECK_PROJECT).withLogOf(service));
   }
 
   /** A service that only builds the nodes' image may run their command too, and fail. */
@@ -217,7 +207,13 @@ final class Startup {
         String reason = "`%s` has not joined the running primary".formatted(name);
         obstacle = Obstacle.refusal(reason, FOR_NODE, CHECK_PROJECT);
       } else {
-        obstacle = Obstacle.step("`%s` has not started its server".formatted(name));
+        // The engine restarts a service that ran for 10 s at once, so it is rarely seen to be down.
+        int restarts = service.state().restarts();
+        obstacle =
+            Obstacle.step(
+                "`%s` has not started its server%s"
+                    .formatted(
+                        name, restarts > 1 ? ", and has exited " + restarts + " times" : ""));
       }
       return Optional.of(obstacle.withLogOf(service));
     }

@@ -188,12 +188,12 @@ class StartupTest {
   }
 
   @Test
-  void an_agent_that_keeps_exiting_is_refused_although_it_is_always_seen_running() {
-    Service east = new Service("east").waitingPatroni();
-    east.restarts = 10;
+  void the_restarts_of_an_agent_are_named_although_it_is_always_seen_running() {
+    Service east = new Service("east").patroni();
+    east.restarts = 3;
 
-    assertThat(new Project().with(east).refusal())
-        .isEqualTo("service `east` was restarted 10 times and has no server");
+    assertThat(new Project().with(east).awaitedAfter(2))
+        .contains("`east` has not started its server, and has exited 3 times");
   }
 
   @Test
