@@ -7,6 +7,7 @@ import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Reach;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,6 +18,14 @@ import java.util.stream.Stream;
 public final class OutageAtHealing {
   /** The note of a run whose final healing stopped or undid a command that was no fault. */
   public static final String COMMANDS_UNDONE = "undid the commands that were still in force";
+
+  /** The same for the background job {@code long-query}. */
+  public static final String QUERIES_ENDED =
+      CoverageNotes.notTested("long queries after the last step");
+
+  private static final Map<String, String> UNDONE =
+      Map.of(
+          COMMANDS_UNDONE, "the effects of commands", QUERIES_ENDED, "the effects of `long-query`");
 
   /** A successor that has led for longer without serving clients may have needed the healing. */
   private static final long TAKEOVER_NS = 3_000_000_000L;
@@ -44,12 +53,13 @@ public final class OutageAtHealing {
             .filter(fault -> fault.healedNs().filter(at -> at >= healNs).isPresent())
             .filter(fault -> wasHealedAfterSteps(run, fault))
             .toList();
-    boolean undidCommands =
-        run.evidence().of(Event.Note.class).anyMatch(note -> note.words().equals(COMMANDS_UNDONE));
+    List<String> undone =
+        run.evidence()
+            .of(Event.Note.class)
+            .flatMap(note -> Stream.ofNullable(UNDONE.get(note.words())))
+            .toList();
     String names =
-        Stream.concat(
-                healed.stream().map(fault -> "`" + fault.words() + "`"),
-                Stream.of("the effects of commands").filter(_ -> undidCommands))
+        Stream.concat(healed.stream().map(fault -> "`" + fault.words() + "`"), undone.stream())
             .collect(joining(" and "));
     return Outage.longest(
             run,
@@ -58,7 +68,7 @@ public final class OutageAtHealing {
                     && healNs < outage.toNs()
                     && isNoticeable(run, outage))
         .filter(outage -> !names.isEmpty() && outage.ended() && outage.lengthNs() > 0)
-        .filter(outage -> undidCommands || !wasReplaced(run, outage, healNs, healed))
+        .filter(outage -> !undone.isEmpty() || !wasReplaced(run, outage, healNs, healed))
         .map(_ ->
             "writes resumed only after the last step, when Ordeal healed %s; to see whether they resume without that, end with `expect: { writes: flowing }`"
                 .formatted(names));
@@ -109,18 +119,28 @@ public final class OutageAtHealing {
   }
 
   private static boolean isNoticeable(Run run, Outage outage) {
-    // Clients that log in again after an outage skip writes, although the cluster serves them.
-    boolean followsFault =
-        run.faults().stream()
-            .flatMap(fault -> fault.appliedNs().stream())
-            .anyMatch(at -> outage.fromNs() - at < LEAST_PAUSE_NS);
     return outage.lengthNs() >= LEAST_PAUSE_NS
         || !run.operations().stream()
             .filter(Run::isPrimaryWrite)
             .filter(write ->
                 outage.fromNs() <= write.scheduledNs() && write.scheduledNs() < outage.toNs())
-            .filter(write ->
-                followsFault || !write.error().equals(Optional.of(Event.ClientOperation.NOT_SENT)))
-            .allMatch(Run::isServed);
+            .allMatch(write ->
+                Run.isServed(write) || (wasSkipped(write) && followsRecovery(run, outage)));
+  }
+
+  private static boolean wasSkipped(Event.ClientOperation write) {
+    return write.error().equals(Optional.of(Event.ClientOperation.NOT_SENT));
+  }
+
+  /** Clients that log in again after an outage skip writes, although the cluster serves them. */
+  private static boolean followsRecovery(Run run, Outage pause) {
+    long lastFaultNs = run.faults().stream().mapToLong(FaultSpan::askedNs).max().orElseThrow();
+    return Outage.longest(
+            run,
+            earlier ->
+                earlier.toNs() <= pause.fromNs()
+                    && earlier.toNs() > Math.max(lastFaultNs, pause.fromNs() - LEAST_PAUSE_NS))
+        .filter(earlier -> earlier.lengthNs() >= LEAST_PAUSE_NS)
+        .isPresent();
   }
 }

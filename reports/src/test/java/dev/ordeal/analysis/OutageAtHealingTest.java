@@ -48,6 +48,12 @@ class OutageAtHealingTest {
   }
 
   @Test
+  void so_may_the_end_of_long_queries() {
+    run.add(new Event.Note(10_200_000_000L, OutageAtHealing.QUERIES_ENDED));
+    assertThat(explanation(14_000, false)).get().asString().contains("`long-query`");
+  }
+
+  @Test
   void a_successor_that_led_for_long_without_clients_may_have_needed_the_healing() {
     run.leader(6_000, "node2");
 
@@ -60,15 +66,15 @@ class OutageAtHealingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5000, not-sent, false", "5000, 08001, true", "9900, not-sent, true"})
-  void a_write_that_busy_clients_skipped_counts_only_just_after_a_fault(
-      long faultMs, String error, boolean counts) {
+  @CsvSource({"9900, not-sent, false", "9900, 08001, true", "5000, not-sent, true"})
+  void a_write_that_busy_clients_skipped_counts_except_just_after_a_recovery(
+      long backMs, String error, boolean counts) {
     long atNs = 10_050_000_000L;
     var resumed =
         new EvidenceBuilder()
             .leader(1, "node1")
-            .fault(faultMs, 10_100, 1, "power-off", "node2")
-            .appends("node1", 9_900, 10_000, 100, 1)
+            .fault(5_000, 10_100, 1, "power-off", "node2")
+            .appends("node1", backMs, 10_000, 100, 1)
             .add(new Event.PhaseStarted(10_000_000_000L, Phase.HEAL))
             .add(
                 new Event.ClientOperation(

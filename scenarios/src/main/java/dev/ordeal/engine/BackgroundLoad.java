@@ -1,6 +1,7 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.analysis.CoverageNotes;
+import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.environment.BackgroundJob;
 import java.util.List;
 
@@ -19,9 +20,11 @@ final class BackgroundLoad {
     }
   }
 
-  /** Like a fault, they would keep the standbys from catching up. False if there are none. */
-  boolean stopLongQueries() {
-    return running.stopLongQueries();
+  /** Like a fault, they would keep the standbys from catching up. */
+  void stopLongQueries() {
+    if (running.stopLongQueries()) {
+      run.note(OutageAtHealing.QUERIES_ENDED);
+    }
   }
 
   /** Idempotent. */

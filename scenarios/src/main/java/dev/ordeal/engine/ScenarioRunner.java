@@ -170,8 +170,8 @@ final class ScenarioRunner {
     enter(Phase.HEAL);
     try (var _ = Waiting.begin(run.world(), "all faults to be healed")) {
       steps.injector().healAll();
-      boolean hadLongQueries = background.stopLongQueries();
-      if (steps.commands().undoAll() > 0 || hadLongQueries) {
+      background.stopLongQueries();
+      if (steps.commands().undoAll() > 0) {
         run.note(OutageAtHealing.COMMANDS_UNDONE);
       }
       steps.operations().awaitAnswers();
