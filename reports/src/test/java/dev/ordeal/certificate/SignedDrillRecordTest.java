@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,5 +31,16 @@ class SignedDrillRecordTest {
     Files.writeString(file, page.replace("node1", "node2"));
     assertThatThrownBy(() -> SignedDrillRecord.read(file))
         .hasMessageContaining("changed after it was signed");
+  }
+
+  @Test
+  void the_first_format_stays_valid() throws Exception {
+    var sample =
+        Objects.requireNonNull(
+            getClass().getResource("/formats/drill-record-1/" + DrillRecord.FILE));
+    DrillRecord record = SignedDrillRecord.read(Path.of(sample.toURI())).orElseThrow().record();
+    assertThat(record.facts()).isEqualTo(Map.of("identifier", "7"));
+    assertThat(record.runs().getFirst().actions())
+        .anyMatch(text -> text.contains("power-off node1: applied"));
   }
 }
