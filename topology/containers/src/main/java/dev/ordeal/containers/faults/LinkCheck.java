@@ -79,7 +79,10 @@ final class LinkCheck {
     return store(context).alwaysListens(link.port());
   }
 
-  /** Returns {@code description} when every one of {@code links} responds as expected. */
+  /**
+   * Returns {@code description} when every one of {@code links} responds as expected. A stall
+   * cannot show on a link whose server is down, so the other links decide.
+   */
   static Optional<String> all(
       FaultContext context, List<Link> links, Response expected, String description)
       throws IOException {
@@ -89,9 +92,14 @@ final class LinkCheck {
         responses.add(executor.submit(() -> response(context, link)));
       }
     }
-    for (Future<Response> response : responses) {
+    int seen = 0;
+    for (int i = 0; i < links.size(); i++) {
       try {
-        if (response.get() != expected) {
+        Response response = responses.get(i).get();
+        boolean isServerDown = response == Response.REFUSES && answers(context, links.get(i));
+        if (response == expected) {
+          seen++;
+        } else if (expected != Response.STALLS || !isServerDown) {
           return Optional.empty();
         }
       } catch (ExecutionException e) {
@@ -101,8 +109,9 @@ final class LinkCheck {
         throw new IOException(e);
       }
     }
-    return Optional.of(
-        description + " on " + links.size() + (links.size() == 1 ? " link" : " links"));
+    return seen == 0 && !links.isEmpty()
+        ? Optional.empty()
+        : Optional.of(description + " on " + seen + (seen == 1 ? " link" : " links"));
   }
 
   static Response response(FaultContext context, Link link) throws IOException {
