@@ -41,7 +41,7 @@ public final class Workload {
   private static final Duration EXTRA_IDLE_LIMIT = Duration.ofSeconds(1);
 
   /**
-   * Where sessions are scarce, the regular clients of a pool log in one by one before its schedule
+   * Where logins are expensive, the regular clients of a pool log in one by one before its schedule
    * begins, for this long at most. Otherwise the first operations would call in every extra client,
    * and all those logins together could take longer than any client waits.
    */
@@ -209,7 +209,9 @@ public final class Workload {
                   onIdle);
           all.add(client);
           boolean isRegular = index < regulars;
-          if (scarce && isRegular && world.monotonic().isBefore(endOfFirstLogins)) {
+          if (sessions.areLoginsExpensive()
+              && isRegular
+              && world.monotonic().isBefore(endOfFirstLogins)) {
             client.connect();
           }
           Optional<Duration> idleLimit =

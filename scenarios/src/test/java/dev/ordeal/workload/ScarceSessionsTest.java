@@ -15,7 +15,7 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The workload spares a route that has few sessions and slow logins, such as Pgpool-II. */
 class ScarceSessionsTest {
@@ -23,7 +23,8 @@ class ScarceSessionsTest {
   private static final WorkloadPlan PLAN =
       new WorkloadPlan(100, WRITERS, 0, 0, 0, 0, 0, Duration.ofSeconds(2), false);
 
-  private record SlowLogins(World world, MemoryDatabase database, boolean areScarce)
+  private record SlowLogins(
+      World world, MemoryDatabase database, boolean areScarce, boolean areLoginsExpensive)
       implements Sessions {
     @Override
     public Session open(Entry entry, Duration limit) throws SessionFailure {
@@ -33,8 +34,9 @@ class ScarceSessionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void only_scarce_sessions_are_opened_ahead_and_given_back(boolean scarce) {
+  @CsvSource({"true, true", "true, false", "false, false"})
+  void expensive_sessions_are_opened_ahead_and_scarce_ones_given_back(
+      boolean expensive, boolean scarce) {
     SimulatedWorld.run(
         7,
         SimulationLimits.USUAL,
@@ -42,17 +44,18 @@ class ScarceSessionsTest {
           var database = new MemoryDatabase(world, Duration.ofMillis(2));
           var recorder = new MemoryRecorder(world);
           var workload =
-              new Workload(world, recorder, new SlowLogins(world, database, scarce), PLAN);
+              new Workload(
+                  world, recorder, new SlowLogins(world, database, scarce, expensive), PLAN);
           workload.start(List.of());
           world.sleep(Duration.ofMillis(900));
           assertThat(database.open() == WRITERS)
               .as("no extra client at the start")
-              .isEqualTo(scarce);
+              .isEqualTo(expensive);
           assertThat(
                   recorder.of(ClientOperation.class).stream()
                       .allMatch(each -> each.outcome() == ClientOutcome.OK))
               .as("no write is given up at the start")
-              .isEqualTo(scarce);
+              .isEqualTo(expensive);
 
           database.setMode(Mode.SILENT);
           world.sleep(Duration.ofSeconds(5));

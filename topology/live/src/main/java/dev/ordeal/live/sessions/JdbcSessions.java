@@ -148,6 +148,11 @@ public final class JdbcSessions implements Sessions {
     }
 
     @Override
+    public boolean areLoginsExpensive() {
+      return true;
+    }
+
+    @Override
     public Sessions ofClient(int number) {
       return route.hasClientAddresses() ? route.sessions(number, route.addresses::listen) : this;
     }

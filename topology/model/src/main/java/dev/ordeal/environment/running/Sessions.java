@@ -21,11 +21,16 @@ public interface Sessions {
   Session open(Entry entry, Duration limit) throws SessionFailure;
 
   /**
-   * Whether logins may be expensive and sessions few, as in a user's project: Pgpool-II admits 32
-   * by default, and lets further clients wait.
+   * Whether sessions may be few, as in a user's project: Pgpool-II admits 32 by default, and lets
+   * further clients wait.
    */
   default boolean areScarce() {
     return false;
+  }
+
+  /** Whether many logins at once can starve a node's agent of CPU time, as on any real server. */
+  default boolean areLoginsExpensive() {
+    return areScarce();
   }
 
   /** The sessions of the client with this number, which may have an address of its own. */
