@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.environment.Component;
+import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.Pause;
 import dev.ordeal.environment.fault.PowerOff;
@@ -12,6 +13,7 @@ import dev.ordeal.environment.fault.Restart;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.fault.Stop;
 import dev.ordeal.environment.running.AppliedFault;
+import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.environment.running.Session;
 import dev.ordeal.environment.running.SessionFailure;
@@ -20,6 +22,8 @@ import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +83,21 @@ abstract class ProcessFaultChecks {
       session.append("backend", 1, Started.LIMIT);
       started.applyAndCheck(new Kill(new Component.Backend(started.leader())));
     }
+  }
+
+  @Test
+  void a_dead_node_has_no_backend_and_does_not_hide_a_stall_of_other_links() throws Exception {
+    NodeName dead = started.replica();
+    List<Cut.Flow> flows =
+        Stream.of(started.leader(), dead)
+            .map(node -> new Cut.Flow(started.besideLink(node), true, true))
+            .toList();
+    AppliedFault fault = started.applyAndCheck(new Kill(new Component.Node(dead)));
+    assertThatThrownBy(
+            () -> started.environment.faults().apply(new Kill(new Component.Backend(dead))))
+        .isInstanceOf(NoFaultTarget.class);
+    started.applyAndCheck(new Cut(flows, Cut.Manner.STALL)).heal();
+    fault.heal();
   }
 
   @Test

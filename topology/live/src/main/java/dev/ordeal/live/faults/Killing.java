@@ -69,6 +69,8 @@ public final class Killing {
       }
       case Component.Backend _ -> {
         Processes processes = context.processes(host);
+        // Without a server there is no target, whereas a failed query leaves that unknown.
+        processes.server();
         String pid =
             SuperuserSession.query(context, host, CLIENT_BACKEND)
                 .orElseThrow(() -> new NoFaultTarget("no client backend runs on " + host));
