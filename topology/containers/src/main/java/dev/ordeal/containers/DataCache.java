@@ -66,15 +66,16 @@ final class DataCache {
           case StoragePlan.Generated size -> "pgbench at scale " + scale(size);
           case StoragePlan.FromFile file -> "the file with SHA-256 " + hash(file);
         };
-    var image =
-        requireNonNull(
-            engine.client().inspectImageCmd(new MemberImages(plan).tools()).exec().getConfig());
-    Map<String, String> labels = Objects.requireNonNullElse(image.getLabels(), Map.of());
+    var image = engine.client().inspectImageCmd(new MemberImages(plan).tools()).exec();
+    Map<String, String> labels =
+        Objects.requireNonNullElse(requireNonNull(image.getConfig()).getLabels(), Map.of());
     String key =
         FORMAT
             + source
             + labels.get("dev.ordeal.version.postgresql")
-            + labels.get("dev.ordeal.passwords");
+            + labels.get("dev.ordeal.passwords")
+            // A user's image may have another template.
+            + (plan.images().custom().isEmpty() ? "" : image.getId());
     volume = "ordeal-data-" + Sha256.of(key.getBytes(StandardCharsets.UTF_8)).substring(0, 24);
   }
 
