@@ -27,8 +27,9 @@ final class AssessmentMarkdown {
                   .append(advice.price().isEmpty() ? "" : " Price: " + advice.price())
                   .append(' ')
                   .append(escaped(weakness.proof())));
-      String code = weakness.diff() + weakness.command();
-      out.append("\n\n").append(code.isEmpty() ? "" : "```diff\n" + code.strip() + "\n```\n\n");
+      out.append("\n\n")
+          .append(fenced("diff", weakness.diff()))
+          .append(fenced("sh", weakness.command()));
     }
     for (AssessmentText.Table table : text.tables()) {
       out.append("### ")
@@ -48,6 +49,10 @@ final class AssessmentMarkdown {
             .flatMap(List::stream)
             .toList());
     return out.toString();
+  }
+
+  private static String fenced(String language, String code) {
+    return code.isEmpty() ? "" : "```" + language + "\n" + code.strip() + "\n```\n\n";
   }
 
   private static String row(List<String> cells) {
