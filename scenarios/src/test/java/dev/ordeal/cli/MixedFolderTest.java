@@ -61,4 +61,11 @@ class MixedFolderTest {
                 + ":1:1: this is an environment, not a scenario; use a scenario file that names it"
                 + " under `environment`\n");
   }
+
+  @Test
+  void list_finds_a_folder_of_the_library_by_its_name() {
+    assertThat(Called.with("list", "canaries").output())
+        .contains("canaries/two-writers.yaml")
+        .doesNotContain("busy/");
+  }
 }

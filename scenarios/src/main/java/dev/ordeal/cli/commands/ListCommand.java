@@ -24,6 +24,9 @@ public final class ListCommand extends Subcommand {
 
   @Override
   ExitCode run() {
+    if (!Files.exists(folder) && Files.isDirectory(LibraryNames.library().resolve(folder))) {
+      folder = LibraryNames.library().resolve(folder);
+    }
     if (!Files.isDirectory(folder)) {
       throw invalidInput(folder + ":1:1: there is no such folder; check the path");
     }
