@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,18 +23,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** {@code adopt} with the real Docker Compose, which is built where the machine has none. */
 @Tag("container")
+@ExtendWith(NeedsCompose.class)
 class AdoptIT {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final Path PROJECTS = HOME.resolve("scenarios/src/test/resources/adopt");
 
   @TempDir Path folder;
-
-  @BeforeAll
-  static void buildCompose() throws IOException, InterruptedException {
-    int code =
-        new ProcessBuilder(HOME.resolve("docker/compose").toString()).inheritIO().start().waitFor();
-    assertThat(code).isZero();
-  }
 
   private Path copied(String project) throws IOException {
     Path from = PROJECTS.resolve(project);

@@ -22,6 +22,9 @@ class TutorialIT {
     for (String name : List.of("ordeal", "scenarios")) {
       Files.createSymbolicLink(folder.resolve(name), HOME.resolve(name));
     }
+    // The jars are current; the launcher must not replace them while the tests run.
+    Files.writeString(
+        Files.createDirectories(HOME.resolve("target")).resolve("launcher.stamp"), "\n");
     Path output = folder.resolve("output");
     List<String> blocks =
         Pattern.compile("(?ms)^```sh\n(.*?)^```$")

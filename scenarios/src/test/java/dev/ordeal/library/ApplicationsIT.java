@@ -3,12 +3,13 @@ package dev.ordeal.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Called;
+import dev.ordeal.cli.NeedsCompose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,6 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("container")
 @Tag("full")
 @Tag("alone")
+@ExtendWith(NeedsCompose.class)
 class ApplicationsIT {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final Path SHOP =
@@ -24,13 +26,6 @@ class ApplicationsIT {
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
-
-  /** Does nothing where the machine has it. */
-  @BeforeAll
-  static void buildCompose() throws IOException, InterruptedException {
-    String script = HOME.resolve("docker/compose").toString();
-    assertThat(new ProcessBuilder(script).inheritIO().start().waitFor()).isZero();
-  }
 
   private String scenario(String container) throws IOException {
     return Files.writeString(

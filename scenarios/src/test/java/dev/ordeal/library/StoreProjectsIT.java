@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Called;
+import dev.ordeal.cli.NeedsCompose;
 import dev.ordeal.containers.StoreImages;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StoreKind;
@@ -14,12 +15,14 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Observes and judges copies of Compose projects whose Patroni uses ZooKeeper or Consul. */
 @Tag("container")
 @Tag("full")
+@ExtendWith(NeedsCompose.class)
 class StoreProjectsIT {
   private static final String ETCD = "etcd3:\n  hosts: dcs:2379";
   private static final String TOKEN = "test-token-of-patroni";
@@ -48,9 +51,7 @@ class StoreProjectsIT {
   Path folder;
 
   @BeforeAll
-  static void buildImages() throws IOException, InterruptedException {
-    String script = Path.of(System.getProperty("ordeal.home"), "docker/compose").toString();
-    assertThat(new ProcessBuilder(script).inheritIO().start().waitFor()).isZero();
+  static void buildImages() {
     StoreImages.buildIfNeeded(StoreKind.ZOOKEEPER, Images.configured());
     StoreImages.buildIfNeeded(StoreKind.CONSUL, Images.configured());
   }

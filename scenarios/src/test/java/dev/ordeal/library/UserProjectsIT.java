@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.ordeal.cli.Called;
+import dev.ordeal.cli.NeedsCompose;
 import dev.ordeal.junit.AllureReports;
 import dev.ordeal.junit.ScenarioTests;
 import java.io.IOException;
@@ -14,12 +15,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +33,7 @@ import org.opentest4j.TestAbortedException;
  */
 @Tag("container")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(NeedsCompose.class)
 class UserProjectsIT {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final Path RESOURCES = HOME.resolve("scenarios/src/test/resources");
@@ -44,13 +46,6 @@ class UserProjectsIT {
           RunsOfBuilds.in(HOME.resolve("target/runs")).next(Instant.now()),
           Long.getLong("ordeal.seed", 1),
           AllureReports.into(Path.of(System.getProperty("allure.results.directory"))));
-
-  /** Does nothing where the machine has it. */
-  @BeforeAll
-  static void buildCompose() throws IOException, InterruptedException {
-    String script = HOME.resolve("docker/compose").toString();
-    assertThat(new ProcessBuilder(script).inheritIO().start().waitFor()).isZero();
-  }
 
   /** HAProxy has its own names for the servers and a login for its page; no password is given. */
   @Test
