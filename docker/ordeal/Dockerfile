@@ -8,12 +8,21 @@
 
 ARG BASE=debian:trixie-slim
 
+# ---- compose: a newer one than Debian's ------------------------------------------------------------
+FROM ${BASE} AS compose
+LABEL dev.ordeal.inputs=stage
+ARG AUTHORITIES
+ARG PIP_INDEX_URL
+COPY docker/versions/download-compose /
+RUN bash /download-compose
+
 # ---- clients: docker, Buildx and Compose on a minimal system ---------------------------------------
 FROM ${BASE} AS clients
 LABEL dev.ordeal.inputs=stage
 COPY docker/ordeal/shrink-system /tmp/
+COPY --from=compose /docker-compose /usr/libexec/docker/cli-plugins/
 RUN apt-get -q update \
-    && DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends install docker-cli docker-buildx docker-compose \
+    && DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends install docker-cli docker-buildx \
     && /tmp/shrink-system
 
 # ---- built: Ordeal installed in /usr/lib/ordeal ----------------------------------------------------

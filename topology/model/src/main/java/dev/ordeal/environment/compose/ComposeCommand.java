@@ -1,5 +1,6 @@
 package dev.ordeal.environment.compose;
 
+import dev.ordeal.environment.EnvironmentFailed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,8 @@ public final class ComposeCommand {
       Answer answer = call(List.of("version", "--short"), "");
       String version = answer.out().strip();
       if (answer.code() != 0 || version.isEmpty()) {
-        throw new ComposeFailed("could not read the version of Docker Compose; hooks need 2.30");
+        throw new EnvironmentFailed(
+            "could not read the version of Docker Compose; hooks need 2.30");
       }
       if (ignoresHooks(version)) {
         throw new ComposeFailed(
