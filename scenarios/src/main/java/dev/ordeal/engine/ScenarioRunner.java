@@ -147,8 +147,8 @@ final class ScenarioRunner {
       // the warm-up, that leaves no gap in the evidence.
       System.gc();
     }
-    Moment loadStarted = run.world().monotonic();
     workload.start(scenario.plan().nodes());
+    Moment loadStarted = run.world().monotonic();
     application.ifPresent(ApplicationWorkload::start);
     // Opening all client sessions at once briefly takes CPU time from the sensors.
     run.sensorReadiness().reset();
