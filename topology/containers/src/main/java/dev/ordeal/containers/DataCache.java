@@ -66,7 +66,8 @@ final class DataCache {
           case StoragePlan.Generated size -> "pgbench at scale " + scale(size);
           case StoragePlan.FromFile file -> "the file with SHA-256 " + hash(file);
         };
-    var image = engine.client().inspectImageCmd(new MemberImages(plan).tools()).exec();
+    String tools = new MemberImages(plan).tools();
+    var image = engine.client().inspectImageCmd(tools).exec();
     Map<String, String> labels =
         Objects.requireNonNullElse(requireNonNull(image.getConfig()).getLabels(), Map.of());
     String key =
@@ -75,7 +76,7 @@ final class DataCache {
             + labels.get("dev.ordeal.version.postgresql")
             + labels.get("dev.ordeal.passwords")
             // A user's image may have another template.
-            + (plan.images().custom().isEmpty() ? "" : image.getId());
+            + (plan.images().custom().containsValue(tools) ? image.getId() : "");
     volume = "ordeal-data-" + Sha256.of(key.getBytes(StandardCharsets.UTF_8)).substring(0, 24);
   }
 
