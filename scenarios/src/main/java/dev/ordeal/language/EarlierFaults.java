@@ -1,6 +1,7 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.fault.FaultType;
+import dev.ordeal.promises.Capability;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -23,6 +24,12 @@ final class EarlierFaults {
 
   private boolean hasUnknownNames;
   private boolean unknown;
+  private boolean setsSynchronousMode;
+
+  /** Whether an earlier step may have given the environment a capability that it lacked. */
+  boolean mayHaveEnabled(Capability capability) {
+    return setsSynchronousMode && capability == Capability.SYNCHRONOUS_MODE;
+  }
 
   /** Whether any of {@code faults} came earlier, or may have. */
   boolean mayHave(Collection<FaultType> faults) {
@@ -62,6 +69,8 @@ final class EarlierFaults {
     switch (read.map(Step::action).orElse(new StepAction.Wait())) {
       case StepAction.Remember remember ->
           remember.names().forEach((name, target) -> names.put(name, meantBy(target)));
+      case StepAction.Reconfigure(var keys) ->
+          setsSynchronousMode |= keys.containsKey("synchronous_mode");
       case StepAction.RunCommand command when !command.isFault() -> {
         return;
       }

@@ -84,7 +84,7 @@ public record Need(Position place, String word, Capability capability, String no
     }
     for (Target target : Targets.flat(new Target.Group(Targets.of(action)))) {
       String word = TargetSyntax.written(target);
-      if (target instanceof Target.ByRole(var role)) {
+      if (target instanceof Target.ByRole(var role) && !members.before().mayHaveEnabled(of(role))) {
         // As one of several ends of links, all members of the store may be none.
         boolean mayBeEmpty =
             role == Target.RoleWord.EVERY_DCS_MEMBER

@@ -16,7 +16,10 @@ record PossibleMembers(EnvironmentPlan plan, EarlierFaults before) {
     switch (target) {
       case Target.Named named -> found.add(plan.meantBy(named.name()));
       case Target.ByRole(var role) ->
-          found.addAll(plan.offers(Need.of(role)) ? byRole(role) : List.of());
+          found.addAll(
+              plan.offers(Need.of(role)) || before.mayHaveEnabled(Need.of(role))
+                  ? byRole(role)
+                  : List.of());
       case Target.Group group -> group.members().forEach(member -> found.addAll(of(member)));
       case Target.ByFault _, Target.Remembered _ -> {
         List<Target> known = before.meantBy(target);

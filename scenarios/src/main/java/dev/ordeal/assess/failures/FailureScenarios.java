@@ -47,6 +47,8 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
                 "  - reconfigure: %s\n  - wait: %s\n"
                     .formatted(keys, time(3 * Timings.of(plan).loopWait() + 3)))
             .orElse("");
+    boolean isSynchronous =
+        plan.offers(Capability.SYNCHRONOUS_MODE) || first.contains("synchronous_mode");
     text.append(
         PageFrame.resource(FailureScenarios.class, failure.word() + ".template")
             .replace("steps:\n", "steps:\n" + first)
@@ -57,18 +59,14 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
             .replace("${CYCLE}", time(timings.loopWait() + 5))
             .replace("${CLOSING}", time(closing))
             .replace("${LAG}", time(objective.lag()))
-            .replace(
-                "${REPLICA}",
-                plan.offers(Capability.SYNCHRONOUS_MODE) ? "synchronous-standby" : "any-replica")
+            .replace("${REPLICA}", isSynchronous ? "synchronous-standby" : "any-replica")
             .replace("${PROXY}", entry()));
     text.append("  leaders-at-once: { at-most: 1 }\n");
     if (watchesSessions) {
       text.append("  old-sessions-closed: { within: %s }\n".formatted(time(closing)));
     }
     // Synchronous commits also wait during the lag, whose length is Ordeal's choice.
-    boolean waitsForLag =
-        failure == StandardFailure.LAGGING_REPLICATION
-            && (plan.offers(Capability.SYNCHRONOUS_MODE) || first.contains("synchronous_mode"));
+    boolean waitsForLag = failure == StandardFailure.LAGGING_REPLICATION && isSynchronous;
     objective
         .rto()
         .ifPresent(rto ->
