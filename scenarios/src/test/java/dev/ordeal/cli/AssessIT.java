@@ -13,22 +13,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Under Patroni, from the two files that a user has. */
 @Tag("container")
 @Tag("full")
 @Tag("alone")
 class AssessIT {
-  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  private Path folder;
+  static final String OF_REPLICATION = ".*(SYNCHRONOUS|COMMITS|REWIND|FAILSAFE).*";
 
-  @ParameterizedTest
-  @EnumSource
-  void a_planted_weakness_is_named_and_cured(PlantedWeakness planted) throws IOException {
+  /** Two other classes share the weaknesses, so that each fits into a shard. */
+  static void assertNamedAndCured(PlantedWeakness planted, Path folder) throws IOException {
     planted.writeInto(folder);
-    var called = assess("--only=" + planted.failure, "--rto=" + planted.rto);
+    var called = assess(folder, "--only=" + planted.failure, "--rto=" + planted.rto);
     Assessment result = AssessCommandTest.result(called);
     assertThat(result.weaknesses())
         .as(called.error())
@@ -37,17 +33,19 @@ class AssessIT {
     assertThat(result.advised()).as(called.error()).allMatch(each -> each.harms().isEmpty());
   }
 
+  /** Under a frozen agent the old primary loses its standbys, and so cannot commit. */
   @Test
-  void a_sound_configuration_has_only_the_weaknesses_of_patroni() throws IOException {
+  void a_sound_configuration_fails_only_with_a_full_disk(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
     PlantedWeakness.write(folder);
-    var called = assess("--rto=40s", "--no-proof");
+    var called = assess(folder, "--rto=40s", "--no-proof");
     assertThat(AssessCommandTest.result(called).weaknesses())
         .as(called.error())
         .extracting(Weakness::rule)
-        .containsExactly("unwatched-disk-space", "no-watchdog");
+        .containsExactly("unwatched-disk-space");
   }
 
-  private Called assess(String one, String other) {
+  private static Called assess(Path folder, String one, String other) {
     return Called.with(
         "assess",
         folder + "/patroni.yml",
