@@ -102,7 +102,7 @@ final class FailureSeries {
                   open.stream().mapToDouble(scenarios::duration).sum());
               run(series, open.removeFirst())
                   .ifPresent(result -> {
-                    results.add(result);
+                    keep(result, results);
                     save.run();
                     progress.ended(result);
                   });
@@ -112,6 +112,17 @@ final class FailureSeries {
               }
             }
           });
+    }
+  }
+
+  /** The only failure stays inconclusive, since nothing would be left to judge. */
+  private void keep(FailureResult result, List<FailureResult> results) {
+    Optional<String> reason = result.reasonToSkip();
+    if (reason.isPresent() && sets.size() > 1) {
+      sets.remove(result.failure());
+      skipped.add(new SkippedScenario(result.failure().word(), reason.get()));
+    } else {
+      results.add(result);
     }
   }
 

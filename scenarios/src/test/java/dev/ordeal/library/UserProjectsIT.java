@@ -184,6 +184,28 @@ class UserProjectsIT {
         .doesNotContain("draft");
   }
 
+  @Test
+  @Tag("full")
+  void an_assessment_skips_the_full_disk_if_the_data_is_on_no_volume(@TempDir Path folder)
+      throws IOException {
+    Path project =
+        new ProjectVariant("no volume").patroni("/data/orders", "/orders").writeInto(folder);
+
+    Called called =
+        Called.with(
+            "assess",
+            project.toString(),
+            "--only=switchover,full-disk",
+            "--rto=60s",
+            "--runs=" + folder.resolve("runs"));
+
+    assertThat(called.output())
+        .as(called.error())
+        .contains(
+            "Not run: full-disk (the data directory is not on a volume).", "met in 1 failure");
+    assertThat(called.exitCode()).isZero();
+  }
+
   private static Called adopt(Path project, String... options) {
     Called adopted =
         Called.with(

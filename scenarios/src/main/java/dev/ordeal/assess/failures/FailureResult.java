@@ -1,6 +1,7 @@
 package dev.ordeal.assess.failures;
 
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.environment.fault.FillDisk;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +29,14 @@ public record FailureResult(
     Timings timings,
     List<String> remarks,
     List<String> notTested) {
+
+  /** Why the failure does not apply, if only the running cluster could show that. */
+  public Optional<String> reasonToSkip() {
+    return Optional.of("the data directory " + FillDisk.NO_VOLUME)
+        .filter(_ ->
+            outcome == Outcome.INCONCLUSIVE
+                && remarks.stream().anyMatch(remark -> remark.contains(FillDisk.NO_VOLUME)));
+  }
 
   public boolean has(Harm harm) {
     return harms.contains(harm);

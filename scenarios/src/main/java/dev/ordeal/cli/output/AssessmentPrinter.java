@@ -46,8 +46,12 @@ public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
   public void ended(FailureResult result) {
     List<String> cells = AssessmentText.cells(result);
     line(
-        "    %s; without writes: %s, lost writes: %s"
-            .formatted(cells.getLast(), cells.get(1), cells.get(3)));
+        result
+            .reasonToSkip()
+            .map("    does not apply: "::concat)
+            .orElse(
+                "    %s; without writes: %s, lost writes: %s"
+                    .formatted(cells.getLast(), cells.get(1), cells.get(3))));
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.fault.FillDisk;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EffectiveSettings;
@@ -270,8 +271,8 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
           .volumeFolder(node, Path.of(folder))
           .orElseThrow(() ->
               new IllegalArgumentException(
-                  "data directory %s of %s is not on a volume; mount one there in the Compose file"
-                      .formatted(folder, node)));
+                  "data directory %s of %s %s; mount one there in the Compose file"
+                      .formatted(folder, node, FillDisk.NO_VOLUME)));
     } catch (SQLException e) {
       throw new IllegalArgumentException(
           "could not query the data directory of %s: %s".formatted(node, e.getMessage()), e);
