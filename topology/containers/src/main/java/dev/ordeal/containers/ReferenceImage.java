@@ -1,8 +1,12 @@
 package dev.ordeal.containers;
 
+import com.github.dockerjava.api.model.ContainerConfig;
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.Images;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,7 +17,8 @@ import java.util.Set;
 public final class ReferenceImage {
   private static final InstallationScript SCRIPT = new InstallationScript("docker/reference-image");
 
-  private static boolean built;
+  /** The checksum of the inputs of the image that this process uses. */
+  private static Optional<String> built = Optional.empty();
 
   private ReferenceImage() {}
 
@@ -28,12 +33,28 @@ public final class ReferenceImage {
   /**
    * Builds the image at most once per process, and never one that the user has configured.
    *
-   * @throws dev.ordeal.environment.EnvironmentFailed when it cannot be built, with the reason
+   * @throws EnvironmentFailed when it cannot be built, or another build has replaced it since
    */
   static synchronized void buildIfNeeded(Set<AgentPlan.Kind> agents, Images images) {
-    if (agents.contains(AgentPlan.Kind.REFERENCE) && !built && isBuiltByRuns(images)) {
-      SCRIPT.run("the image " + images.reference(), List.of());
-      built = true;
+    if (!agents.contains(AgentPlan.Kind.REFERENCE) || !isBuiltByRuns(images)) {
+      return;
     }
+    String image = images.reference();
+    if (built.isEmpty()) {
+      SCRIPT.run("the image " + image, List.of());
+      built = Optional.of(inputs(image));
+    } else if (!built.get().equals(inputs(image))) {
+      throw new EnvironmentFailed(
+          "another build of Ordeal has replaced the image %s; run this command again"
+              .formatted(image));
+    }
+  }
+
+  private static String inputs(String image) {
+    return Optional.ofNullable(
+            ContainerEngine.connect().client().inspectImageCmd(image).exec().getConfig())
+        .map(ContainerConfig::getLabels)
+        .map(labels -> labels.get("dev.ordeal.inputs"))
+        .orElse("");
   }
 }
