@@ -87,6 +87,8 @@ record ComposeUp(String id, ComposeProject original, String model, Runnable chec
     call.addAll(services);
     ProcessBuilder builder = new ProcessBuilder(call);
     builder.environment().keySet().removeIf(name -> name.startsWith("COMPOSE_"));
+    // By default, Compose 2.37 to 2.40 need a newer Buildx than Debian's.
+    builder.environment().put("COMPOSE_BAKE", "false");
     // The same engine as everything else here.
     builder
         .environment()
