@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FiguresScriptTest {
   private static final String SCRIPT = "scenarios/figures";
   private static final String COMMIT =
-      "git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qam test";
+      "git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qam"
+          + " test";
 
   @TempDir private Path home;
 
