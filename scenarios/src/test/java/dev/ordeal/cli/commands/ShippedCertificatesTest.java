@@ -8,32 +8,25 @@ import dev.ordeal.cli.Called;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The certificates that the manual links to. */
+/** The certificates that the README links to. */
 class ShippedCertificatesTest {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final Path SHIPPED = HOME.resolve("reports/certificates");
 
-  static List<String> names() throws IOException {
-    try (var files = Files.list(SHIPPED)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> !name.equals("key.pub"))
-          .map(name -> name.substring(0, name.lastIndexOf('.')))
-          .distinct()
-          .sorted()
-          .toList();
-    }
-  }
-
   @ParameterizedTest
-  @MethodSource("names")
-  void each_is_signed_with_the_one_key_for_the_shipped_objective(String name) throws IOException {
-    String objective = Files.readString(HOME.resolve("scenarios/objectives/" + name + ".yaml"));
-    int exitCode = objective.startsWith("# Ends refuted") ? 1 : 0;
+  @CsvSource({
+    "fast-failover, 0",
+    "power-loss, 0",
+    "server-crash, 0",
+    "switchover, 0",
+    "patroni-power-loss, 0",
+    "patroni-power-loss-within-5s, 1"
+  })
+  void each_is_signed_with_the_one_key_for_the_shipped_objective(String name, int exitCode)
+      throws IOException {
     Path data = SHIPPED.resolve(name + ".json");
     Path page = SHIPPED.resolve(name + ".html");
     Certification certification = StoredCertificate.read(data).certification();
@@ -43,6 +36,6 @@ class ShippedCertificatesTest {
     assertThat(page).content().contains(Files.readString(data).strip());
     assertThat(certification.tested().files())
         .extracting(Certification.TestedFile::text)
-        .contains(objective);
+        .contains(Files.readString(HOME.resolve("scenarios/objectives/" + name + ".yaml")));
   }
 }
