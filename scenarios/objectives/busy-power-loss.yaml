@@ -11,3 +11,6 @@ promises:
   writes-out: { at-most: 20s, in: 90% }
   leaders-at-once: { at-most: 1 }
   acknowledged-writes-lost: { exactly: 0 }
+  data-intact: {}
+  replicas-identical: {}
+  archive-complete: {}
