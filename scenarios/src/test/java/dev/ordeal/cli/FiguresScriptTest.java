@@ -60,6 +60,13 @@ class FiguresScriptTest {
   }
 
   @Test
+  void an_inconclusive_result_is_reported_and_not_retried() throws Exception {
+    run(0, "sed -i 's/exit 4/exit 3/' reports/FIGURES.md && " + COMMIT);
+    run(3, SCRIPT);
+    assertThat(run(3, "touch engine; " + SCRIPT)).containsPattern("inconclusive: .*stores-1");
+  }
+
+  @Test
   void an_unknown_section_runs_nothing() throws Exception {
     assertThat(run(2, SCRIPT + " stores nothing"))
         .isEqualTo("figures: there is no section 'nothing'; use a-broken-promise, stores\n");
