@@ -113,8 +113,13 @@ public final class TestedSetup {
   }
 
   private List<JsonNode> environments() {
+    return environments(tested.files());
+  }
+
+  /** The effective environment of each scenario among {@code files}. */
+  public static List<JsonNode> environments(List<TestedFile> files) {
     List<JsonNode> environments = new ArrayList<>();
-    for (TestedFile file : tested.files()) {
+    for (TestedFile file : files) {
       if (file.kind() == FileKind.CONFIGURATION && file.path().endsWith(CONFIGURATION)) {
         try {
           environments.add(StoredJson.LINES.readTree(file.text()));
@@ -131,20 +136,23 @@ public final class TestedSetup {
     return environments().stream()
         .filter(plan -> plan.has("nodes"))
         .findFirst()
-        .map(plan ->
-            "%s: %s nodes, %s, %s %s members%s"
-                .formatted(
-                    plan.path("name").asString(""),
-                    plan.path("nodes").size(),
-                    replication(plan.path("replication")),
-                    plan.at("/store/members").size(),
-                    stores().stream()
-                        .map(kind -> kind.orElse("store"))
-                        .collect(Collectors.joining(" or ")),
-                    isCopy()
-                        ? " (a copy of a Compose project, as its environment file describes it)"
-                        : ""))
+        .map(this::environment)
         .orElse(NOT_RECORDED);
+  }
+
+  private String environment(JsonNode plan) {
+    String name = plan.path("name").asString("");
+    if (plan.hasNonNull("existing")) {
+      return name + ": an existing cluster, whose settings Ordeal did not check";
+    }
+    return "%s: %s nodes, %s, %s %s members%s"
+        .formatted(
+            name,
+            plan.path("nodes").size(),
+            replication(plan.path("replication")),
+            plan.at("/store/members").size(),
+            stores().stream().map(kind -> kind.orElse("store")).collect(Collectors.joining(" or ")),
+            isCopy() ? " (a copy of a Compose project, as its environment file describes it)" : "");
   }
 
   /**

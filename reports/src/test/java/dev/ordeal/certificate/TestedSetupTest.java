@@ -44,4 +44,12 @@ class TestedSetupTest {
     assertThat(setup("other", CONFIGURATION, hashes).environment())
         .endsWith("(a copy of a Compose project, as its environment file describes it)");
   }
+
+  @Test
+  void defaults_are_not_stated_as_the_settings_of_an_existing_cluster() {
+    String text = CONFIGURATION.text().replace("\"nodes\"", "\"existing\": {}, \"nodes\"");
+    var existing = TestedFile.of(FileKind.CONFIGURATION, CONFIGURATION.path(), text);
+    assertThat(setup("other", existing).environment())
+        .isEqualTo("shop: an existing cluster, whose settings Ordeal did not check");
+  }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.Tested;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.environment.plan.KeptPasswords;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sha256;
@@ -89,7 +90,9 @@ public final class CertifiedState {
       // The certified text is that of the file without its byte order mark and secrets, in UTF-8.
       return Sha256.matches(sha256, Files.readAllBytes(now))
           || TextFile.read(now, new Problems()).stream()
-              .flatMap(text -> Stream.of(text, ScenarioSecrets.removedFrom(text)))
+              .flatMap(text ->
+                  Stream.of(
+                      text, ScenarioSecrets.removedFrom(text), KeptPasswords.removedFrom(text)))
               .anyMatch(text -> Sha256.matches(sha256, text.getBytes(StandardCharsets.UTF_8)));
     } catch (IOException error) {
       throw new UncheckedIOException("could not read " + now, error);

@@ -1,9 +1,11 @@
 package dev.ordeal.certify;
 
+import dev.ordeal.checks.Check;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,34 +14,34 @@ import java.util.stream.Collectors;
 
 /** The checks of certified promises, made from their terms. */
 public final class ObjectiveChecks {
-  /** Has whatever any promise needs; only its promises are used. */
+  private static final String FILE = "certificate";
+
+  /** Carries the checks, which replace its promise. It is never run. */
   private static final String SCENARIO =
       """
       scenario: the promises of a certificate
-      environment: { based-on: three-nodes, security: on, proxy: { proxy-protocol: on } }
-      workload: { writes: 100/s, reads: 100/s, registers: 50/s, long-sessions: 10,
-        idle-clients: 1, application: { rate: 1/s } }
+      environment: three-nodes
+      workload: { writes: 100/s }
       steps:
         - kill: leader
       promises:
+        leaders-at-once: { at-most: 1 }
       """;
 
   private ObjectiveChecks() {}
 
-  /** A scenario with these promises, in their order; empty if one of them is not valid. */
-  static Optional<Scenario> read(List<PlannedPromise> promises) {
+  /** The checks of {@code plan}, in their order; empty if one of them is not valid. */
+  static Optional<List<Check>> read(CertificationPlan plan) {
     String lines =
-        promises.stream()
-            .map(promise ->
-                "  " + (promise.name() + ": " + promise.terms()).replaceAll("\\s+", " ") + "\n")
-            .collect(Collectors.joining());
-    return read(lines);
-  }
-
-  /** The same for the indented lines of the key {@code promises}. */
-  static Optional<Scenario> read(String lines) {
-    return ScenarioReader.read(
-        "certificate", SCENARIO + lines, EnvironmentLibrary.shipped(), new Problems());
+        plan.promises().stream()
+            .map(promise -> (promise.name() + ": " + promise.terms()).replaceAll("\\s+", " "))
+            .collect(Collectors.joining("\n"));
+    var problems = new Problems();
+    return LocatedYaml.read(FILE, lines, problems)
+        .flatMap(node ->
+            ScenarioReader.readPromises(
+                node, TestedFiles.readsIncludePrimary(plan.files()), problems))
+        .filter(_ -> problems.size() == 0);
   }
 
   /**
@@ -49,8 +51,12 @@ public final class ObjectiveChecks {
    * @throws UnreadableEvidence when one of them is not valid
    */
   public static Scenario of(CertificationPlan plan, Path source) {
-    return read(plan.promises())
-        .orElseThrow(
-            () -> new UnreadableEvidence(source + ":1:1: the promises in this file are not valid"));
+    List<Check> checks =
+        read(plan)
+            .orElseThrow(() ->
+                new UnreadableEvidence(source + ":1:1: the promises in this file are not valid"));
+    return ScenarioReader.read(FILE, SCENARIO, EnvironmentLibrary.shipped(), new Problems())
+        .orElseThrow()
+        .withPromises(checks);
   }
 }

@@ -5,7 +5,6 @@ import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.checks.Check;
 import dev.ordeal.evidence.Sha256;
-import dev.ordeal.language.Scenario;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Values;
@@ -46,8 +45,7 @@ final class PlanConsistency {
   }
 
   private static Optional<String> ofPromises(CertificationPlan plan) {
-    List<Check> checks =
-        ObjectiveChecks.read(plan.promises()).map(Scenario::promises).orElse(List.of());
+    List<Check> checks = ObjectiveChecks.read(plan).orElse(List.of());
     if (checks.size() != plan.promises().size()) {
       return Optional.of("the planned promises are not valid");
     }

@@ -12,6 +12,7 @@ import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.KeptPasswords;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
@@ -19,6 +20,8 @@ import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.trials.TrialSet;
+import dev.ordeal.yaml.Located;
+import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
 import java.nio.file.Files;
@@ -43,6 +46,9 @@ final class TestedFiles {
   /** The objective of a certification without a file of its own, in its folder. */
   static final String OBJECTIVE = "objective.yaml";
 
+  /** In the configuration of a scenario; absent if only replicas are meant to serve reads. */
+  private static final String READS_INCLUDE_PRIMARY = "readsIncludePrimary";
+
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -51,6 +57,7 @@ final class TestedFiles {
           .addMixIn(EnvironmentPlan.class, PublishedPlan.class)
           .addMixIn(ProxyPlan.class, PublishedProxy.class)
           .addMixIn(StorePlan.class, PublishedStore.class)
+          .addMixIn(Located.class, PublishedValue.class)
           .build();
 
   /**
@@ -90,6 +97,12 @@ final class TestedFiles {
     StoreKind kind();
   }
 
+  /** A position has a local path, which may differ between the shards of a certification. */
+  private interface PublishedValue {
+    @JsonIgnore
+    Position position();
+  }
+
   private TestedFiles() {}
 
   /** All files, with their paths from the working directory. */
@@ -108,6 +121,7 @@ final class TestedFiles {
               ScenarioSecrets.removedFrom(set.scenario().text())));
       Stream.of(environment(set), settings(set))
           .flatMap(Optional::stream)
+          .map(file -> set.scenario().plan().existing().isPresent() ? withoutCommands(file) : file)
           .filter(file -> !files.contains(file))
           .forEach(files::add);
       var configuration =
@@ -133,6 +147,12 @@ final class TestedFiles {
     return files;
   }
 
+  /** The commands of a drill may contain passwords. */
+  private static TestedFile withoutCommands(TestedFile environment) {
+    return TestedFile.of(
+        environment.kind(), environment.path(), KeptPasswords.removedFrom(environment.text()));
+  }
+
   /** The plan as a certificate has it. {@code proxy} is a released field: the first proxy. */
   static String json(EnvironmentPlan plan) {
     ObjectNode json = JSON.valueToTree(plan);
@@ -140,7 +160,16 @@ final class TestedFiles {
     if (plan.store().kind() != StoreKind.DEFAULT) {
       json.withObjectProperty("store").putPOJO("timers", plan.store().timers());
     }
+    if (plan.readsIncludePrimary()) {
+      json.put(READS_INCLUDE_PRIMARY, true);
+    }
     return JSON.writeValueAsString(json) + "\n";
+  }
+
+  /** Whether the route in these files is meant to send reads to the primary too. */
+  static boolean readsIncludePrimary(List<TestedFile> files) {
+    return TestedSetup.environments(files).stream()
+        .anyMatch(plan -> plan.has(READS_INCLUDE_PRIMARY));
   }
 
   /** The environment file of a set. */

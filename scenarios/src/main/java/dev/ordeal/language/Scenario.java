@@ -163,6 +163,29 @@ public record Scenario(
         needs);
   }
 
+  /** The same scenario to judge evidence by other promises, without expected outcomes or needs. */
+  @Internal
+  public Scenario withPromises(List<Check> others) {
+    return new Scenario(
+        position,
+        text,
+        title,
+        about,
+        incident,
+        basedOn,
+        plan,
+        workload,
+        warmUp,
+        offset,
+        settle,
+        skipsMissingTargets,
+        sensorsOff,
+        steps,
+        others,
+        new TreeMap<>(),
+        firstLeader);
+  }
+
   /**
    * Whether it may leave other settings, agents or objects behind, or rows of an application whose
    * numbers a further trial cannot continue.

@@ -143,6 +143,15 @@ public final class ScenarioReader {
         : Optional.empty();
   }
 
+  /** The checks of a mapping of promises, whatever workload and environment they need. */
+  public static Optional<List<Check>> readPromises(
+      LocatedNode node, boolean readsIncludePrimary, Problems problems) {
+    return PROMISES
+        .shape()
+        .read(node, problems)
+        .map(values -> checks(values, Set.of(), readsIncludePrimary));
+  }
+
   /** The JSON Schema of a scenario file. */
   public static SequencedMap<String, Object> schema() {
     SequencedMap<String, Object> schema = FILE.schema();
@@ -231,16 +240,21 @@ public final class ScenarioReader {
         values.get(ScenarioForm.BACKGROUND, List.of()));
   }
 
-  /** The checks in the order of the file, which is also the order of display. */
   private static List<Check> promises(Values values, EnvironmentPlan plan, List<Need> needs) {
     var leftOut = Applicability.of(values.position(), needs, plan).leftOut();
+    return checks(values, leftOut.keySet(), plan.readsIncludePrimary());
+  }
+
+  /** The checks in the order of the file, which is also the order of display. */
+  private static List<Check> checks(
+      Values values, Set<String> leftOut, boolean readsIncludePrimary) {
     return values.mapping().entries().stream()
         .flatMap(entry -> Promises.named(entry.key().text()).stream())
-        .filter(type -> !leftOut.containsKey(type.name()))
+        .filter(type -> !leftOut.contains(type.name()))
         .map(type -> values.need(type.field()))
         .map(check ->
             check instanceof ReadsMisrouted reads
-                ? new ReadsMisrouted(reads.atMost(), plan.readsIncludePrimary())
+                ? new ReadsMisrouted(reads.atMost(), readsIncludePrimary)
                 : check)
         .toList();
   }

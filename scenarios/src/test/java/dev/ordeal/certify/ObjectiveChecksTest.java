@@ -2,21 +2,85 @@ package dev.ordeal.certify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checks.Check;
+import dev.ordeal.checks.ReadsMisrouted;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioFiles;
+import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.trials.TrialSet;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedYaml;
+import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ObjectiveChecksTest {
-  /** Each of these needs a particular workload or environment. */
+  static List<Path> library() {
+    return ScenarioFiles.in(Path.of(System.getProperty("ordeal.home"), "scenarios/library"));
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "clients-served-again: { within: 5s }",
-        "unauthorized-clients-refused: {}",
-        "reads-distributed: { by: source }",
-        "proxy-isolated: {}",
-        "traffic-filtered: {}"
-      })
-  void the_promises_of_a_certificate_can_be_read_again(String promise) {
-    assertThat(ObjectiveChecks.read("  " + promise + "\n")).isPresent();
+  @MethodSource("library")
+  void a_plan_gives_the_checks_that_judged_its_trials(Path file) {
+    assertThat(checksOfPlan(file)).isEqualTo(read(file).promises());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void reads_from_the_primary_stay_allowed_where_they_are_meant(boolean meant, @TempDir Path folder)
+      throws IOException {
+    Files.writeString(folder.resolve("compose.yaml"), "services: {}\n");
+    Files.writeString(
+        folder.resolve("copy.yaml"),
+        """
+        compose: { file: compose.yaml }
+        route: { through: a, writes: a, reads: a, reads-include-primary: %s }
+        """
+            .formatted(meant));
+    Path file =
+        Files.writeString(
+            folder.resolve("reads.yaml"),
+            """
+            scenario: reads
+            environment: copy
+            workload: { reads: 10/s }
+            steps: [{ kill: leader }]
+            promises: { reads-misrouted: { at-most: 0 } }
+            """);
+
+    assertThat(checksOfPlan(file)).containsExactly(new ReadsMisrouted(0, meant));
+  }
+
+  private static Scenario read(Path file) {
+    return ScenarioReader.read(file, new Problems()).orElseThrow();
+  }
+
+  private static List<Check> checksOfPlan(Path file) {
+    Scenario scenario = read(file);
+    var written =
+        (LocatedNode.Mapping)
+            LocatedYaml.read("", scenario.text(), new Problems())
+                .flatMap(root -> root.at("promises"))
+                .orElseThrow();
+    List<Objective.Promised> promises =
+        written.entries().stream()
+            .map(entry -> new PromisedShare(entry, Optional.of(0.5)))
+            .map(each -> new Objective.Promised(each.name(), each.terms(), "", each.share()))
+            .toList();
+    var objective =
+        new Objective(Optional.empty(), "", "", List.of(), promises, 0.95, 0, Duration.ZERO);
+    var sets = List.of(TrialSet.of(file, scenario, Optional.empty()));
+    return ObjectiveChecks.read(
+            CertificationPlan.of(objective, sets, 1, Shard.ALL, false, List.of(), Instant.EPOCH))
+        .orElseThrow();
   }
 }

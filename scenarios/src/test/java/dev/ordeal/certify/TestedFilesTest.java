@@ -13,11 +13,14 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,12 +87,54 @@ class TestedFilesTest {
     Scenario scenario =
         ScenarioReader.read("orders.yaml", text, EnvironmentLibrary.shipped(), new Problems())
             .orElseThrow();
-    var objective =
-        new Objective(Optional.empty(), "", "", List.of(), List.of(), 0.95, 0, Duration.ZERO);
-    var set = TrialSet.of(Path.of("orders.yaml"), scenario, Optional.empty());
-
-    assertThat(TestedFiles.of(objective, List.of(set)).toString())
+    assertThat(published(Path.of("orders.yaml"), scenario))
         .contains("API_KEY")
         .doesNotContain("made-up");
+  }
+
+  @Test
+  void the_commands_of_a_drill_are_not_published(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("shop.yaml"),
+        """
+        existing:
+          cluster: shop
+          writes: postgresql://app@db.example/shop
+          members:
+            db1: { postgresql: db1.example:5432, rest-api: http://db1.example:8008 }
+            db2: { postgresql: db2.example:5432, rest-api: http://db2.example:8008 }
+          faults:
+            stop: { run: stop --password made-up, undo: start --password made-up }
+        """);
+    Path file =
+        Files.writeString(
+            folder.resolve("stop.yaml"),
+            """
+            scenario: the leader stops
+            environment: shop.yaml
+            workload: { writes: 10/s }
+            steps: [{ stop: leader }]
+            promises: { leaders-at-once: { at-most: 1 } }
+            """);
+
+    assertThat(published(file, ScenarioReader.read(file, new Problems()).orElseThrow()))
+        .contains("undo")
+        .doesNotContain("made-up");
+  }
+
+  @Test
+  void the_configuration_does_not_depend_on_the_path_of_the_checkout() {
+    EnvironmentPlan withData =
+        EnvironmentReader.read(
+                "test", "/checkout/test.yaml", "data: { file: dump.sql }", new Problems())
+            .orElseThrow();
+    assertThat(TestedFiles.json(withData)).contains("dump.sql").doesNotContain("checkout");
+  }
+
+  private static String published(Path file, Scenario scenario) {
+    var objective =
+        new Objective(Optional.empty(), "", "", List.of(), List.of(), 0.95, 0, Duration.ZERO);
+    return TestedFiles.of(objective, List.of(TrialSet.of(file, scenario, Optional.empty())))
+        .toString();
   }
 }

@@ -163,6 +163,9 @@ public final class CertifyCommand extends Subcommand {
       }
       CertificationReport.requireConsistent(existing.get(), target);
       KeptRuns.checked(existing.get(), target);
+    } else {
+      CertificationReport.requireConsistent(
+          new CertificationState.Content(plan, List.of()), target);
     }
     // Load the key now, so that an error does not come after hours of trials. Shards are signed
     // when they are merged.

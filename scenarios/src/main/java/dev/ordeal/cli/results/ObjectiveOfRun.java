@@ -18,7 +18,6 @@ import dev.ordeal.trials.RepeatCommand;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The promises of the objective, for a run that was a trial of a certification. The scenario file
@@ -39,8 +38,7 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
       Path certification = keptBy.get();
       CertificationPlan plan = CertificationState.readPlan(certification);
       Scenario scenario =
-          with(
-              original,
+          original.withPromises(
               ObjectiveChecks.of(plan, certification.resolve(RepeatCommand.CERTIFICATION))
                   .promises());
       return Optional.of(
@@ -63,8 +61,7 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
     }
     return Optional.of(
         new ObjectiveOfRun(
-            with(
-                original,
+            original.withPromises(
                 original.promises().stream()
                     .filter(check -> judged.contains(text(check)))
                     .toList()),
@@ -86,27 +83,5 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
 
   private static String text(Check check) {
     return check.promise() + " " + check.bound();
-  }
-
-  /** What a scenario expects is about its own promises, and is dropped with them. */
-  private static Scenario with(Scenario original, List<Check> promises) {
-    return new Scenario(
-        original.position(),
-        original.text(),
-        original.title(),
-        original.about(),
-        original.incident(),
-        original.basedOn(),
-        original.plan(),
-        original.workload(),
-        original.warmUp(),
-        original.offset(),
-        original.settle(),
-        original.skipsMissingTargets(),
-        original.sensorsOff(),
-        original.steps(),
-        promises,
-        new TreeMap<>(),
-        original.firstLeader());
   }
 }
