@@ -7,7 +7,10 @@ import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,12 +45,22 @@ public final class RepeatCommand {
           .members()
           .values()
           .forEach(member -> arguments.add("--node=" + member.postgresql()));
+      rto(scenario).ifPresent(limit -> arguments.add("--rto=" + limit));
       return ShellCommand.of(arguments);
     }
     // Trials wait for a random time before the first step, which `run` does not.
     return Files.exists(folder.resolveSibling(RESULTS)) || isCertified(folder)
         ? ofTrial(run, scenario)
         : ofRun(run, scenario);
+  }
+
+  /** The promised limit of an outage, as it was written. */
+  private static Optional<String> rto(Path scenario) {
+    var ignored = new Problems();
+    return TextFile.read(scenario, ignored)
+        .flatMap(text -> LocatedYaml.read(scenario.toString(), text, ignored))
+        .flatMap(root -> root.at("promises.writes-out.at-most"))
+        .map(node -> node instanceof LocatedNode.Scalar limit ? limit.text() : null);
   }
 
   /** Whether the run is evidence of a certification, whose state lies beside the run folders. */
@@ -87,8 +100,8 @@ public final class RepeatCommand {
     return run.world().equals(Simulation.WORLD);
   }
 
-  /** Empty if it is the scenario's own. */
-  private static Optional<String> environment(RunDescription run, Path scenario) {
+  /** The value of {@code --environment}; empty if it is the scenario's own. */
+  public static Optional<String> environment(RunDescription run, Path scenario) {
     if (run.environmentFile().isPresent() || hasFixedAgents(run, scenario)) {
       // A compose file or haproxy.cfg is found from the user's environment file, not from the copy.
       return run.environmentFile()

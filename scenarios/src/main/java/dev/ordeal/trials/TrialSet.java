@@ -1,7 +1,9 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,9 +57,17 @@ public record TrialSet(
 
   /** The environment if it was chosen, the agent with its times, and the world if simulated. */
   public String labelWithoutStore() {
-    return environment.map(name -> name.replaceFirst("\\.ya?ml$", "") + ", ").orElse("")
+    return environment.map(name -> environmentLabel(name) + ", ").orElse("")
         + AgentDescription.of(scenario.plan())
         + (delays.isPresent() ? ", simulated" : "");
+  }
+
+  /** Each run folder has its own copy of an environment, so the path of a copy is left out. */
+  private String environmentLabel(String chosen) {
+    Path folder = file.resolveSibling("");
+    return Path.of(chosen).startsWith(folder) && Files.exists(new RunFolder(folder).description())
+        ? scenario.plan().name()
+        : chosen.replaceFirst("\\.ya?ml$", "");
   }
 
   /** The name of the run folder for {@code seed}. */

@@ -79,4 +79,26 @@ class RepeatCommandTest {
     assertThat(read().plan().compose().orElseThrow().file())
         .isEqualTo(environment.resolveSibling("docker-compose.yml"));
   }
+
+  @Test
+  void an_observation_is_repeated_with_its_limit() throws IOException {
+    Files.writeString(
+        folder.resolve("run/environments/observed.yaml"),
+        "existing: { writes: 'postgresql://app@db.example/shop' }\nagent: { kind: other }");
+    Files.writeString(
+        scenario,
+        """
+        scenario: an observation
+        environment: observed
+        workload: { writes: 50/s }
+        steps: [wait: 1m]
+        promises: { writes-out: { at-most: 5s } }
+        """);
+    Scenario observation = ScenarioReader.read(scenario, new Problems()).orElseThrow();
+    RunDescription run = RunDescriptions.of(observation, scenario, 7, RealWorld.of(7));
+
+    assertThat(RepeatCommand.of(run, folder.resolve("run")))
+        .contains(" observe ")
+        .endsWith(" --rto=5s");
+  }
 }

@@ -1,6 +1,10 @@
 package dev.ordeal.cli.results;
 
 import dev.ordeal.certificate.RunSafety;
+import dev.ordeal.certify.CertificationPlan;
+import dev.ordeal.certify.CertificationState;
+import dev.ordeal.certify.KeptRuns;
+import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.RunCaveats;
 import dev.ordeal.evidence.Evidence;
@@ -62,12 +66,16 @@ public record JudgedRun(
     }
     Path file = replacement.orElseGet(() -> folder.resolve(evidence.run().scenarioFile()));
     var problems = new Problems();
-    Optional<Scenario> scenario = ScenarioReader.read(file, problems);
+    Optional<CertificationPlan> plan =
+        KeptRuns.certificationOf(folder)
+            .filter(_ -> replacement.isEmpty())
+            .map(CertificationState::readPlan);
+    Optional<Scenario> scenario = read(file, plan, Optional.empty(), problems);
     Optional<Located<String>> chosen =
         chosenEnvironment(folder, evidence.run(), scenario, replacement);
     if (chosen.isPresent()) {
       problems = new Problems();
-      scenario = ScenarioReader.read(file, chosen.get(), problems);
+      scenario = read(file, plan, chosen, problems);
     }
     if (scenario.isEmpty()) {
       problems.inOrder().stream().map(Problem::toString).forEach(errors::add);
@@ -97,6 +105,23 @@ public record JudgedRun(
                 .map(each -> each.safety(folder))
                 .orElseGet(
                     () -> RunSafety.of(RunCaveats.addedTo(evidence, read), judgement.verdicts()))));
+  }
+
+  /**
+   * A trial of a certification ran in the environment of its objective. The text of an objective
+   * that was made from options may not be valid YAML; it changes no setting.
+   */
+  private static Optional<Scenario> read(
+      Path file,
+      Optional<CertificationPlan> plan,
+      Optional<Located<String>> environment,
+      Problems problems) {
+    var reader = new ObjectiveReader(file.resolveSibling(""), environment);
+    return plan.flatMap(found -> reader.readKept(found, file, new Problems()))
+        .or(() ->
+            environment.isPresent()
+                ? ScenarioReader.read(file, environment.get(), problems)
+                : ScenarioReader.read(file, problems));
   }
 
   /** What a scenario expects may depend on the store. */

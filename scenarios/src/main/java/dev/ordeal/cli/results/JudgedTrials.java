@@ -1,13 +1,14 @@
 package dev.ordeal.cli.results;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.engine.Judgement;
-import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.KeptEnvironment;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.SimulationDelays;
@@ -146,12 +147,24 @@ public record JudgedTrials(
     return new JudgedTrials(planned, failed, all, skipped);
   }
 
-  /** Trials with the same key were run under the same conditions. */
-  private record SetKey(String scenario, String agent, String text, EnvironmentPlan plan) {
+  /**
+   * Trials with the same key were run under the same conditions. Their plans may differ in paths,
+   * which lead into each run's own folder.
+   */
+  private record SetKey(String scenario, String agent, String text, List<String> environment) {
     static SetKey of(TrialResults.StoredTrial trial, JudgedRun judged) throws IOException {
-      Path file = judged.folder().resolve(judged.evidence().run().scenarioFile());
+      RunDescription run = judged.evidence().run();
+      Path file = judged.folder().resolve(run.scenarioFile());
+      Path kept = KeptEnvironment.file(judged.folder(), run);
       return new SetKey(
-          trial.scenario(), trial.agent(), Files.readString(file), judged.scenario().plan());
+          trial.scenario(),
+          trial.agent(),
+          Files.readString(file),
+          List.of(
+              run.environment(),
+              Files.exists(kept) ? Files.readString(kept) : "",
+              run.store().orElse(""),
+              run.versions().getOrDefault(CoverageNotes.DATA, "")));
     }
   }
 
@@ -162,8 +175,9 @@ public record JudgedTrials(
         run.world().equals(Simulation.WORLD)
             ? Optional.of(SimulationDelays.shipped())
             : Optional.empty();
+    Path file = judged.folder().resolve(run.scenarioFile());
     return TrialSet.of(
-            judged.folder().resolve(run.scenarioFile()),
+            file,
             // Agents of a mixed environment are those of the scenario.
             AgentChoice.under(
                     Optional.of(RepeatCommand.agentWithTimes(run)),
@@ -171,6 +185,6 @@ public record JudgedTrials(
                     new Problems())
                 .orElse(judged.scenario()),
             delays)
-        .on(Optional.empty(), run.store());
+        .on(RepeatCommand.environment(run, file), run.store());
   }
 }

@@ -315,4 +315,19 @@ class CertifyCommandTest {
     assertThat(called.error()).contains(error).hasLineCount(1);
     assertThat(called.output()).isEmpty();
   }
+
+  @Test
+  void a_kept_run_is_judged_in_the_environment_of_its_objective() throws IOException {
+    Files.writeString(folder.resolve("crash.yaml"), SCENARIO.replace("leader }", "node4 }"));
+    Files.writeString(
+        objective,
+        Files.readString(objective).replace("in: 80%", "in: 50%")
+            + "environment: { based-on: three-nodes-quorum, nodes: 4 }\n");
+    Called certified = certify("--folder", state + "", "--seed", "5");
+    assertThat(certified.exitCode()).as(certified.error()).isZero();
+
+    Called judged = Called.with("judge", runs(state).getFirst().toString());
+    assertThat(judged.error()).isEmpty();
+    assertThat(judged.exitCode()).isZero();
+  }
 }

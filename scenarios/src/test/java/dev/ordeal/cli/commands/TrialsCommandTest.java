@@ -106,4 +106,24 @@ class TrialsCommandTest {
     assertThat(writesOut.path("promise").asString()).isEqualTo("writes-out");
     assertThat(writesOut.path("figures").path(0).path("value").asDouble()).isPositive();
   }
+
+  @Test
+  void compared_environments_stay_apart_when_they_are_judged_again() throws IOException {
+    var called =
+        Called.with(
+            "compare",
+            SCENARIO,
+            "--world=simulated",
+            "--agent=reference",
+            "--environment=three-nodes-quorum,three-nodes-synchronous",
+            "--count=2",
+            "--seed=4",
+            "--runs=" + runs);
+    assertThat(called.exitCode()).as(called.error()).isZero();
+    try (var folders = Files.list(runs)) {
+      assertThat(Called.with("judge", folders.findFirst().orElseThrow().toString()).output())
+          .contains("under three-nodes-quorum, reference:5/1/2, simulated: 2 held")
+          .contains("under three-nodes-synchronous, reference:5/1/2, simulated: 2 held");
+    }
+  }
 }
