@@ -18,7 +18,8 @@ public final class ComparedFigure {
           "unauthorized-clients-refused" ->
           Optional.empty();
       case "acknowledged-writes-lost" -> named(verdict, "writes lost");
-      case "clients-served-again" -> named(verdict, "last served again");
+      case "clients-served-again" ->
+          named(verdict, "last served again").or(() -> named(verdict, "longest wait so far"));
       case "old-sessions-closed" -> named(verdict, "slowest closing");
       default -> verdict.figures().stream().findFirst().filter(Figure::hasValue);
     };

@@ -87,6 +87,7 @@ public record ClientsServedAgain(Duration within) implements Check {
     if (unserved > 0) {
       findings.gap(unserved + " clients were still waiting when the run ended");
       findings.figure("never served again", unserved, "1");
+      findings.seconds("longest wait so far", waits.getLast().nanos());
     } else if (!waits.isEmpty()) {
       addDistribution(waits, findings);
     }

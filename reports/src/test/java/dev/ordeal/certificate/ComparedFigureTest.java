@@ -23,6 +23,8 @@ class ComparedFigureTest {
     var lost = new Figure("writes lost", 0, "1");
     assertThat(ComparedFigure.of(verdict("acknowledged-writes-lost", acknowledged, lost)))
         .contains(lost);
+    var wait = new Figure("longest wait so far", 60, "s");
+    assertThat(ComparedFigure.of(verdict("clients-served-again", wait))).contains(wait);
   }
 
   @Test

@@ -89,4 +89,10 @@ class ClientsServedAgainTest {
     Runs.cannotSay(FIVE_SECONDS, counted(3, 2), "Only 2 of 3", "after the faults");
     Runs.cannotSay(FIVE_SECONDS, Runs.failover(), "not counted");
   }
+
+  @Test
+  void a_client_that_is_never_served_has_waited_until_the_end() {
+    EvidenceBuilder run = counted(3, 2).add(interrupted(1, 9_000, 19_500, false));
+    assertThat(Runs.figure(FIVE_SECONDS, run, "longest wait so far")).isEqualTo(9.5);
+  }
 }
