@@ -17,6 +17,10 @@ import java.util.stream.Collectors;
  * page. Outages are divided into their phases.
  */
 public final class TrialsPage {
+  /** The parts of an outage. Its other figures lie within these, or are not times. */
+  private static final List<String> PHASES =
+      List.of("detection", "election", "promotion", "routing", "client");
+
   /** A limit that is further away than this many times the greatest value is only named. */
   private static final double FARTHEST_LIMIT = 2.5;
 
@@ -73,8 +77,7 @@ public final class TrialsPage {
     findings(result.findings());
     html.append(Html.element("p", "explanation", explanation));
     html.append("\n<ul class=\"phases\">");
-    List.of("detection", "election", "promotion", "routing", "client")
-        .forEach(phase -> html.append("<li><i class=\"%s\"></i>%s</li>".formatted(phase, phase)));
+    PHASES.forEach(phase -> html.append("<li><i class=\"%s\"></i>%s</li>".formatted(phase, phase)));
     html.append("<li><i class=\"unknown\"></i>not divided into phases</li></ul>\n");
     sections.forEach(this::section);
     return PageFrame.of(
@@ -212,9 +215,11 @@ public final class TrialsPage {
                 Html.text(describe(trial)),
                 percent(value / top)));
     double rest = value;
-    for (Figure part : trial.measured().stream().skip(1).filter(Figure::hasValue).toList()) {
-      part(part.name(), part.value() / Math.max(1e-9, value));
-      rest -= part.value();
+    for (Figure part : trial.measured()) {
+      if (part.hasValue() && PHASES.contains(part.name())) {
+        part(part.name(), part.value() / Math.max(1e-9, value));
+        rest -= part.value();
+      }
     }
     if (rest > 1e-6) {
       part("unknown", rest / value);

@@ -182,4 +182,20 @@ class TrialsPageTest {
                 .asBoolean())
         .isTrue();
   }
+
+  @Test
+  void only_phases_are_parts_of_a_column() {
+    var measured =
+        List.of(
+            new Figure("writes out", 4, "s"),
+            new Figure("promotion", 3, "s"),
+            new Figure("replay", 2, "s"),
+            new Figure("WAL per second", 2e6, "1"));
+    var trial = new ShownTrial(1, Optional.empty(), Outcome.PASS, measured);
+
+    assertThat(TrialsPage.of(List.of(group("busy", "reference", List.of(trial))), List.of()))
+        .contains(
+            "<i class=\"promotion\" style=\"height:75.000%\"></i>"
+                + "<i class=\"unknown\" style=\"height:25.000%\"></i></b>");
+  }
 }
