@@ -103,7 +103,13 @@ final class AllureText {
    * The top-level group, which keeps simulated and real runs apart: {@code Simulated: reference}.
    */
   static String group(RunDescription run) {
-    return (run.world().equals("simulated") ? "Simulated: " : "In containers: ") + run.agent();
+    String world =
+        switch (run.world()) {
+          case "simulated" -> "Simulated";
+          case "existing" -> "On an existing cluster";
+          default -> "In containers";
+        };
+    return world + ": " + run.agent();
   }
 
   /** The longest time without writes; empty if it is unknown or no promise asked for it. */

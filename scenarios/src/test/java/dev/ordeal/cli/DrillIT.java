@@ -131,6 +131,34 @@ class DrillIT {
         .contains("power-off db", "4 of 4 runs", "genuine");
   }
 
+  @Test
+  void a_certificate_of_a_drill_verifies_and_has_no_command() throws Exception {
+    allow();
+    ordeal(
+        0,
+        "certify",
+        "server-crashes",
+        "--promise=writes-out: { at-most: 60s, in: 50% }",
+        "--confidence=80%",
+        "--environment=environment.yaml",
+        "--confirm=shop",
+        "--key=signer.pem",
+        "--seed=1",
+        "--folder=certification");
+
+    assertThat(folder.resolve("certification/certificate.html"))
+        .content()
+        .contains("an existing cluster")
+        .doesNotContain("IdentityAgent");
+    assertThat(ordeal(0, "verify", "certification/certificate.html", "--key=signer.pub"))
+        .contains("3 of 3 kept runs");
+    try (var runs = Files.list(folder.resolve("certification/evidence"))) {
+      assertThat(runs.findFirst().orElseThrow().resolve("page.html"))
+          .content()
+          .contains("On an existing cluster");
+    }
+  }
+
   @ParameterizedTest
   @FieldSource("FAULTS")
   void the_hosts_heal_by_the_deadline_if_ordeal_is_killed(String step) throws Exception {

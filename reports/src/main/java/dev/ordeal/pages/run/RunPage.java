@@ -132,6 +132,10 @@ public final class RunPage {
 
   /** What was tested: {@code Simulated, without real servers · agent: reference · …}. */
   private String setting(RunDescription run) {
+    if (run.world().equals("existing")) {
+      return "On an existing cluster · agent: %s · environment: %s"
+          .formatted(run.agent(), run.environment());
+    }
     return "%s · agent: %s · environment: %s (%d nodes, %s replication)"
         .formatted(
             run.world().equals("simulated") ? "Simulated, without real servers" : "In containers",
