@@ -127,13 +127,22 @@ public record CertifiedEvidence(
     for (Verdict verdict : Judgement.of(scenario, evidence).verdicts()) {
       Found certified = trial.promises().get(verdict.promise());
       Found found = Found.of(verdict);
-      if (certified != null && !agree(certified, found)) {
+      if (certified != null && !agree(verdict.promise(), certified, found)) {
         contradictions.add(
             "%s: %s is %s, but the certificate states %s"
                 .formatted(run.path(), verdict.promise(), describe(found), describe(certified)));
       }
     }
     return contradictions;
+  }
+
+  /** Earlier releases recorded no time if an idle client was never served again. */
+  static boolean agree(String promise, Found certified, Found found) {
+    return promise.equals("clients-served-again")
+            && certified.outcome() == Outcome.FAIL
+            && certified.value().isEmpty()
+        ? found.outcome() == Outcome.FAIL
+        : agree(certified, found);
   }
 
   /** No result depends on the figure of an inconclusive verdict, and releases differ in it. */

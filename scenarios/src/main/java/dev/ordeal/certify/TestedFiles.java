@@ -166,10 +166,15 @@ final class TestedFiles {
     return JSON.writeValueAsString(json) + "\n";
   }
 
-  /** Whether the route in these files is meant to send reads to the primary too. */
+  /**
+   * Whether the route in these files is meant to send reads to the primary too. Earlier releases
+   * recorded it only as a setting of the route.
+   */
   static boolean readsIncludePrimary(List<TestedFile> files) {
     return TestedSetup.environments(files).stream()
-        .anyMatch(plan -> plan.has(READS_INCLUDE_PRIMARY));
+        .anyMatch(plan ->
+            plan.has(READS_INCLUDE_PRIMARY)
+                || plan.path("route").path(READS_INCLUDE_PRIMARY).asBoolean(false));
   }
 
   /** The environment file of a set. */

@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
@@ -66,7 +67,7 @@ public record TrialSet(
   private String environmentLabel(String chosen) {
     Path folder = file.resolveSibling("");
     return Path.of(chosen).startsWith(folder) && Files.exists(new RunFolder(folder).description())
-        ? scenario.plan().name()
+        ? EnvironmentReader.nameOf(Path.of(chosen))
         : chosen.replaceFirst("\\.ya?ml$", "");
   }
 

@@ -163,6 +163,7 @@ public record JudgedTrials(
           List.of(
               run.environment(),
               Files.exists(kept) ? Files.readString(kept) : "",
+              run.environmentFile().orElse(""),
               run.store().orElse(""),
               run.versions().getOrDefault(CoverageNotes.DATA, "")));
     }

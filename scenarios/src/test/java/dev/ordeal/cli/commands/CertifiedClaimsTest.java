@@ -113,6 +113,7 @@ class CertifiedClaimsTest {
     "power-loss, 0, lost writes  not recorded",
     "power-loss, 0, 'in 99 % of trials (one-sided, confidence 95 %)'",
     "power-loss, 0, independence not rejected",
+    "fast-failover, 0, lost writes  none in 59 trials",
     "server-crash, 0, lost writes  none in 59 trials",
     "patroni-power-loss, 0, independence not rejected",
     "switchover, 0, lost writes  none in 59 trials",

@@ -88,7 +88,8 @@ public record CertifiedSample(Path folder) {
   }
 
   /**
-   * Verifies a certificate of trials in containers, as release 4c10f369 shipped it.
+   * Verifies a certificate of trials in containers, as release 4c10f369 shipped it, or 30ac437d for
+   * {@code fast-failover}.
    *
    * @param options further options of {@code verify}
    */

@@ -121,7 +121,10 @@ class TrialsCommandTest {
             "--runs=" + runs);
     assertThat(called.exitCode()).as(called.error()).isZero();
     try (var folders = Files.list(runs)) {
-      assertThat(Called.with("judge", folders.findFirst().orElseThrow().toString()).output())
+      assertThat(
+              Called.with(
+                      "judge", folders.findFirst().orElseThrow().toString(), "--scenario", SCENARIO)
+                  .output())
           .contains("under three-nodes-quorum, reference:5/1/2, simulated: 2 held")
           .contains("under three-nodes-synchronous, reference:5/1/2, simulated: 2 held");
     }
