@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ObjectiveChecksTest {
+  private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
+
   static List<Path> library() {
-    return ScenarioFiles.in(Path.of(System.getProperty("ordeal.home"), "scenarios/library"));
+    return ScenarioFiles.in(HOME.resolve("scenarios/library"));
   }
 
   @ParameterizedTest
@@ -35,23 +37,18 @@ class ObjectiveChecksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void reads_from_the_primary_stay_allowed_where_they_are_meant(boolean meant, @TempDir Path folder)
-      throws IOException {
-    Files.writeString(folder.resolve("compose.yaml"), "services: {}\n");
-    Files.writeString(
-        folder.resolve("copy.yaml"),
-        """
-        compose: { file: compose.yaml }
-        route: { through: a, writes: a, reads: a, reads-include-primary: %s }
-        """
-            .formatted(meant));
+  @CsvSource({"pigsty, true", "percona, false"})
+  void reads_from_the_primary_stay_allowed_where_they_are_meant(
+      String sample, boolean meant, @TempDir Path folder) throws IOException {
+    Path samples = HOME.resolve("topology/model/src/test/resources/configuration");
+    Files.copy(samples.resolve(sample + "/haproxy.cfg"), folder.resolve("haproxy.cfg"));
+    Files.writeString(folder.resolve("own.yaml"), "proxy: { configuration-file: haproxy.cfg }");
     Path file =
         Files.writeString(
             folder.resolve("reads.yaml"),
             """
             scenario: reads
-            environment: copy
+            environment: own
             workload: { reads: 10/s }
             steps: [{ kill: leader }]
             promises: { reads-misrouted: { at-most: 0 } }
