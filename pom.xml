@@ -112,6 +112,8 @@
     <ordeal.whole-library>false</ordeal.whole-library>
     <!-- For the compiler and the tests, where the optimizing compiler would cost more CPU time than it saves. -->
     <quick.jit>-XX:TieredStopAtLevel=1</quick.jit>
+    <!-- Only annotations. Left out of the agent's libraries, so that a checkout and the artifacts give the same image. -->
+    <unused.libraries>error_prone_annotations,j2objc-annotations</unused.libraries>
   </properties>
 
   <dependencyManagement>
@@ -376,12 +378,13 @@
         <ordeal.whole-library>true</ordeal.whole-library>
       </properties>
     </profile>
-    <!-- For .ci/full-tier: the named classes run one at a time, each of them whole. -->
+    <!-- For .ci/full-tier: the named classes run one at a time, each of them whole and in its own process. -->
     <profile>
       <id>shard</id>
       <properties>
         <test.processes>1</test.processes>
         <test.alone>nothing</test.alone>
+        <reuseForks>false</reuseForks>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>

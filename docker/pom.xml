@@ -68,7 +68,7 @@
             <configuration>
               <outputDirectory>${agent}/lib</outputDirectory>
               <includeScope>compile</includeScope>
-              <excludeArtifactIds>ordeal-reference-agent</excludeArtifactIds>
+              <excludeArtifactIds>ordeal-reference-agent,${unused.libraries}</excludeArtifactIds>
             </configuration>
           </execution>
         </executions>

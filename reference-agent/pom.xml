@@ -52,6 +52,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
+              <excludeArtifactIds>${unused.libraries}</excludeArtifactIds>
             </configuration>
           </execution>
         </executions>

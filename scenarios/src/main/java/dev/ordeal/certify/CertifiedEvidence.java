@@ -138,11 +138,11 @@ public record CertifiedEvidence(
 
   /** Earlier releases recorded no time if an idle client was never served again. */
   static boolean agree(String promise, Found certified, Found found) {
-    return promise.equals("clients-served-again")
+    boolean isUnrecorded =
+        promise.equals("clients-served-again")
             && certified.outcome() == Outcome.FAIL
-            && certified.value().isEmpty()
-        ? found.outcome() == Outcome.FAIL
-        : agree(certified, found);
+            && certified.value().isEmpty();
+    return isUnrecorded ? found.outcome() == Outcome.FAIL : agree(certified, found);
   }
 
   /** No result depends on the figure of an inconclusive verdict, and releases differ in it. */

@@ -72,6 +72,18 @@ class OwnProjectIT {
     }
   }
 
+  /** Otherwise a project and a checkout would keep replacing each other's image. */
+  @Test
+  @Tag("packaged")
+  void the_artifacts_have_the_same_libraries_for_the_agent_as_the_checkout() throws IOException {
+    String libraries = "reference-agent/target/lib";
+    Path packed = HOME.resolve("docker/target/classes/dev/ordeal/installation");
+    try (Stream<Path> shipped = Files.list(packed.resolve(libraries));
+        Stream<Path> tested = Files.list(HOME.resolve(libraries))) {
+      assertThat(names(shipped)).isNotEmpty().isEqualTo(names(tested));
+    }
+  }
+
   @Test
   @Tag("container")
   @Tag("alone")
