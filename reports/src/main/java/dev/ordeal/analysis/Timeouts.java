@@ -72,7 +72,9 @@ public final class Timeouts {
               && is(probes, first - 1, CommitResult.FAILED)
               && is(probes, end, CommitResult.REFUSED)
               && isStopping(
-                  run, new Span(node, probes.get(first - 1).sentNs(), probes.get(end).atNs()));
+                  run,
+                  new Span(node, probes.get(first - 1).sentNs(), probes.get(end).atNs()),
+                  maxNs);
       if (end > first && !isStandby && !isShutdown) {
         var silence = new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs());
         betweenFaults(run, silence).stream()
@@ -84,13 +86,17 @@ public final class Timeouts {
     return found;
   }
 
-  /** Whether the agent reported a stop from before the span until its end. */
-  private static boolean isStopping(Run run, Span span) {
+  /**
+   * Whether the agent reported a stop from before the span until its end. A replica can reach the
+   * last stage between two samples, so its first report may be up to {@code maxNs} late.
+   */
+  private static boolean isStopping(Run run, Span span, long maxNs) {
     long knownUntilNs = span.fromNs();
     for (var sample : run.evidence().of(Event.AgentSample.class).toList()) {
+      long delayNs = sample.role().equals(Optional.of("replica")) ? maxNs : 0;
       if (sample.node().equals(span.node())
           && sample.state().equals(Optional.of("stopping"))
-          && sample.atNs() <= knownUntilNs) {
+          && sample.atNs() <= Math.max(knownUntilNs, span.fromNs() + delayNs)) {
         knownUntilNs = Math.max(knownUntilNs, sample.atNs() + AGENT_GAP_NS);
       }
     }

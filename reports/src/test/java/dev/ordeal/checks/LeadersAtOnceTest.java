@@ -287,6 +287,18 @@ class LeadersAtOnceTest {
         "at the same time");
   }
 
+  @Test
+  void only_a_replica_may_report_its_stop_just_after_it_fell_silent() {
+    Runs.passes(ONE, firstReportedAt(2_500, "replica"));
+    Runs.cannotSay(ONE, firstReportedAt(2_500, "primary"), "did not answer");
+    Runs.cannotSay(ONE, firstReportedAt(3_100, "replica"), "did not answer");
+  }
+
+  private static EvidenceBuilder firstReportedAt(long atMs, String role) {
+    return silentBetween(CommitResult.FAILED, CommitResult.REFUSED, 4, 5)
+        .add(stopping(atMs, Optional.of(role)));
+  }
+
   /** node1 is silent from 2 to 6 s. */
   private static EvidenceBuilder silentBetween(
       CommitResult before, CommitResult after, long... stoppingAtSeconds) {
@@ -300,19 +312,22 @@ class LeadersAtOnceTest {
             .commits("node2", 0, 8_000, CommitResult.COMMITTED, 2)
             .commits("node3", 0, 8_000, CommitResult.READ_ONLY, 2);
     for (long second : stoppingAtSeconds) {
-      long atNs = second * 1_000_000_000;
-      run.add(
-          new Event.AgentSample(
-              atNs,
-              atNs,
-              "node1",
-              Reach.ANSWERED,
-              Optional.of(503),
-              Optional.of(503),
-              Optional.of("stopping"),
-              Optional.empty(),
-              Optional.empty()));
+      run.add(stopping(second * 1_000, Optional.empty()));
     }
     return run.ended(8_000);
+  }
+
+  private static Event stopping(long atMs, Optional<String> role) {
+    long atNs = atMs * 1_000_000;
+    return new Event.AgentSample(
+        atNs,
+        atNs,
+        "node1",
+        Reach.ANSWERED,
+        Optional.of(503),
+        Optional.of(503),
+        Optional.of("stopping"),
+        role,
+        Optional.empty());
   }
 }
