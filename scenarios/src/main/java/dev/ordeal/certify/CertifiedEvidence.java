@@ -127,7 +127,7 @@ public record CertifiedEvidence(
     for (Verdict verdict : Judgement.of(scenario, evidence).verdicts()) {
       Found certified = trial.promises().get(verdict.promise());
       Found found = Found.of(verdict);
-      if (certified != null && !agree(verdict.promise(), certified, found)) {
+      if (certified != null && !agree(certified, found) && !lacksOnlyWait(certified, verdict)) {
         contradictions.add(
             "%s: %s is %s, but the certificate states %s"
                 .formatted(run.path(), verdict.promise(), describe(found), describe(certified)));
@@ -137,12 +137,11 @@ public record CertifiedEvidence(
   }
 
   /** Earlier releases recorded no time if an idle client was never served again. */
-  static boolean agree(String promise, Found certified, Found found) {
-    boolean isUnrecorded =
-        promise.equals("clients-served-again")
-            && certified.outcome() == Outcome.FAIL
-            && certified.value().isEmpty();
-    return isUnrecorded ? found.outcome() == Outcome.FAIL : agree(certified, found);
+  static boolean lacksOnlyWait(Found certified, Verdict judged) {
+    return certified.outcome() == Outcome.FAIL
+        && certified.value().isEmpty()
+        && judged.outcome() == Outcome.FAIL
+        && judged.figures().stream().anyMatch(figure -> figure.name().equals("never served again"));
   }
 
   /** No result depends on the figure of an inconclusive verdict, and releases differ in it. */

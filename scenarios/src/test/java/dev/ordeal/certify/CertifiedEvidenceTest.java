@@ -3,7 +3,10 @@ package dev.ordeal.certify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification.Found;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
+import java.util.List;
 import java.util.OptionalDouble;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,18 +14,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CertifiedEvidenceTest {
   @ParameterizedTest
   @CsvSource({
-    "clients-served-again, FAIL, FAIL, true",
-    "clients-served-again, PASS, FAIL, false",
-    "clients-served-again, FAIL, PASS, false",
-    "service-restored, FAIL, FAIL, false"
+    "never served again, FAIL, FAIL, true",
+    "never served again, PASS, FAIL, false",
+    "never served again, FAIL, PASS, false",
+    "last served again, FAIL, FAIL, false"
   })
   void only_the_wait_of_unserved_clients_may_be_missing(
-      String promise, Outcome certified, Outcome judged, boolean agrees) {
+      String figure, Outcome certified, Outcome judged, boolean agrees) {
+    var verdict =
+        new Verdict(
+            "clients-served-again", "", judged, "", List.of(), List.of(new Figure(figure, 1, "1")));
     assertThat(
-            CertifiedEvidence.agree(
-                promise,
-                new Found(certified, OptionalDouble.empty()),
-                new Found(judged, OptionalDouble.of(60))))
+            CertifiedEvidence.lacksOnlyWait(new Found(certified, OptionalDouble.empty()), verdict))
         .isEqualTo(agrees);
   }
 }
