@@ -77,6 +77,7 @@ table inet $name {
         oif lo accept; tcp sport $ssh_port accept; udp dport { 67, 547 } accept; meta l4proto ipv6-icmp accept;
         $ip daddr $client $ip saddr $own tcp sport { $1 } accept
     }
+    chain forwarded { type filter hook forward priority -10; policy drop; }
 }
 table arp $name {
     chain outgoing { type filter hook output priority -10; arp saddr ip != $spared drop; }
