@@ -69,6 +69,8 @@ class DrillIT {
           "--cap-add=NET_ADMIN",
           "--cap-add=SYS_PTRACE",
           "--security-opt=apparmor=unconfined",
+          // A former holder of the virtual address would forward its packets, and hide stale ARP.
+          "--sysctl=net.ipv4.ip_forward=0",
           "--tmpfs=/run",
           "--tmpfs=/run/lock",
           "ordeal-test/host:local",
