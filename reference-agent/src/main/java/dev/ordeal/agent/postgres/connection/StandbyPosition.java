@@ -78,11 +78,11 @@ public final class StandbyPosition {
 
   private ServerAnswer complete(ServerAnswer answer, Lsn replayed)
       throws IOException, SQLException {
-    List<Integer> passed = files.startedBefore(replaying, replayed);
+    List<Integer> passed = files.forkedBefore(replaying, replayed);
     if (!passed.isEmpty() && !queriedAt.equals(Optional.of(replayed))) {
       replaying = replayedTimeline.query();
       queriedAt = Optional.of(replayed);
-      passed = files.startedBefore(replaying, replayed);
+      passed = files.forkedBefore(replaying, replayed);
     }
     if (followsOneOf(passed, answer)) {
       return answer.withWal(Optional.of(replaying), Optional.empty()).notStreaming();

@@ -106,7 +106,7 @@ final class LockedStandby {
 
   /** Only the server could then tell which branch it follows. */
   private boolean isPastFork(WalEnd.Point end) throws IOException {
-    return !directory.timelineFiles().startedBefore(end.timeline(), end.position()).isEmpty();
+    return !directory.timelineFiles().forkedBefore(end.timeline(), end.position()).isEmpty();
   }
 
   /** With the major version only; the postmaster writes {@code postmaster.opts} as it starts. */

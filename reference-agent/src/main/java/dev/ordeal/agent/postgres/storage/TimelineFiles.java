@@ -39,15 +39,23 @@ public record TimelineFiles(WalFolder folder) {
     return later;
   }
 
-  /** Of the timelines {@link #after} this one, those that start before {@code position}. */
-  public List<Integer> startedBefore(int timeline, Lsn position) throws IOException {
-    List<Integer> started = new ArrayList<>();
+  /**
+   * Of the timelines {@link #after} this one, those whose history leaves it before {@code
+   * position}. A descendant of such a timeline counts too, however late it starts.
+   */
+  public List<Integer> forkedBefore(int timeline, Lsn position) throws IOException {
+    List<Integer> forked = new ArrayList<>();
     for (int later : after(timeline)) {
-      if (startOf(later).filter(start -> start.compareTo(position) < 0).isPresent()) {
-        started.add(later);
+      List<HistoryLine> lines = history(later);
+      long shared = lines.stream().filter(line -> line.timeline() <= timeline).count();
+      // A later entry is lower if a standby was promoted before it reached its target timeline.
+      if (lines.stream()
+          .skip(Math.max(0, shared - 1))
+          .anyMatch(line -> line.at().compareTo(position) < 0)) {
+        forked.add(later);
       }
     }
-    return started;
+    return forked;
   }
 
   /**
