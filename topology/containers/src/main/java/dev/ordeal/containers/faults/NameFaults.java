@@ -93,6 +93,10 @@ final class NameFaults {
     if (peers.isEmpty() || peers.values().stream().anyMatch(moved::contains)) {
       throw new NoFaultTarget(name + " has no running peer, or has a new address already");
     }
+    NodeName host = fault.component().host();
+    if (context.machine(host).status().equals("exited")) {
+      context.repeatUntilDone(LIMIT, () -> moved.requireNoPendingConnection(host));
+    }
     InjectedFault.Healing back =
         () -> {
           context.repeatUntilDone(

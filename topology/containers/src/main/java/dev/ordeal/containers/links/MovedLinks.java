@@ -39,6 +39,18 @@ public final class MovedLinks {
   }
 
   /**
+   * Fails while Toxiproxy is still connecting to a member that has stopped. An attempt that began
+   * as its container ended is refused only when it is retransmitted. If the member starts before
+   * that, it gets a connection through its silent first address, and sends its messages there.
+   */
+  public void requireNoPendingConnection(NodeName stopped) throws IOException {
+    String pending = filter.run("ss -Htn state syn-sent dst " + addresses.of(stopped));
+    if (!pending.isBlank()) {
+      throw new IOException("Toxiproxy is still connecting to " + stopped);
+    }
+  }
+
+  /**
    * @param links the first address of each, by its source
    */
   public synchronized void add(Map<NodeName, String> links) throws IOException {

@@ -121,11 +121,13 @@ public final class PacketFilter {
     run("[[ -e " + MISSING + " ]] || nft '" + script() + "'");
   }
 
-  void run(String command) throws IOException {
+  /** Returns its output. */
+  String run(String command) throws IOException {
     ExecAnswer answer = shell.run(command, LIMIT);
     if (!answer.ok()) {
       throw new IOException("nft: " + answer.describe());
     }
+    return answer.output();
   }
 
   void close() {
