@@ -8,9 +8,10 @@ import java.time.Duration;
  *
  * <p>Commits are sampled most often, because they reveal the phases of a failover and two writers
  * at once; everything else changes no faster than the loops of agents and proxies. Without recent
- * events the sensors sample less often, but those that checks rely on never so rarely that a gap
- * counts as silence (1 s). At rest they may together use 15 % of one core ({@code ordeal doctor
- * --at-rest}), since a larger load would distort the run.
+ * events the sensors sample less often, but for those that checks rely on, the interval plus a
+ * timeout must stay below the gap that makes a check inconclusive (1 s). At rest they may together
+ * use 15 % of one core ({@code ordeal doctor --at-rest}), since a larger load would distort the
+ * run.
  */
 public record SamplingIntervals(
     Interval server,
@@ -38,7 +39,7 @@ public record SamplingIntervals(
       new SamplingIntervals(
           Interval.ofMillis(100, 3),
           new Interval(Duration.ofMillis(20), 4, Duration.ofSeconds(2)),
-          Interval.ofMillis(300, 2),
+          Interval.ofMillis(300, 1),
           Interval.ofMillis(1000, 3),
           Interval.ofMillis(100, 3),
           Duration.ofMillis(500));

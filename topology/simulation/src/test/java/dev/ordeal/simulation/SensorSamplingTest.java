@@ -162,6 +162,16 @@ final class SensorSamplingTest {
         });
   }
 
+  /** A gap of more than 1 s between recorded samples makes a check inconclusive. */
+  @Test
+  void a_timeout_at_the_lowest_rate_leaves_no_gap_in_the_evidence() {
+    SamplingIntervals usual = SamplingIntervals.USUAL;
+
+    assertThat(List.of(usual.server(), usual.commit(), usual.agent(), usual.proxy()))
+        .map(each -> each.active().multipliedBy(each.calmEvery()).plus(usual.silence()))
+        .allSatisfy(gap -> assertThat(gap).isLessThan(Duration.ofSeconds(1)));
+  }
+
   @Test
   void a_short_timeout_of_fast_failover_keeps_the_rate_high() {
     var change =
