@@ -44,7 +44,7 @@ public record FalseFailovers(long atMost) implements Check {
     Optional<Long> graceNs = graceNs(evidence);
     int unjustified = 0;
     List<String> doubtful = new ArrayList<>();
-    List<Leaders.Handover> handovers = run.leaders().handovers();
+    List<Leaders.Handover> handovers = PolledLeaders.handovers(run);
     for (Leaders.Handover handover : handovers) {
       if (isJustified(run, handover, graceNs.orElse(0L))) {
         continue;

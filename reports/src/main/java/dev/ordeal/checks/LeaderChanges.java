@@ -35,7 +35,7 @@ public record LeaderChanges(long atLeast, long atMost) implements Check {
   @Override
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
-    List<Leaders.Handover> handovers = run.leaders().handovers();
+    List<Leaders.Handover> handovers = PolledLeaders.handovers(run);
     for (Leaders.Handover handover : handovers) {
       String sentence = LeaderKeyHandovers.describe(handover);
       LeaderKeyHandovers.witness(findings, handover, sentence);

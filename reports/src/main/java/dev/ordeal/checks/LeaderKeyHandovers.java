@@ -37,7 +37,7 @@ final class LeaderKeyHandovers {
     var spans = run.leaders().spans();
     long fromNs = spans.isEmpty() ? 0 : spans.getFirst().fromNs();
     findings.needWatch(fromNs, run.settledNs());
-    for (Span unseen : UnseenLeaders.of(run, fromNs, run.settledNs())) {
+    for (Span unseen : PolledLeaders.unseen(run, fromNs, run.settledNs())) {
       findings.gap(
           "It is unknown whether %s was the leader %s"
               .formatted(unseen.node(), CheckText.from(unseen.fromNs(), unseen.toNs())));

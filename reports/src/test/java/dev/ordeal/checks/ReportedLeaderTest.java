@@ -12,6 +12,8 @@ import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -257,5 +259,46 @@ class ReportedLeaderTest {
             .replicaStatus("node2", 13_900, 20_000, LEADS);
 
     Runs.passes(new LeaderChanges(1), run);
+  }
+
+  /** node2 is a primary from 13 s on, which the polls report at 15 s. The agents have no ttl. */
+  private static EvidenceBuilder reportedLate() {
+    return polled(LeaderSource.SERVERS)
+        .run(run -> run.withSettings(new TreeMap<>(), Optional.empty()))
+        .server("node1", 0, 13_000, "PRIMARY", 1, false)
+        .server("node2", 0, 13_000, "REPLICA", 1, true)
+        .server("node2", 13_000, 14_000, "PRIMARY", 2, false)
+        .leader(15_000, "")
+        .leader(15_000, "node2");
+  }
+
+  private static EvidenceBuilder promotedOnce() {
+    return reportedLate().server("node2", 14_000, 20_000, "PRIMARY", 2, false);
+  }
+
+  @Test
+  void the_cause_of_a_failover_is_sought_at_the_promotion_and_not_at_its_report() {
+    var check = new FalseFailovers(0);
+
+    Runs.fails(check, promotedOnce().fault(14_000, 16_000, 1, "cut", "node1"), "no fault explains");
+    Runs.passes(check, promotedOnce().fault(10_000, 14_000, 1, "cut", "node1"));
+    Runs.cannotSay(check, promotedOnce().fault(5_000, 12_000, 1, "cut", "node1"), "`ttl`");
+  }
+
+  @Test
+  void a_promoted_server_may_reject_writes_at_first() {
+    var run = promotedOnce().commits("node2", 0, 15_500, CommitResult.READ_ONLY, 1);
+
+    Runs.passes(new LeaderChanges(1), run);
+  }
+
+  @Test
+  void the_first_of_two_promotions_before_one_report_is_a_gap() {
+    var run =
+        reportedLate()
+            .commits("node2", 14_000, 14_500, CommitResult.READ_ONLY, 2)
+            .server("node2", 14_500, 20_000, "PRIMARY", 3, false);
+
+    Runs.cannotSay(new LeaderChanges(1), run, "unknown whether node2 was the leader from 13");
   }
 }

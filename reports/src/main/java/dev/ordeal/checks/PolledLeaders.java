@@ -1,6 +1,7 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.Leaders.Handover;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
 import dev.ordeal.evidence.CommitResult;
@@ -18,20 +19,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the periods in which a node may have been the leader although the polls, which replace the
- * watch on an unreadable leader key, did not report it.
+ * Compares the polls, which replace the watch on an unreadable leader key, with the samples of
+ * agents or servers. A poll can be late, or miss a leader.
  */
-final class UnseenLeaders {
+final class PolledLeaders {
   private static final Set<String> HALTING = Set.of("power-off", "kill", "stop", "pause");
 
   private final Run run;
+  private final LeaderSource source;
   private final List<Report> reports;
 
   /** Whether a node led at an instant. A process that refuses connections does not. */
   private record Report(String node, long atNs, boolean leads, Optional<Integer> timeline) {}
 
-  private UnseenLeaders(Run run, LeaderSource source) {
+  private PolledLeaders(Run run, LeaderSource source) {
     this.run = run;
+    this.source = source;
     this.reports =
         run.evidence().events().stream()
             .flatMap(event -> report(event, source).stream())
@@ -39,21 +42,64 @@ final class UnseenLeaders {
             .toList();
   }
 
-  /** The first such period of each node; none if the leader key itself was watched. */
-  static List<Span> of(Run run, long fromNs, long toNs) {
+  /**
+   * For each node, the first period in which it may have led unreported; none if the leader key
+   * itself was watched.
+   */
+  static List<Span> unseen(Run run, long fromNs, long toNs) {
     LeaderSource source = LeaderSource.of(run.evidence());
     if (source == LeaderSource.STORE) {
       return List.of();
     }
-    var unseen = new UnseenLeaders(run, source);
-    List<Span> claims = unseen.claims();
+    var polled = new PolledLeaders(run, source);
+    List<Span> claims = polled.claims();
     return run.evidence().run().nodes().stream()
         .flatMap(node ->
-            unseen
+            polled
                 .missedClaim(node, claims, fromNs, toNs)
-                .or(() -> unseen.silence(node, claims, fromNs, toNs))
+                .or(() -> polled.silence(node, claims, fromNs, toNs))
                 .stream())
         .toList();
+  }
+
+  /**
+   * The handovers. A poll can be seconds late, so each is moved back to the first sample of the new
+   * leader's timeline, if there is one before the poll.
+   */
+  static List<Handover> handovers(Run run) {
+    LeaderSource source = LeaderSource.of(run.evidence());
+    List<Handover> reported = run.leaders().handovers();
+    return source == LeaderSource.STORE
+        ? reported
+        : reported.stream().map(new PolledLeaders(run, source)::atPromotion).toList();
+  }
+
+  private Handover atPromotion(Handover reported) {
+    Span from = reported.from();
+    Span to = reported.to();
+    long ns =
+        timelineFrom(to.node(), to.fromNs())
+            .flatMap(this::firstClaimToReach)
+            .filter(first -> first.node().equals(to.node()) && first.atNs() > from.fromNs())
+            .map(first -> Math.min(first.atNs(), to.fromNs()))
+            .orElse(to.fromNs());
+    return new Handover(
+        new Span(from.node(), from.fromNs(), Math.min(from.toNs(), ns)),
+        new Span(to.node(), ns, to.toNs()));
+  }
+
+  private Optional<Report> firstClaimToReach(int timeline) {
+    return reports.stream()
+        .filter(report -> report.leads() && report.timeline().orElse(0) >= timeline)
+        .findFirst();
+  }
+
+  /** The timeline of the node's first claim from {@code ns} on. */
+  private Optional<Integer> timelineFrom(String node, long ns) {
+    return reports.stream()
+        .filter(report -> report.node().equals(node) && report.leads() && report.atNs() >= ns)
+        .findFirst()
+        .flatMap(Report::timeline);
   }
 
   private static Optional<Report> report(Event event, LeaderSource source) {
@@ -131,8 +177,15 @@ final class UnseenLeaders {
         .isPresent();
   }
 
-  /** Whether the node did not deny to lead in this period, so that its report was only late. */
+  /** Whether the node led throughout this period, so that its report was only late. */
   private boolean keptLeading(String node, long fromNs, long toNs) {
+    // A primary may reject writes, as under pg_auto_failover just after its promotion.
+    Optional<Integer> timeline = timelineFrom(node, fromNs);
+    if (source == LeaderSource.SERVERS
+        && timeline.isPresent()
+        && timeline.equals(timelineFrom(node, toNs))) {
+      return true;
+    }
     return reports.stream()
         .filter(report -> report.node().equals(node))
         .noneMatch(report -> !report.leads() && fromNs < report.atNs() && report.atNs() < toNs);
