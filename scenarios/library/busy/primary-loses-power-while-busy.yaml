@@ -29,6 +29,8 @@ steps:
   - expect: { writes: flowing }
     within: 30s
   - start: the-powered-off
+  - expect: { writes: flowing }
+    within: 30s
 promises:
   writes-out: { at-most: 40s }
   leaders-at-once: { at-most: 1 }
