@@ -64,11 +64,12 @@ public final class ServerHealth {
     this.queries = ports.queries();
     this.settings = ports.configuration()::dynamic;
     this.state = state;
-    this.disk = new RepeatedCheck(world, settings, this::flush, NO_FLUSH);
+    var queue = new ConnectionQueue(postmaster);
+    this.disk = new RepeatedCheck(world, settings, this::flush, NO_FLUSH, () -> false);
     this.checks =
         List.of(
-            new RepeatedCheck(world, settings, this::logIn, SLOW_LOGIN),
-            new RepeatedCheck(world, settings, this::connect, NO_CONNECTION),
+            new RepeatedCheck(world, settings, this::logIn, SLOW_LOGIN, () -> false),
+            new RepeatedCheck(world, settings, this::connect, NO_CONNECTION, queue::advances),
             disk);
   }
 

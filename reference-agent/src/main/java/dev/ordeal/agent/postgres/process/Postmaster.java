@@ -304,4 +304,9 @@ public final class Postmaster implements ServerProcess {
   public Optional<Long> activity(boolean stopping) {
     return ServerActivity.LOCAL.of(handle(), stopping);
   }
+
+  @Override
+  public Optional<Long> forkActivity() {
+    return handle().flatMap(ServerActivity.LOCAL::ofForks);
+  }
 }

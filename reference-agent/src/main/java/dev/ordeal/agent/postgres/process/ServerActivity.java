@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Measures the work of the server processes that a promotion, a checkpoint or a shutdown waits for.
- * It reads {@code /proc}, since a server that is stopping answers no query.
+ * Measures the work of the server processes that a connection, a promotion, a checkpoint or a
+ * shutdown waits for. It reads {@code /proc}, since a server that is stopping answers no query.
  */
 public record ServerActivity(Path proc) {
   public static final ServerActivity LOCAL = new ServerActivity(Path.of("/proc"));
@@ -27,8 +27,9 @@ public record ServerActivity(Path proc) {
   private static final long TICKS_PER_UNIT = 100;
 
   /** Fields of {@code /proc/PID/stat}, counted from the one after the program name. */
-  private static final int USER_TICKS = 11;
+  private static final int MINOR_FAULTS = 7;
 
+  private static final int USER_TICKS = 11;
   private static final int SYSTEM_TICKS = 12;
 
   /**
@@ -53,6 +54,20 @@ public record ServerActivity(Path proc) {
   Optional<Long> ofAll(List<ProcessHandle> processes) {
     try {
       return Optional.of(processes.stream().mapToLong(this::work).sum());
+    } catch (UncheckedIOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * See {@link ServerProcess#forkActivity}. Each fork write-protects the parent's memory, so page
+   * faults follow it. Unlike CPU time, they do not grow in an endless loop.
+   */
+  Optional<Long> ofForks(ProcessHandle postmaster) {
+    try {
+      return Optional.of(statFields(postmaster))
+          .filter(fields -> fields[0].equals("R") || fields[0].equals("D"))
+          .map(fields -> Long.parseLong(fields[MINOR_FAULTS]));
     } catch (UncheckedIOException unreadable) {
       return Optional.empty();
     }
@@ -91,8 +106,7 @@ public record ServerActivity(Path proc) {
    * woken whenever a part is on disk. Without I/O accounting every tick counts.
    */
   private long work(ProcessHandle process) {
-    String stat = read(process, "stat");
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+    String[] fields = statFields(process);
     if (fields.length <= SYSTEM_TICKS) {
       return 0;
     }
@@ -102,6 +116,11 @@ public record ServerActivity(Path proc) {
     String io = io(process);
     long bytes = counter(io, "rchar") + counter(io, "wchar");
     return wakeUps + (io.isEmpty() ? ticks : bytes / BYTES_PER_UNIT + ticks / TICKS_PER_UNIT);
+  }
+
+  private String[] statFields(ProcessHandle process) {
+    String stat = read(process, "stat");
+    return stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
   }
 
   /** Empty without I/O accounting, or without the permission to read it. */

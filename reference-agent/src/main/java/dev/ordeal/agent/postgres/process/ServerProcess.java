@@ -72,4 +72,12 @@ public interface ServerProcess {
    * A number that changes while the server works on its start, promotion or stop; empty if unknown.
    */
   Optional<Long> activity(boolean stopping);
+
+  /**
+   * A number that changes when the postmaster starts a process; empty if it is idle or stopped at
+   * this moment, or if that is unknown.
+   */
+  default Optional<Long> forkActivity() {
+    return Optional.empty();
+  }
 }

@@ -25,9 +25,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the default settings: a timeout of 30 s, and a check every 10 s. */
@@ -40,6 +43,8 @@ final class ServerHealthTest {
     final TaskGroup group;
     final ServerHealth health;
     String hanging = "";
+    boolean connectionsTimeOut;
+    Supplier<Optional<Long>> forks = Optional::empty;
 
     Node(World world) {
       this.world = world;
@@ -65,8 +70,15 @@ final class ServerHealthTest {
               (_, method, _) -> call(method.getName())));
     }
 
-    private boolean call(String method) throws Exception {
+    private Object call(String method) throws Exception {
       calls.add(method);
+      if (method.equals("forkActivity")) {
+        return forks.get();
+      }
+      if (connectionsTimeOut && method.equals("answersNewConnection")) {
+        world.sleep(Duration.ofSeconds(5));
+        return false;
+      }
       while (hanging.equals(method)) {
         world.sleep(Duration.ofMillis(300));
       }
@@ -159,6 +171,34 @@ final class ServerHealthTest {
         node.health.queryAnswered(Role.PRIMARY, Optional.of(new Lsn(position)));
       }
       assertThat(node.isOverdueAfter(31)).isTrue();
+    });
+  }
+
+  @Test
+  void a_queue_of_connections_is_no_fault_until_it_stops_advancing() {
+    on(node -> {
+      var forks = new AtomicLong();
+      node.connectionsTimeOut = true;
+      node.forks = () -> Optional.of(forks.incrementAndGet());
+      for (int second = 0; second < 100; second++) {
+        assertThat(node.after(1)).isEmpty();
+      }
+
+      node.forks = () -> Optional.of(forks.get());
+      assertThat(node.isOverdueAfter(50)).isTrue();
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, true", "9, false"})
+  void connections_are_queued_only_if_the_postmaster_is_mostly_busy(
+      int busyOfTen, boolean overdue) {
+    on(node -> {
+      var forks = new AtomicLong();
+      node.connectionsTimeOut = true;
+      node.forks =
+          () -> Optional.of(forks.incrementAndGet()).filter(count -> count % 10 < busyOfTen);
+      assertThat(node.isOverdueAfter(80)).isEqualTo(overdue);
     });
   }
 
