@@ -107,11 +107,18 @@ public final class Sensors {
     }
   }
 
-  /** Starts every sensor. */
+  /**
+   * Starts every sensor. Test writes must not queue behind the workload's clients, because a gap
+   * between them could hide a split brain. The other sensors do, so their delay reveals overload.
+   */
   public void start() {
     raise();
     for (SensorTask sensorTask : sensorTasks) {
-      tasks.add(group.spawn(sensorTask.sensor() + " " + sensorTask.target(), sensorTask::run));
+      String name = sensorTask.sensor() + " " + sensorTask.target();
+      tasks.add(
+          sensorTask.sensor() == Sensor.COMMIT
+              ? group.spawnDedicated(name, sensorTask::run)
+              : group.spawn(name, sensorTask::run));
     }
   }
 

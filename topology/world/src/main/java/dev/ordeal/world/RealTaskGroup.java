@@ -11,8 +11,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Virtual threads. They are killed by interruption, which also ends a blocking socket read, and
- * frozen at their next wait.
+ * Threads that are frozen at their next wait and killed by interruption, which also ends a blocking
+ * socket read of a virtual thread.
  */
 final class RealTaskGroup implements TaskGroup {
   private static final ScopedValue<RealTaskGroup> CURRENT = ScopedValue.newInstance();
@@ -37,6 +37,15 @@ final class RealTaskGroup implements TaskGroup {
 
   @Override
   public Task spawn(String taskName, Runnable work) {
+    return start(Thread.ofVirtual(), taskName, work);
+  }
+
+  @Override
+  public Task spawnDedicated(String taskName, Runnable work) {
+    return start(Thread.ofPlatform().daemon(), taskName, work);
+  }
+
+  private Task start(Thread.Builder builder, String taskName, Runnable work) {
     var task = new RealTask(taskName);
     lock.lock();
     try {
@@ -45,7 +54,7 @@ final class RealTaskGroup implements TaskGroup {
       }
       threads.removeIf(thread -> !thread.isAlive() && thread.getState() != Thread.State.NEW);
       Thread thread =
-          Thread.ofVirtual()
+          builder
               .name(name + "/" + taskName)
               .unstarted(
                   () -> ScopedValue.where(CURRENT, this).run(() -> task.run(work, errorListener)));

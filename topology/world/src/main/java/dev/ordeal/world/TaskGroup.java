@@ -12,6 +12,14 @@ public interface TaskGroup {
    */
   Task spawn(String taskName, Runnable work);
 
+  /**
+   * As {@link #spawn}, for a task that must run on time even if thousands of others are ready. It
+   * must not block in a socket call, which {@link #kill} would not end.
+   */
+  default Task spawnDedicated(String taskName, Runnable work) {
+    return spawn(taskName, work);
+  }
+
   /** Ends every task of the group: none of them runs any further step. Idempotent. */
   void kill();
 

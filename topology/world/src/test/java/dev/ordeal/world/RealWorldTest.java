@@ -50,6 +50,27 @@ class RealWorldTest extends WorldContract {
   }
 
   @Test
+  void a_dedicated_task_runs_while_others_occupy_every_carrier_thread() {
+    World world = RealWorld.of(1);
+    TaskGroup group = world.group("g");
+    for (int i = 0; i < 1000; i++) {
+      group.spawn(
+          "busy",
+          () -> {
+            while (!group.isKilled()) {
+              Thread.onSpinWait();
+            }
+          });
+    }
+    try {
+      Task task = group.spawnDedicated("on time", () -> world.sleep(Duration.ofMillis(1)));
+      assertThat(task.join(TIMEOUT)).isTrue();
+    } finally {
+      group.kill();
+    }
+  }
+
+  @Test
   void a_foreign_thread_may_put_into_a_mailbox() {
     World world = RealWorld.of(1);
     Mailbox<String> mailbox = world.mailbox();

@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -23,9 +25,13 @@ final class KeptConnection implements AutoCloseable {
   /** A login that hangs is tried again after this time; the server's own limit is a minute. */
   private static final Duration LOGIN = Duration.ofSeconds(5);
 
+  private static final Executor PLATFORM_THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("probe-", 1).factory());
+
   private final Endpoint endpoint;
   private final Login login;
   private final Duration loginLimit;
+  private final Executor executor;
 
   /** Held during a query; waiting for it counts towards a caller's limit. */
   private final ReentrantLock turn = new ReentrantLock();
@@ -44,9 +50,19 @@ final class KeptConnection implements AutoCloseable {
   }
 
   KeptConnection(Endpoint endpoint, Login login, Duration loginLimit) {
+    this(endpoint, login, loginLimit, Thread::startVirtualThread);
+  }
+
+  private KeptConnection(Endpoint endpoint, Login login, Duration loginLimit, Executor executor) {
     this.endpoint = endpoint;
     this.login = login;
     this.loginLimit = loginLimit;
+    this.executor = executor;
+  }
+
+  /** A connection whose queries do not queue behind the virtual threads of the workload. */
+  static KeptConnection dedicated(Endpoint endpoint, Login login) {
+    return new KeptConnection(endpoint, login, LOGIN, PLATFORM_THREADS);
   }
 
   /**
@@ -73,7 +89,7 @@ final class KeptConnection implements AutoCloseable {
     await(pending, deadline);
     FutureTask<T> task = new FutureTask<>(() -> query.run(connected()));
     pending = task;
-    Thread.ofVirtual().name("probe " + endpoint).start(task);
+    executor.execute(task);
     try {
       T answer = task.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       pending = null;

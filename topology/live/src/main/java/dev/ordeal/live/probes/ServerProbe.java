@@ -83,7 +83,7 @@ final class ServerProbe implements AutoCloseable {
   ServerProbe(Endpoint endpoint, Login login) {
     this.prefix = WorkloadTables.prefix(login);
     this.views = new KeptConnection(endpoint, login);
-    this.commits = new KeptConnection(endpoint, login);
+    this.commits = KeptConnection.dedicated(endpoint, login);
     this.queries = new KeptConnection(endpoint, login);
   }
 
