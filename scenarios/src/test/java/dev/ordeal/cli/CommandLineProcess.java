@@ -31,6 +31,12 @@ final class CommandLineProcess implements AutoCloseable {
 
   static CommandLineProcess start(Path folder, Map<String, String> variables, String... arguments)
       throws IOException {
+    return start(folder, variables, List.of(), arguments);
+  }
+
+  static CommandLineProcess start(
+      Path folder, Map<String, String> variables, List<String> javaOptions, String... arguments)
+      throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -48,8 +54,9 @@ final class CommandLineProcess implements AutoCloseable {
                 "-Dordeal.home=" + System.getProperty("ordeal.home"),
                 "-Dordeal.sockets=" + folder.resolve("doors"),
                 "-cp",
-                System.getProperty("java.class.path"),
-                Ordeal.class.getName()));
+                System.getProperty("java.class.path")));
+    command.addAll(javaOptions);
+    command.add(Ordeal.class.getName());
     command.addAll(List.of(arguments));
     Path output = Files.createTempFile(folder, arguments[0], ".out");
     var builder = new ProcessBuilder(command);

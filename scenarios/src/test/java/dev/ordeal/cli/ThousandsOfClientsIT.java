@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -25,6 +27,9 @@ class ThousandsOfClientsIT {
   private static final Path LIBRARY =
       Path.of(System.getProperty("ordeal.home"), "scenarios/library/production");
 
+  /** As the launcher sets them for idle clients. */
+  private static final List<String> LAUNCHER_OPTIONS = List.of("-Xmn32m");
+
   private static final String MEASURING_STEP =
       """
         - exec: { on: proxy, run: "grep -l haproxy /proc/[0-9]*/comm | sed s/comm/status/ | xargs grep -h VmHWM" }
@@ -40,7 +45,9 @@ class ThousandsOfClientsIT {
         Files.readString(LIBRARY.resolve(name)).replace("promises:", MEASURING_STEP + "promises:"));
     var ordeal = new AtomicLong();
 
-    try (var run = CommandLineProcess.start(folder, "run", name, "--runs", "runs")) {
+    try (var run =
+        CommandLineProcess.start(
+            folder, Map.of(), LAUNCHER_OPTIONS, "run", name, "--runs", "runs")) {
       Awaitility.await("the end of the run")
           .atMost(Duration.ofMinutes(10))
           .until(() -> {
