@@ -1,14 +1,15 @@
 scenario: the primary loses power under 5,000 idle clients of PgBouncer
 about: >-
   All clients have to log in again at the new primary, while it is serving the regular load. The
-  lease is long enough to outlast that on a small machine.
+  lease is long enough to outlast that on a small machine. With the default interval and login limit,
+  the clients' retries can keep such a machine overloaded.
 environment:
   based-on: three-nodes
   agent: { ttl: 20s, retry-timeout: 6s }
   proxy: { maximum-connections: 5500, server-connections: 5500, fall: 5 }
   pooler: on
 needs: [pooler]
-workload: { writes: 50/s, idle-clients: 5000 }
+workload: { writes: 50/s, idle-clients: 5000, idle-interval: 20s, idle-login-limit: 30s }
 steps:
   - after: 5s
     power-off: leader
