@@ -7,7 +7,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** Real time: the machine's clocks, and virtual threads that run in parallel. */
+/** Real time: the machine's clocks, and threads that run in parallel. */
 public final class RealWorld implements World {
   private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final long CLOCK_JUMP_NANOS = 200_000_000;

@@ -31,7 +31,7 @@ final class KeptConnection implements AutoCloseable {
   private final Endpoint endpoint;
   private final Login login;
   private final Duration loginLimit;
-  private final Executor executor;
+  private final boolean isDedicated;
 
   /** Held during a query; waiting for it counts towards a caller's limit. */
   private final ReentrantLock turn = new ReentrantLock();
@@ -50,19 +50,19 @@ final class KeptConnection implements AutoCloseable {
   }
 
   KeptConnection(Endpoint endpoint, Login login, Duration loginLimit) {
-    this(endpoint, login, loginLimit, Thread::startVirtualThread);
+    this(endpoint, login, loginLimit, /* isDedicated= */ false);
   }
 
-  private KeptConnection(Endpoint endpoint, Login login, Duration loginLimit, Executor executor) {
+  private KeptConnection(Endpoint endpoint, Login login, Duration loginLimit, boolean isDedicated) {
     this.endpoint = endpoint;
     this.login = login;
     this.loginLimit = loginLimit;
-    this.executor = executor;
+    this.isDedicated = isDedicated;
   }
 
-  /** A connection whose queries do not queue behind the virtual threads of the workload. */
+  /** A connection whose logins and queries do not queue behind the workload's virtual threads. */
   static KeptConnection dedicated(Endpoint endpoint, Login login) {
-    return new KeptConnection(endpoint, login, LOGIN, PLATFORM_THREADS);
+    return new KeptConnection(endpoint, login, LOGIN, /* isDedicated= */ true);
   }
 
   /**
@@ -89,7 +89,11 @@ final class KeptConnection implements AutoCloseable {
     await(pending, deadline);
     FutureTask<T> task = new FutureTask<>(() -> query.run(connected()));
     pending = task;
-    executor.execute(task);
+    if (isDedicated) {
+      PLATFORM_THREADS.execute(task);
+    } else {
+      Thread.ofVirtual().name("probe " + endpoint).start(task);
+    }
     try {
       T answer = task.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       pending = null;
@@ -164,7 +168,9 @@ final class KeptConnection implements AutoCloseable {
     properties.setProperty("connectTimeout", "1");
     properties.setProperty("socketFactory", KeepAliveSockets.class.getName());
     properties.setProperty("ApplicationName", "ordeal probe");
-    return JdbcConnector.open(endpoint, login, properties, loginLimit);
+    return isDedicated
+        ? JdbcConnector.openDedicated(endpoint, login, properties, loginLimit)
+        : JdbcConnector.open(endpoint, login, properties, loginLimit);
   }
 
   private boolean alive() {

@@ -47,11 +47,27 @@ public final class JdbcConnector {
    */
   public static Connection open(Endpoint endpoint, Login login, Properties extra, Duration limit)
       throws SQLException {
-    FutureTask<Connection> opening =
-        new FutureTask<>(
-            () -> DriverManager.getConnection(url(endpoint, login), all(login, extra)));
     // The driver's socket calls end at once when a virtual thread is interrupted.
-    Thread thread = Thread.ofVirtual().name("connect " + endpoint).start(opening);
+    return openOn(Thread.ofVirtual(), endpoint, login, all(login, extra), limit);
+  }
+
+  /** As {@link #open}, but the login does not queue behind virtual threads. */
+  public static Connection openDedicated(
+      Endpoint endpoint, Login login, Properties extra, Duration limit) throws SQLException {
+    Properties all = all(login, extra);
+    // Interrupting a platform thread does not end its read, so an abandoned login must time out.
+    all.setProperty("socketTimeout", Long.toString(limit.toSeconds() + 1));
+    Connection connection = openOn(Thread.ofPlatform().daemon(), endpoint, login, all, limit);
+    connection.setNetworkTimeout(Runnable::run, 0);
+    return connection;
+  }
+
+  private static Connection openOn(
+      Thread.Builder builder, Endpoint endpoint, Login login, Properties properties, Duration limit)
+      throws SQLException {
+    FutureTask<Connection> opening =
+        new FutureTask<>(() -> DriverManager.getConnection(url(endpoint, login), properties));
+    Thread thread = builder.name("connect " + endpoint).start(opening);
     try {
       return opening.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

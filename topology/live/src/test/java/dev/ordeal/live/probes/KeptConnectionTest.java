@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class KeptConnectionTest {
@@ -43,6 +44,33 @@ class KeptConnectionTest {
           assertThat(second.getRemoteSocketAddress()).isNotEqualTo(first.getRemoteSocketAddress());
         }
       }
+    }
+  }
+
+  @Test
+  void a_dedicated_login_needs_no_carrier_thread_and_ends_if_it_hangs() throws IOException {
+    var isBusy = new AtomicBoolean(true);
+    Runnable spin =
+        () -> {
+          while (isBusy.get()) {
+            Thread.onSpinWait();
+          }
+        };
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName(ADDRESS));
+        KeptConnection kept =
+            KeptConnection.dedicated(new Endpoint(ADDRESS, silent.getLocalPort()), LOGIN)) {
+      for (int i = 0; i < 1000; i++) {
+        Thread.startVirtualThread(spin);
+      }
+      silent.setSoTimeout((int) LONG_LIMIT.toMillis());
+      assertIsSilent(kept, Duration.ofMillis(10));
+      try (Socket login = silent.accept()) {
+        isBusy.set(false);
+        login.setSoTimeout((int) LONG_LIMIT.toMillis());
+        assertThat(login.getInputStream().readAllBytes()).asString().contains("ordeal probe");
+      }
+    } finally {
+      isBusy.set(false);
     }
   }
 
