@@ -141,11 +141,11 @@ class LauncherTest {
   }
 
   @Test
-  void a_scenario_with_idle_clients_gets_a_small_young_generation() throws Exception {
+  void a_scenario_with_many_idle_clients_gets_a_small_young_generation() throws Exception {
     writeProgram("jdk/bin/java", "echo \"$*\"");
     Path folder = Files.createDirectories(home.resolve("scenarios/library/production"));
     Path file = Files.writeString(folder.resolve("many.yaml"), "workload: { idle-clients: 5000 }");
-    Files.writeString(folder.resolve("few.yaml"), "workload: { writes: 50/s }");
+    Files.writeString(folder.resolve("few.yaml"), "workload: { idle-clients: 20 }");
     Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
     for (String name : List.of(file.toString(), "many", "production/many.yaml")) {
       assertThat(launched("run " + name, here)).contains("-Xmn32m");
