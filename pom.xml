@@ -252,11 +252,11 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
           <configuration>
-            <!-- Container tests get more carrier threads than CPUs; that would slow down simulations. -->
             <forkCount>${test.processes}</forkCount>
             <!-- The longest come first, so that both processes end at about the same time. -->
             <runOrder>reversealphabetical</runOrder>
-            <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -Djdk.virtualThreadScheduler.parallelism=8</argLine>
+            <!-- More carrier threads than CPUs and a small young generation keep logins from delaying the sensors. -->
+            <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -Djdk.virtualThreadScheduler.parallelism=8 -XX:MaxNewSize=64m</argLine>
             <groups>container | packaged</groups>
             <excludedGroups>${test.omitted}</excludedGroups>
             <!-- Failsafe does not read this property by itself. -->
