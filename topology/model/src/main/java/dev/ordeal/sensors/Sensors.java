@@ -9,6 +9,7 @@ import dev.ordeal.evidence.Sensor;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.sensors.SamplingIntervals.Interval;
 import dev.ordeal.world.Moment;
+import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
 public final class Sensors {
   private final World world;
   private final Recorder recorder;
+  private final QueuedRecorder commits;
   private final SamplingIntervals intervals;
   private final TaskGroup group;
   private final Probes probes;
@@ -40,6 +42,7 @@ public final class Sensors {
       SamplingIntervals intervals) {
     this.world = world;
     this.recorder = recorder;
+    this.commits = new QueuedRecorder(world, recorder);
     this.intervals = intervals;
     this.group = world.group("sensors");
     this.probes = probes;
@@ -83,7 +86,7 @@ public final class Sensors {
       sensorTasks.add(
           new ScheduledSensorTask(
               world,
-              recorder,
+              sensor == Sensor.COMMIT ? commits : recorder,
               sensorTarget,
               interval,
               phase,
@@ -112,6 +115,10 @@ public final class Sensors {
    * between them could hide a split brain. The other sensors do, so their delay reveals overload.
    */
   public void start() {
+    // Recording takes no simulated time, and another task would change what every seed does.
+    if (!(world instanceof SimulatedWorld)) {
+      commits.start(group);
+    }
     raise();
     for (SensorTask sensorTask : sensorTasks) {
       String name = sensorTask.sensor() + " " + sensorTask.target();
@@ -144,9 +151,13 @@ public final class Sensors {
    * stops last, because every recorded commit must be matched with the leader at that time.
    */
   public void stop() {
-    close(sensorTask -> sensorTask instanceof ScheduledSensorTask);
-    close(sensorTask -> sensorTask instanceof LeaderKeySensorTask);
-    group.kill();
+    try {
+      close(sensorTask -> sensorTask instanceof ScheduledSensorTask);
+      close(sensorTask -> sensorTask instanceof LeaderKeySensorTask);
+      commits.drain();
+    } finally {
+      group.kill();
+    }
   }
 
   private void close(Predicate<SensorTask> selected) {

@@ -22,7 +22,7 @@ final class RealTaskGroup implements TaskGroup {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition thawed = lock.newCondition();
   private final List<Thread> threads = new ArrayList<>();
-  private boolean frozen;
+  private volatile boolean frozen;
   private volatile boolean killed;
 
   RealTaskGroup(String name, RealWorld.ErrorListener errorListener) {
@@ -130,6 +130,10 @@ final class RealTaskGroup implements TaskGroup {
   }
 
   private void awaitThaw() throws InterruptedException {
+    // Without the lock, so that a dedicated task does not queue behind virtual threads.
+    if (!frozen && !killed) {
+      return;
+    }
     lock.lock();
     try {
       while (frozen && !killed) {
