@@ -164,21 +164,22 @@ abstract class ProcessFaultChecks {
 
   @Test
   void a_store_leader_with_a_slow_disk_is_replaced_and_writes_again_when_healed() throws Exception {
-    NodeName leader = started.environment.probes().storeLeader(Started.LIMIT).orElseThrow();
-    AppliedFault fault =
-        started.applyAndCheck(
-            new SlowDisk(new Component.StoreMember(leader), Duration.ofSeconds(2)));
+    var probes = started.environment.probes();
+    NodeName leader = probes.storeLeader(Started.LIMIT).orElseThrow();
+    var slowDisk = new SlowDisk(new Component.StoreMember(leader), Duration.ofSeconds(2));
+    AppliedFault fault = started.environment.faults().apply(slowDisk);
     assertThat(fault.means()).isEqualTo("slowed fsync");
-    Started.eventually(() ->
-        started
-            .environment
-            .probes()
-            .storeLeader(Started.LIMIT)
-            .filter(now -> !now.equals(leader))
-            .isPresent());
+    // An idle store never calls fsync. In a run, the store sensor writes to it.
+    Started.eventually(() -> {
+      probes.storeWrite(leader, Started.LIMIT);
+      return fault.observeEffect(Duration.ZERO).isPresent();
+    });
+    Started.eventually(() -> {
+      probes.storeWrite(leader, Started.LIMIT);
+      return probes.storeLeader(Started.LIMIT).filter(now -> !now.equals(leader)).isPresent();
+    });
     fault.heal();
-    Started.eventually(
-        () -> started.environment.probes().storeWrite(leader, Started.LIMIT) == Reach.ANSWERED);
+    Started.eventually(() -> probes.storeWrite(leader, Started.LIMIT) == Reach.ANSWERED);
   }
 
   @Test
