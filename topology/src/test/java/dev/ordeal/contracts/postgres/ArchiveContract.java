@@ -10,7 +10,6 @@ import dev.ordeal.world.Mailbox;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Servers that share a WAL archive. */
 public interface ArchiveContract extends ServerFixture {

@@ -41,7 +41,7 @@ public interface DelayedReplayContract extends ServerFixture {
       Node two = place.two();
       Cluster.replica(place, two, one);
       delayReplay(place, two);
-      Cluster.writes(one, 1);
+      RecoveryConflictContract.receivesRow(place, two);
       place.world().sleep(SECOND);
 
       two.postgres().follow(Optional.empty());

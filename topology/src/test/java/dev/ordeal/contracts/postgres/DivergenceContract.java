@@ -9,7 +9,6 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.WalComparison;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Diverged WAL: detection, rewind and timelines. */
 public interface DivergenceContract extends ServerFixture {

@@ -9,7 +9,6 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.WalComparison;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,11 +121,12 @@ interface FilesContract extends RewindContract {
       assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
       // These prevent further WAL: the first read of a row sets its hint bits, and the background
       // writer logs the running transactions every 15 s.
+      two.freeze("autovacuum launcher");
       two.run("VACUUM", "CHECKPOINT");
       two.freeze("background writer");
       two.run("SELECT pg_switch_wal()");
       one.postgres().rewind(two.upstream());
-      one.postgres().startAsReplica(Optional.of(two.upstream()), Duration.ofSeconds(5));
+      one.postgres().startAsReplica(Optional.of(two.upstream()), LIMIT);
       assertThat(one.rows()).containsExactly(2L);
     });
   }

@@ -10,7 +10,6 @@ import dev.ordeal.world.Mailbox;
 import java.time.Duration;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** A server of which one process gets no CPU time. */
 public interface FrozenProcessContract extends ServerFixture {
@@ -60,8 +59,11 @@ public interface FrozenProcessContract extends ServerFixture {
       Postgres postgres = one.postgres();
       assertThat(postgres.inspect().replication().synchronousNames()).isEmpty();
       postgres.configure(Settings.with(place.settings(), new TreeMap<>(), SynchronousMode.ON));
-      // An idle session reads the files of that reload only with its next statement.
-      place.world().sleep(SECOND);
+      // A session with a pending SIGHUP would read the new files at its next statement. The agent
+      // sends further signals until the names are in effect, and the postmaster passes each on
+      // before it accepts a connection.
+      place.until(() -> postgres.inspect().replication().namesEffectiveAt().isPresent());
+      assertThat(one.rows()).isEmpty();
       postgres.inspect();
       Runnable resume = one.freeze(ServerProcess.POSTMASTER);
 

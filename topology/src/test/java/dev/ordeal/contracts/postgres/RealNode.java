@@ -288,6 +288,11 @@ final class RealNode implements Node {
   }
 
   @Override
+  public void awaitWaitingCommit() {
+    ServerFixture.until(world, POLL_INTERVAL, () -> find("wait_event = 'SyncRep'").isPresent());
+  }
+
+  @Override
   public void killBackend() {
     process("query LIKE 'INSERT%' AND state = 'active'").destroyForcibly();
   }
@@ -313,14 +318,16 @@ final class RealNode implements Node {
 
   /** The server process that matches {@code condition} in {@code pg_stat_activity}. */
   private ProcessHandle process(String condition) {
+    return find(condition)
+        .orElseThrow(() -> new AssertionError(name + " has no process where " + condition));
+  }
+
+  private Optional<ProcessHandle> find(String condition) {
     try (Connection session = open(ServerFixture.LIMIT);
         Statement statement = session.createStatement();
         ResultSet found =
             statement.executeQuery("SELECT pid FROM pg_stat_activity WHERE " + condition)) {
-      if (!found.next()) {
-        throw new AssertionError(name + " has no process of which " + condition);
-      }
-      return ProcessHandle.of(found.getLong(1)).orElseThrow();
+      return found.next() ? ProcessHandle.of(found.getLong(1)) : Optional.empty();
     } catch (SQLException e) {
       throw new AssertionError(name + " does not answer", e);
     }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
  * Runs the contract on real servers in one container of the node image, each with its own data

@@ -23,6 +23,9 @@ public interface ServerFixture {
 
   Duration SECOND = Duration.ofSeconds(1);
 
+  /** For a call that must time out, but only after it has connected. */
+  Duration LOGIN_LIMIT = Duration.ofSeconds(4);
+
   /** Runs {@code body} and deletes all its data afterwards. */
   void at(TestBody body);
 
@@ -113,6 +116,9 @@ public interface ServerFixture {
 
     /** SIGKILL to all processes of the server. */
     void kill();
+
+    /** Waits for a commit that waits for a standby; only a real client can be slow to log in. */
+    default void awaitWaitingCommit() {}
 
     /** SIGKILL to the backend of a client that is writing. */
     void killBackend();

@@ -113,8 +113,8 @@ public interface ServerStateContract extends ServerFixture {
       Node two = place.two();
       Cluster.replica(place, two, one);
       Cluster.writes(one, 1);
-      Cluster.catchesUp(place, two, one);
       Lsn end = one.postgres().inspect().wal().position().orElseThrow();
+      Cluster.catchesUp(place, two, one);
 
       Server replica = two.postgres().inspect();
       assertThat(replica.isReplica()).isTrue();

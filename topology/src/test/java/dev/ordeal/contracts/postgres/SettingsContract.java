@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Settings of a running server, and the saved copy of the dynamic configuration. */
 public interface SettingsContract extends ServerFixture {

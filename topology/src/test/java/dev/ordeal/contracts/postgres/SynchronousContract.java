@@ -26,8 +26,7 @@ public interface SynchronousContract extends ServerFixture {
   default void a_commit_waits_for_the_standby_that_is_named() {
     at(place -> {
       Node one = synchronous(place, "two");
-      Mailbox<Commit> commit = writing(place, one, 1);
-      assertThat(commit.take(NO_WAIT_LIMIT)).isEmpty();
+      Mailbox<Commit> commit = waitingCommit(place, one, 1);
       assertThat(one.rows()).isEmpty();
       Cluster.replica(place, place.three(), one);
       assertThat(commit.take(NO_WAIT_LIMIT)).isEmpty();
@@ -55,8 +54,7 @@ public interface SynchronousContract extends ServerFixture {
       place.until(() -> effectiveAt(one).isPresent());
       assertThat(effectiveAt(one).orElseThrow())
           .isGreaterThanOrEqualTo(unprotected.wal().position().orElseThrow());
-      Mailbox<Commit> commit = writing(place, one, 2);
-      assertThat(commit.take(NO_WAIT_LIMIT)).isEmpty();
+      Mailbox<Commit> commit = waitingCommit(place, one, 2);
 
       resume = one.freeze(ServerProcess.CHECKPOINTER);
       shownNames(place, one, "");
@@ -118,8 +116,7 @@ public interface SynchronousContract extends ServerFixture {
   default void a_waiting_commit_goes_on_waiting_when_commits_become_local() {
     at(place -> {
       Node one = synchronous(place, "two");
-      Mailbox<Commit> waiting = writing(place, one, 1);
-      assertThat(waiting.take(NO_WAIT_LIMIT)).isEmpty();
+      Mailbox<Commit> waiting = waitingCommit(place, one, 1);
       var local = new TreeMap<>(Map.of("synchronous_commit", "local"));
       one.postgres().configure(Settings.with(place.settings(), local, SynchronousMode.ON));
       var number = new AtomicLong(1);
@@ -149,8 +146,7 @@ public interface SynchronousContract extends ServerFixture {
       place.two().postgres().stop(StopMode.FAST, LIMIT);
       Cluster.writes(one, 2);
       names(place, one, "2 (two,three)");
-      Mailbox<Commit> commit = writing(place, one, 3);
-      assertThat(commit.take(NO_WAIT_LIMIT)).isEmpty();
+      Mailbox<Commit> commit = waitingCommit(place, one, 3);
       one.postgres().setSynchronousNames("");
       assertThat(commit.take(LIMIT)).contains(Commit.ACKNOWLEDGED);
       assertThat(one.rows()).containsExactly(1L, 2L, 3L);
@@ -161,15 +157,13 @@ public interface SynchronousContract extends ServerFixture {
   default void a_commit_without_a_confirmation_is_visible_after_a_restart() {
     at(place -> {
       Node one = synchronous(place, "two");
-      Mailbox<Commit> stopped = writing(place, one, 1);
-      assertThat(stopped.take(NO_WAIT_LIMIT)).isEmpty();
+      Mailbox<Commit> stopped = waitingCommit(place, one, 1);
       one.postgres().stop(StopMode.FAST, LIMIT);
       assertThat(stopped.take(LIMIT)).contains(Commit.UNKNOWN);
       one.postgres().startAsPrimary(LIMIT, () -> true);
       assertThat(one.rows()).containsExactly(1L);
       assertThat(one.postgres().inspect().replication().synchronousNames()).isEqualTo("two");
-      Mailbox<Commit> killed = writing(place, one, 2);
-      assertThat(killed.take(NO_WAIT_LIMIT)).isEmpty();
+      Mailbox<Commit> killed = waitingCommit(place, one, 2);
       assertThat(one.rows()).containsExactly(1L);
       one.kill();
       assertThat(killed.take(LIMIT)).contains(Commit.UNKNOWN);
@@ -184,8 +178,7 @@ public interface SynchronousContract extends ServerFixture {
       Node one = synchronous(place, "");
       Cluster.writes(one, 1);
       names(place, one, "two");
-      Mailbox<Commit> commit = writing(place, one, 2);
-      assertThat(commit.take(NO_WAIT_LIMIT)).isEmpty();
+      Mailbox<Commit> commit = waitingCommit(place, one, 2);
       Optional<Long> process = one.postgres().process();
       Mailbox<Boolean> ends = place.world().mailbox();
       one.postgres().whenServerEnds(() -> ends.put(true));
@@ -242,6 +235,14 @@ public interface SynchronousContract extends ServerFixture {
   private static void shownNames(Place place, Node one, String names) {
     one.postgres().setSynchronousNames(names);
     place.until(() -> one.postgres().inspect().replication().synchronousNames().equals(names));
+  }
+
+  /** Starts a write, and returns when its commit waits for a standby. */
+  private static Mailbox<Commit> waitingCommit(Place place, Node node, long number) {
+    Mailbox<Commit> commit = writing(place, node, number);
+    assertThat(commit.take(NO_WAIT_LIMIT)).isEmpty();
+    node.awaitWaitingCommit();
+    return commit;
   }
 
   private static Mailbox<Commit> writing(Place place, Node node, long number) {

@@ -100,7 +100,7 @@ interface UserSessionsContract extends ServerFixture {
       Lsn end = receivesRow(place, two);
       place.one().kill();
 
-      assertThatThrownBy(() -> two.postgres().disconnect(SECOND))
+      assertThatThrownBy(() -> two.postgres().disconnect(LOGIN_LIMIT))
           .hasMessageContaining("still replaying");
       isElected(place, two.postgres(), end);
     });

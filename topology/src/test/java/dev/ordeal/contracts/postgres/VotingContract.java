@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** What fast failover needs of a server. */
 public interface VotingContract extends ServerFixture {
@@ -25,7 +24,7 @@ public interface VotingContract extends ServerFixture {
       Lsn end = place.two().postgres().disconnect(LIMIT).position().orElseThrow();
 
       assertThat(place.two().rows()).containsExactly(1L);
-      assertThat(one.write(2, SECOND.multipliedBy(2))).isEqualTo(Commit.UNKNOWN);
+      assertThat(one.write(2, LOGIN_LIMIT)).isEqualTo(Commit.UNKNOWN);
       assertThat(place.two().anotherAgent().disconnect(LIMIT).position()).contains(end);
       place.two().postgres().follow(Optional.of(one.upstream()));
       Cluster.writes(one, 3);
@@ -40,7 +39,7 @@ public interface VotingContract extends ServerFixture {
       Cluster.writes(one, 1);
       place.world().sleep(SECOND);
 
-      assertThatThrownBy(() -> place.two().postgres().disconnect(SECOND))
+      assertThatThrownBy(() -> place.two().postgres().disconnect(LOGIN_LIMIT))
           .hasMessageContaining("still replaying");
 
       Cluster.writes(one, 2);
@@ -53,7 +52,7 @@ public interface VotingContract extends ServerFixture {
       synchronousPair(place);
       Runnable resume = place.two().freeze(ServerProcess.STARTUP);
 
-      assertThatThrownBy(() -> place.two().postgres().disconnect(SECOND))
+      assertThatThrownBy(() -> place.two().postgres().disconnect(LOGIN_LIMIT))
           .hasMessageContaining("still replaying");
 
       resume.run();
@@ -95,7 +94,7 @@ public interface VotingContract extends ServerFixture {
     place.until(() ->
         one.postgres().inspect().replication().standbys().stream()
             .anyMatch(standby -> standby.syncState().equals("sync")));
-    place.world().sleep(SECOND);
+    place.until(() -> one.postgres().inspect().replication().namesEffectiveAt().isPresent());
     return one;
   }
 }
