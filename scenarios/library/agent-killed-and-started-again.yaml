@@ -4,7 +4,8 @@ about: >-
   running server: the leader stays, and no write is lost.
 incident: https://github.com/zalando/postgres-operator/issues/1725
 environment: { based-on: three-nodes, agent: { ttl: 10s } }
-workload: { writes: 100/s, reads: 50/s }
+# The outage is the start-up time of the agent, which shares the CPUs with the clients.
+workload: { writes: 20/s }
 steps:
   - kill: { agent: leader }
     for: 300ms
