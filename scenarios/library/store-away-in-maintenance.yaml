@@ -11,7 +11,7 @@ steps:
     kill: every-dcs-member
   - after: 8s
     start: the-killed
-  - after: 4s
+  - after: 15s # resuming writes to the store, which must have elected a leader
     maintenance: off
   - wait: 2s
 promises:
