@@ -12,6 +12,7 @@ import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
@@ -35,7 +36,14 @@ public final class PemFiles {
     PrivateKey key = key(keyFile.orElse(certificateFile), keyPassword);
     char[] password = {};
     KeyStore keys = emptyStore();
-    keys.setKeyEntry("own", key, password, chain.toArray(Certificate[]::new));
+    try {
+      keys.setEntry(
+          "own",
+          new KeyStore.PrivateKeyEntry(key, chain.toArray(Certificate[]::new)),
+          withoutKeyStretching(password));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the private key does not match the certificate " + certificateFile, e);
+    }
     var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     managers.init(keys, password);
     return managers.getKeyManagers();
@@ -86,6 +94,15 @@ public final class PemFiles {
       }
     }
     throw new IOException(file + " contains no private key in PEM format");
+  }
+
+  /**
+   * The store exists only in memory and has an empty password, so the default 10,000 iterations
+   * would protect nothing. They would delay every new client by over 100 ms of CPU time.
+   */
+  private static KeyStore.PasswordProtection withoutKeyStretching(char[] password) {
+    return new KeyStore.PasswordProtection(
+        password, "PBEWithHmacSHA256AndAES_256", new PBEParameterSpec(new byte[16], 1));
   }
 
   private static KeyStore emptyStore() throws IOException, GeneralSecurityException {

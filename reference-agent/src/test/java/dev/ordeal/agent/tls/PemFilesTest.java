@@ -54,6 +54,15 @@ class PemFilesTest {
   }
 
   @Test
+  void a_key_of_another_type_than_the_certificate_is_refused() throws Exception {
+    Path certificate = new Certificates(folder).certificateFile("ca");
+    Path key = file("PRIVATE KEY", rsa().getEncoded());
+    assertThatThrownBy(() -> PemFiles.keyManagers(certificate, Optional.of(key), Optional.empty()))
+        .isInstanceOf(IOException.class)
+        .hasMessage("the private key does not match the certificate " + certificate);
+  }
+
+  @Test
   void pkcs1() throws Exception {
     PrivateKey key = rsa();
     byte[] pkcs8 = key.getEncoded();
