@@ -28,12 +28,16 @@ final class AgentRequests implements Requests {
   /** Health checks that arrive within this time share one query. */
   private static final Duration FRESH = Duration.ofMillis(20);
 
+  /** A reload that takes longer continues after the request has been answered. */
+  private static final Duration RELOAD_WAIT = Duration.ofSeconds(1);
+
   private static final Duration STATUS_LIMIT = Duration.ofMillis(500);
   private static final Duration RESTART_LIMIT = Duration.ofMinutes(5);
   private static final Duration PATRONI_MINIMUM_TTL = Duration.ofSeconds(20);
 
   private final AgentParts parts;
   private final World world;
+  private final TaskGroup group;
   private final CycleChannel cycle;
   private final JobRunner jobs;
   private final PendingRequests pending;
@@ -58,6 +62,7 @@ final class AgentRequests implements Requests {
       TaskGroup group) {
     this.parts = parts;
     this.world = parts.world();
+    this.group = group;
     this.cycle = cycle;
     this.jobs = jobs;
     this.pending = pending;
@@ -209,8 +214,13 @@ final class AgentRequests implements Requests {
     wakes.put(new WakeReason.Requested());
   }
 
+  /** Uses a task of the agent, since a reload that moves the REST listener ends the caller's. */
   @Override
   public void reload() {
+    group.spawn("reload the configuration", this::applyReload).join(RELOAD_WAIT);
+  }
+
+  private void applyReload() {
     parts.reload().run();
     pending.reload();
     wake();

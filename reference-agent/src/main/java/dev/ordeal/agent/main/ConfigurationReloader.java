@@ -49,8 +49,11 @@ final class ConfigurationReloader {
     onChange = listener;
   }
 
-  /** An invalid configuration changes nothing. */
-  void reload() {
+  /**
+   * An invalid configuration changes nothing. Each signal and request has its own thread; reloads
+   * run one at a time, so that an earlier one cannot overwrite a later one.
+   */
+  synchronized void reload() {
     LocalConfiguration fresh;
     try {
       fresh = files.read();

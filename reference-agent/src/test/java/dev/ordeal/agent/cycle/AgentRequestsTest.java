@@ -9,6 +9,7 @@ import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -38,6 +39,34 @@ class AgentRequestsTest {
           test.accept(
               new AgentRequests(parts, agentState.channel(), jobs, pending, world.mailbox(), group),
               pending);
+        });
+  }
+
+  @Test
+  void a_reload_completes_after_it_has_closed_the_listener_of_its_request() {
+    SimulatedWorld.run(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          TaskGroup group = world.group("agent");
+          TaskGroup listener = world.group("listener");
+          AgentParts parts =
+              Ports.reloading(
+                  Ports.parts(
+                      world,
+                      Ports.port(Dcs.class, method -> false),
+                      Ports.port(Postgres.class, method -> Optional.empty())),
+                  () -> {
+                    listener.kill();
+                    world.sleep(Duration.ofSeconds(2));
+                  });
+          var jobs = new JobRunner(world, group, world.mailbox(), Ports.log());
+          var pending = new PendingRequests();
+          var requests =
+              new AgentRequests(parts, new CycleChannel(), jobs, pending, world.mailbox(), group);
+          listener.spawn("POST /reload", requests::reload);
+          world.sleep(Duration.ofSeconds(3));
+          assertThat(pending.takeReload()).isTrue();
         });
   }
 

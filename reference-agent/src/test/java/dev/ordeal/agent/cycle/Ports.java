@@ -88,22 +88,30 @@ final class Ports {
 
   /** The same parts with another guardian. */
   static AgentParts guarded(AgentParts parts, GuardianControl guard) {
-    return with(parts, guard, parts.log(), parts.bootstrapConfiguration(), parts.peers());
+    return with(
+        parts, guard, parts.log(), parts.bootstrapConfiguration(), parts.peers(), parts.reload());
   }
 
   /** The same parts with another log. */
   static AgentParts logging(AgentParts parts, AgentMessages log) {
-    return with(parts, parts.guard(), log, parts.bootstrapConfiguration(), parts.peers());
+    return with(
+        parts, parts.guard(), log, parts.bootstrapConfiguration(), parts.peers(), parts.reload());
   }
 
   /** The same parts with another configuration for a new cluster. */
   static AgentParts bootstrapping(AgentParts parts, Map<String, Object> configuration) {
-    return with(parts, parts.guard(), parts.log(), configuration, parts.peers());
+    return with(parts, parts.guard(), parts.log(), configuration, parts.peers(), parts.reload());
   }
 
   /** The same parts with other peers. */
   static AgentParts beside(AgentParts parts, Peers peers) {
-    return with(parts, parts.guard(), parts.log(), parts.bootstrapConfiguration(), peers);
+    return with(
+        parts, parts.guard(), parts.log(), parts.bootstrapConfiguration(), peers, parts.reload());
+  }
+
+  static AgentParts reloading(AgentParts parts, Runnable reload) {
+    return with(
+        parts, parts.guard(), parts.log(), parts.bootstrapConfiguration(), parts.peers(), reload);
   }
 
   private static AgentParts with(
@@ -111,7 +119,8 @@ final class Ports {
       GuardianControl guard,
       AgentMessages log,
       Map<String, Object> bootstrapConfiguration,
-      Peers peers) {
+      Peers peers,
+      Runnable reload) {
     return new AgentParts(
         parts.world(),
         parts.policy(),
@@ -127,7 +136,7 @@ final class Ports {
         guard,
         parts.watchdog(),
         log,
-        parts.reload(),
+        reload,
         parts.onExit());
   }
 

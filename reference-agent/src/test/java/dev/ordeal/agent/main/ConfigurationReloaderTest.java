@@ -1,6 +1,7 @@
 package dev.ordeal.agent.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.ConfigurationReader;
@@ -8,6 +9,7 @@ import dev.ordeal.agent.configuration.LocalConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,23 @@ final class ConfigurationReloaderTest {
     assertThat(reloading.configuration().tags().noFailover()).isTrue();
     assertThat(taken).containsExactly(reloading.configuration());
     assertThat(log.messages()).containsExactly("reloaded the configuration file");
+  }
+
+  @Test
+  void a_slow_reload_does_not_overwrite_a_later_one() throws InterruptedException {
+    var later = new Thread(reloading::reload);
+    reloading.onChange(fresh -> {
+      if (!fresh.tags().noFailover()) {
+        write(FILE + "tags: {nofailover: true}\n");
+        later.start();
+        await("the later reload waits or ends")
+            .until(() -> later.getState() == Thread.State.BLOCKED || !later.isAlive());
+      }
+      taken.add(fresh);
+    });
+    reloading.reload();
+    assertThat(later.join(Duration.ofSeconds(20))).as("the later reload has ended").isTrue();
+    assertThat(taken).extracting(each -> each.tags().noFailover()).containsExactly(false, true);
   }
 
   @Test
