@@ -25,6 +25,9 @@ public final class EtcdAccess implements StoreAccess<EtcdSettings> {
   /** Time that the start waits for members found by DNS. */
   private static final Duration FIRST_SEARCH = Duration.ofSeconds(2);
 
+  /** Time that a reload waits for an answer on a new connection. */
+  private static final Duration FIRST_ANSWER = Duration.ofSeconds(5);
+
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
   private final World world;
@@ -75,7 +78,8 @@ public final class EtcdAccess implements StoreAccess<EtcdSettings> {
 
   /**
    * Applies new settings. If neither they nor the certificate files have changed, the connections
-   * stay open.
+   * stay open. Otherwise they stay in use while the first new one is opened, so that its handshake
+   * and login do not delay the renewal of the lease.
    *
    * @throws IOException when the certificates are invalid; the old settings then stay in use
    */
@@ -85,14 +89,18 @@ public final class EtcdAccess implements StoreAccess<EtcdSettings> {
     if (fresh.equals(settings) && files.equals(certificates)) {
       return;
     }
-    Map<URI, EtcdMember> connected = connect(fresh.endpoints(), fresh, Map.of());
+    // The discovered members may be the only ones that still run.
+    List<URI> endpoints =
+        fresh.hasSameAddresses(settings) ? List.copyOf(members.keySet()) : fresh.endpoints();
+    Map<URI, EtcdMember> connected = connect(endpoints, fresh, Map.of());
     try {
-      connected.values().forEach(EtcdMember::check);
+      connected.values().forEach(EtcdMember::prepare);
     } catch (IllegalArgumentException e) {
+      connected.values().forEach(EtcdMember::close);
       throw new IOException(e.getMessage(), e);
     }
+    store.useWhenConnected(List.copyOf(connected.values()), FIRST_ANSWER);
     members = connected;
-    store.use(List.copyOf(connected.values()));
     settings = fresh;
     certificates = files;
     search(fresh);

@@ -241,12 +241,14 @@ final class EtcdMember implements EtcdMemberApi {
   }
 
   /**
-   * Checks that a client can be created, without connecting.
+   * Creates the client if there is none, without connecting.
    *
    * @throws IllegalArgumentException when the certificates are invalid
    */
-  void check() {
-    connect().close();
+  synchronized void prepare() {
+    if (client == null) {
+      client = new SharedClient(connect(), world);
+    }
   }
 
   private Client connect() {

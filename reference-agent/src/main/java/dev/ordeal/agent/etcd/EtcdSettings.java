@@ -35,6 +35,14 @@ public record EtcdSettings(
     }
   }
 
+  /** Whether the settings differ at most in the user, the password and the certificates. */
+  boolean hasSameAddresses(EtcdSettings other) {
+    return endpoints.equals(other.endpoints)
+        && domain.equals(other.domain)
+        && domainSuffix.equals(other.domainSuffix)
+        && onlyEndpoints == other.onlyEndpoints;
+  }
+
   /** Uses only these endpoints, without user and certificates. */
   public static EtcdSettings only(List<URI> endpoints) {
     return new EtcdSettings(

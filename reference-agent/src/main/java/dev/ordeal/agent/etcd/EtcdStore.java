@@ -1,6 +1,7 @@
 package dev.ordeal.agent.etcd;
 
 import dev.ordeal.agent.cycle.Lease;
+import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Transacted;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.StoreCapability;
@@ -57,10 +58,27 @@ public final class EtcdStore implements KeyValueStore {
    * Replaces the members. Those in both lists keep their connections; pending requests to the
    * others complete.
    */
-  public synchronized void use(List<? extends EtcdMemberApi> fresh) {
+  public void use(List<? extends EtcdMemberApi> fresh) {
+    replace(fresh, requestsTo(fresh));
+  }
+
+  /** Replaces the members as soon as a new one answers a read, or after {@code limit}. */
+  void useWhenConnected(List<? extends EtcdMemberApi> fresh, Duration limit) {
+    MemberRequests<EtcdMemberApi> toFresh = requestsTo(fresh);
+    try {
+      toFresh.inParallel("connect", (member, time) -> member.range(keys.prefix(), time), limit);
+    } catch (PortFailure e) {
+      // New settings apply even if they do not work yet; the next HA cycle reports the error.
+    }
+    replace(fresh, toFresh);
+  }
+
+  private synchronized void replace(
+      List<? extends EtcdMemberApi> fresh, MemberRequests<EtcdMemberApi> toFresh) {
     List<EtcdMemberApi> before = members;
     members = List.copyOf(fresh);
-    requests = requestsTo(fresh);
+    requests.redirectTo(toFresh);
+    requests = toFresh;
     follow(without(members, before));
     without(before, members).forEach(EtcdMemberApi::close);
   }

@@ -38,6 +38,7 @@ public final class MemberRequests<M> {
   private final List<M> members;
   private final TaskGroup tasks;
   private volatile int preferred;
+  private volatile Optional<MemberRequests<M>> successor = Optional.empty();
 
   /**
    * @param store its name in messages
@@ -52,6 +53,17 @@ public final class MemberRequests<M> {
     this.hint = hint;
     this.members = List.copyOf(members);
     this.tasks = tasks;
+  }
+
+  /** Sends the remaining attempts of pending requests to the members that replace these. */
+  public void redirectTo(MemberRequests<M> replacement) {
+    successor = Optional.of(replacement).filter(each -> !each.members.isEmpty());
+  }
+
+  private M member(int index) {
+    return successor
+        .map(next -> next.member(index % next.members.size()))
+        .orElseGet(() -> members.get(index));
   }
 
   /** A request to one member. */
@@ -81,7 +93,7 @@ public final class MemberRequests<M> {
       }
       int index = (first + i) % members.size();
       try {
-        T answer = request.of(members.get(index), min(left, attemptLimit));
+        T answer = request.of(member(index), min(left, attemptLimit));
         preferred = index;
         return answer;
       } catch (MemberFailure e) {
@@ -153,7 +165,7 @@ public final class MemberRequests<M> {
         "ask",
         () -> {
           try {
-            replies.put(new Answered<>(index, request.of(members.get(index), limit)));
+            replies.put(new Answered<>(index, request.of(member(index), limit)));
           } catch (MemberFailure e) {
             replies.put(new Failed<>(index, e));
           }

@@ -46,6 +46,7 @@ final class FakeEtcd implements AutoCloseable {
   final AtomicInteger reads = new AtomicInteger();
   volatile boolean authentication;
   volatile boolean learner;
+  volatile Runnable beforeLogin = () -> {};
   volatile List<FakeEtcd> cluster = List.of(this);
   private final long number;
   private final String scheme;
@@ -126,6 +127,7 @@ final class FakeEtcd implements AutoCloseable {
     @Override
     public void authenticate(
         AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {
+      beforeLogin.run();
       if (!authentication) {
         observer.onError(
             Status.FAILED_PRECONDITION

@@ -90,6 +90,29 @@ class MemberSearchTest {
     }
   }
 
+  @Test
+  void new_credentials_keep_the_members_that_were_found() throws IOException {
+    List<URI> configured = List.of(members.getFirst().endpoint());
+    EtcdAccess access = access(configured, Optional.empty(), false, "");
+    awaitMembers(access, 3);
+    try (KeyValueDcs dcs = dcs(access)) {
+      members.getFirst().close();
+      access.use(
+          new EtcdSettings(
+              configured,
+              Optional.empty(),
+              Optional.empty(),
+              false,
+              Optional.of(FakeEtcd.USER),
+              Optional.of(FakeEtcd.PASSWORD),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
+      assertThat(endpoints(access)).hasSize(3);
+      assertThat(dcs.read().members()).isEmpty();
+    }
+  }
+
   private KeyValueDcs connectToFirst(boolean onlyEndpoints) {
     EtcdAccess access =
         access(List.of(members.getFirst().endpoint()), Optional.empty(), onlyEndpoints, "");

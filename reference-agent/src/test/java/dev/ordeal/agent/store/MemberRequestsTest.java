@@ -97,6 +97,29 @@ final class MemberRequestsTest {
   }
 
   @Test
+  void a_pending_request_continues_with_the_members_that_replace_its_own() {
+    for (boolean parallel : List.of(false, true)) {
+      with(
+          List.of(List.of(fails(10)), List.of(fails(10))),
+          (place, requests) -> {
+            World world = place.world();
+            List<Planned> fresh = List.of(new Planned(world, "new", answers(10)));
+            var replacement = new MemberRequests<>(world, "etcd", "", fresh, world.group("new"));
+            MemberRequests.Request<Planned, String> request =
+                (member, limit) -> {
+                  requests.redirectTo(replacement);
+                  return member.name(limit);
+                };
+            String answer =
+                parallel
+                    ? requests.inParallel("read", request, LIMIT)
+                    : requests.inTurn("read", request, LIMIT);
+            assertThat(answer).isEqualTo("new");
+          });
+    }
+  }
+
+  @Test
   void a_slow_member_is_abandoned_by_sequential_but_not_by_parallel_requests() {
     with(
         List.of(List.of(answers(500)), List.of(HANGS), List.of(HANGS)),
