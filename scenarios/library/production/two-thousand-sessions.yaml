@@ -8,7 +8,7 @@ environment:
   agent: { ttl: 20s, retry-timeout: 6s }
   proxy: { maximum-connections: 2500, server-connections: 2500, fall: 5 }
   postgresql: { parameters: { max_connections: 2200 } }
-workload: { writes: 50/s, idle-clients: 2000, idle-login-limit: 30s }
+workload: { writes: 50/s, idle-clients: 2000, idle-login-limit: 60s }
 steps:
   - after: 5s
     power-off: leader
