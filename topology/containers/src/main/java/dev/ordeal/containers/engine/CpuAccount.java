@@ -42,6 +42,7 @@ public final class CpuAccount implements AutoCloseable {
     }
     account.add("Ordeal", () -> ProcessHandle.current().info().totalCpuDuration());
     account.add("whole machine", counters::ofMachine);
+    account.add("steal time", counters::stolen);
     account.tasks.spawn(
         "read counters",
         () -> {

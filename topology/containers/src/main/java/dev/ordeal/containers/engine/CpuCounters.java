@@ -44,10 +44,19 @@ record CpuCounters(Path root) {
 
   /** All but idle time, waits for I/O and stolen time. */
   Optional<Duration> ofMachine() {
+    return sumOfColumns(1, 2, 3, 6, 7);
+  }
+
+  /** The time for which a virtual machine had work, but its hypervisor did not run it. */
+  Optional<Duration> stolen() {
+    return sumOfColumns(8);
+  }
+
+  private Optional<Duration> sumOfColumns(int... columns) {
     return lines(root.resolve("proc/stat")).stream()
         .findFirst()
         .map(line -> line.split(" +", -1))
-        .map(fields -> IntStream.of(1, 2, 3, 6, 7).mapToLong(i -> Long.parseLong(fields[i])).sum())
+        .map(fields -> IntStream.of(columns).mapToLong(i -> Long.parseLong(fields[i])).sum())
         .map(ticks -> Duration.ofMillis(ticks * MILLIS_PER_TICK));
   }
 

@@ -49,9 +49,10 @@ class CpuAccountTest {
   }
 
   @Test
-  void idle_time_of_the_machine_does_not_count() throws IOException {
-    write("proc/stat", "cpu  100 200 300 9000 9000 400 500 9000 0 0");
+  void the_time_of_the_machine_excludes_idle_time_and_steal_time() throws IOException {
+    write("proc/stat", "cpu  100 200 300 9000 9000 400 500 700 0 0");
 
     assertThat(new CpuCounters(root).ofMachine()).contains(Duration.ofSeconds(15));
+    assertThat(new CpuCounters(root).stolen()).contains(Duration.ofSeconds(7));
   }
 }
