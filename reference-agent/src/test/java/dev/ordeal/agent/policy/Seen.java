@@ -98,6 +98,7 @@ public final class Seen {
   private boolean watchdogFailed;
   private boolean diskFull;
   private boolean peersImpaired;
+  private boolean peersWithoutWatchdog;
   private boolean peersFull;
   private PeerAnswer.Streamed streamed = PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED;
   private boolean positionKnown = true;
@@ -613,7 +614,7 @@ public final class Seen {
             Optional.of(new Lsn(bytes)),
             Optional.of(onTimeline),
             with,
-            false,
+            peersWithoutWatchdog,
             peersFull,
             peersImpaired,
             streamed));
@@ -636,6 +637,11 @@ public final class Seen {
   /** The peers that answer from now on cannot serve either. */
   public Seen peersImpaired() {
     peersImpaired = true;
+    return this;
+  }
+
+  public Seen peersWithoutWatchdog() {
+    peersWithoutWatchdog = true;
     return this;
   }
 

@@ -178,7 +178,13 @@ public final class Election {
         .filter(answer -> Eligibility.isEligible(seen, answer))
         .filter(answer -> !Eligibility.isOutOfFailsafe(seen, answer.name()))
         .filter(answer -> Votes.suffice(seen, Voter.of(answer)))
-        .anyMatch(answer -> seen.store().sync().exists() || isCaughtUp(seen, answer));
+        .filter(answer -> !isSuperseded(seen, Voter.of(answer)))
+        .anyMatch(answer -> isLastSynchronousLeader(seen, seen.me()) || isCaughtUp(seen, answer));
+  }
+
+  /** Its synchronous standbys do not wait for it: what they lack was never acknowledged. */
+  private static boolean isLastSynchronousLeader(Observation seen, String name) {
+    return seen.store().sync().exists() && lastLeader(seen).filter(name::equals).isPresent();
   }
 
   /** Whether this node is known to have as much WAL as a peer. */
@@ -221,31 +227,28 @@ public final class Election {
     if (answer.primary()) {
       return Optional.of("Primary (" + answer.name() + ") is still alive");
     }
-    boolean formerLeader = lastLeader(seen).filter(answer.name()::equals).isPresent();
     Optional<Integer> compared = compareToMine(seen, answer);
     // A node without a position is no candidate, so waiting for it could take forever.
     if (isCandidate(seen) || !mayCompete(seen, answer) || compared.isEmpty()) {
       return Optional.empty();
     }
-    Voter me = Voter.me(seen);
     Voter peer = Voter.of(answer);
-    if (isAbandoned(seen, peer) && isOnNewerTimeline(seen, me, peer)) {
+    if (isSuperseded(seen, peer)) {
       return Optional.empty();
     }
-    if (isAbandoned(seen, me)
-        && isOnNewerTimeline(seen, peer, me)
-        && competesDespiteMe(seen, answer)) {
+    if (yieldsTo(seen, Voter.me(seen), answer)) {
       return Optional.of(
           "not allowed to promote: my WAL has diverged from the cluster's timeline, which "
               + answer.name()
               + " is on");
     }
     int ahead = compared.get();
-    if (ahead > 0 && !(formerLeader && seen.store().sync().exists())) {
+    if (ahead > 0 && !isLastSynchronousLeader(seen, answer.name())) {
       return Optional.of("Wal position of " + answer.name() + " is ahead of my wal position");
     }
     long priority = answer.tags().failoverPriority();
     long mine = seen.tags().failoverPriority();
+    boolean formerLeader = lastLeader(seen).filter(answer.name()::equals).isPresent();
     boolean goesLast = formerLeader || isHandingOver(seen, answer.name());
     boolean impaired =
         seen.fromServer()
@@ -267,6 +270,22 @@ public final class Election {
                 + ", while this node has priority "
                 + mine)
         : Optional.empty();
+  }
+
+  /**
+   * Whether this node or a third one goes before {@code peer} because of its timeline. Waiting for
+   * such a peer can close a cycle in which every node waits for another.
+   */
+  private static boolean isSuperseded(Observation seen, Voter peer) {
+    return (isAbandoned(seen, peer) && isOnNewerTimeline(seen, Voter.me(seen), peer))
+        || seen.answers().stream().anyMatch(third -> yieldsTo(seen, peer, third));
+  }
+
+  private static boolean yieldsTo(Observation seen, Voter node, PeerAnswer other) {
+    return isAbandoned(seen, node)
+        && isOnNewerTimeline(seen, Voter.of(other), node)
+        && mayCompete(seen, other)
+        && competesDespiteMe(seen, other);
   }
 
   /**
@@ -301,6 +320,7 @@ public final class Election {
    */
   private static boolean mayCompete(Observation seen, PeerAnswer answer) {
     return Eligibility.mayLead(seen, answer.name(), answer.tags())
+        && !answer.watchdogFailed()
         && !(seen.settings().isQuorum() && ManualPromotion.isOn(seen, answer.timeline()))
         && !Eligibility.isBehindInTimeline(seen, answer.timeline());
   }

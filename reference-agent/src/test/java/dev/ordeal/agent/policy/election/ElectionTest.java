@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.Settings;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,29 @@ class ElectionTest {
 
     assertThat(Eligibility.anotherCouldLead(seen.now())).isFalse();
     assertThat(Eligibility.anotherCouldLead(seen.referenceAgent("node2").now())).isTrue();
+  }
+
+  @Test
+  void a_node_that_is_ahead_is_not_waited_for_if_its_required_watchdog_has_failed() {
+    Seen seen = Seen.replica().noLeader();
+
+    assertThat(objection(seen.answers("node3", false, 2000))).contains("node3 is ahead");
+    assertThat(objection(seen.peersWithoutWatchdog().answers("node3", false, 2000))).isEmpty();
+  }
+
+  @Test
+  void after_its_successor_has_failed_a_former_leader_does_not_wait_for_a_standby_behind_it() {
+    Seen seen =
+        Seen.replica()
+            .mode(SynchronousMode.ON, false, 2)
+            .noLeader()
+            .failoverRequest(Optional.of("node1"), Optional.empty())
+            .silent("node2")
+            .answers("node3", false, 999);
+
+    assertThat(objection(seen.sync("node1", Set.of("node2", "node3"), 0)))
+        .contains("another node is eligible");
+    assertThat(objection(seen.sync("node2", Set.of("node1", "node3"), 0))).isEmpty();
   }
 
   private static Seen besideSilent(String name, int priority) {
