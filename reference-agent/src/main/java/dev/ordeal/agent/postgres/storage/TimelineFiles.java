@@ -85,14 +85,14 @@ public record TimelineFiles(WalFolder folder) {
 
   /**
    * As {@link #removeReservedTimelines}, and removes the histories of timelines that forked from
-   * {@code ownTimeline} before {@code end}. A starting replica selects the newest known timeline
-   * and refuses to start if its own WAL is past the fork. The leader sends the history of its
-   * timeline again.
+   * {@code ownTimeline} before {@code end}, or from one of its ancestors. A starting replica
+   * selects the newest known timeline and refuses to start if its own WAL is past the fork. The
+   * leader sends the history of its timeline again.
    *
    * @param end end of the consistent WAL on this member
    */
   public void removeForkedTimelines(int ownTimeline, Lsn end) {
-    remove(ownTimeline, file -> isReservation(file) || forksBefore(file, ownTimeline, end));
+    remove(ownTimeline, file -> !includes(file, ownTimeline, end));
   }
 
   /** A power loss may have emptied the file. A real history has at least one entry. */
@@ -112,8 +112,8 @@ public record TimelineFiles(WalFolder folder) {
     }
   }
 
-  private static boolean forksBefore(String history, int ownTimeline, Lsn end) {
+  private static boolean includes(String history, int ownTimeline, Lsn end) {
     return TimelineFork.parse(history).stream()
-        .anyMatch(line -> line.timeline() == ownTimeline && line.at().compareTo(end) < 0);
+        .anyMatch(line -> line.timeline() == ownTimeline && line.at().compareTo(end) >= 0);
   }
 }

@@ -151,6 +151,14 @@ class DataDirectoryTest {
   }
 
   @Test
+  void the_history_of_a_timeline_that_forked_from_an_ancestor_is_removed() throws IOException {
+    Files.writeString(folder.resolve("pg_wal/00000003.history"), "1\t0/3000000\n");
+    Files.writeString(folder.resolve("pg_wal/00000004.history"), "1\t0/3000000\n2\t0/5000000\n");
+    directory.timelineFiles().removeForkedTimelines(2, new Lsn(0x4000000));
+    assertThat(histories()).containsExactly("00000004.history");
+  }
+
+  @Test
   void marked_data_counts_as_unfinished_even_if_it_looks_complete() throws IOException {
     Path data = folder.resolve("data");
     Files.createDirectories(data.resolve("global"));
