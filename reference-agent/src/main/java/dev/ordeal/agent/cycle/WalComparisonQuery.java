@@ -71,7 +71,7 @@ final class WalComparisonQuery {
             && seen.server().isReplica()
             && (isNew || !seen.server().replication().streaming())
             && seen.job().isEmpty()
-            && authority.isPresent()
+            && authority.filter(server -> isCurrent(seen, server)).isPresent()
             && isLed
             && !Suspicion.isUrgent(seen)
             && seen.now().since(lastQuery).compareTo(EVERY) > 0;
@@ -90,6 +90,13 @@ final class WalComparisonQuery {
             .flatMap(Answer::comparison);
     isNew &= !comparison.equals(Optional.of(WalComparison.CONTINUES));
     return comparison.orElse(WalComparison.UNKNOWN);
+  }
+
+  /** WAL that has diverged from a former leader's may well be continued by the present one. */
+  private static boolean isCurrent(Observation seen, Upstream authority) {
+    return ReplicationSources.authority(seen, ReplicationSources.upstream(seen))
+        .filter(current -> current.name().equals(authority.name()))
+        .isPresent();
   }
 
   private Answer ask() {

@@ -21,7 +21,17 @@ class WalComparisonQueryTest {
         .isEqualTo(WalComparison.UNKNOWN);
   }
 
+  @Test
+  void the_answer_of_a_former_leader_does_not_count() {
+    assertThat(lateAnswer(Seen.replica(), Seen.replica().ledBy("node3")))
+        .isEqualTo(WalComparison.UNKNOWN);
+  }
+
   private static WalComparison lateAnswerAfter(Seen between) {
+    return lateAnswer(between, Seen.replica());
+  }
+
+  private static WalComparison lateAnswer(Seen between, Seen last) {
     return SimulatedWorld.compute(
         1,
         SimulationLimits.USUAL,
@@ -38,7 +48,7 @@ class WalComparisonQueryTest {
           query.compare(Seen.replica().later(Duration.ofSeconds(2)).now());
           query.compare(between.later(Duration.ofSeconds(2)).now());
           world.sleep(ANSWER_TIME);
-          return query.compare(Seen.replica().later(Duration.ofSeconds(4)).now());
+          return query.compare(last.later(Duration.ofSeconds(4)).now());
         });
   }
 }
