@@ -100,12 +100,18 @@ public record TimelineFiles(WalFolder folder) {
     return TimelineFork.parse(history).isEmpty();
   }
 
+  /**
+   * Removes only the newest files. A gap would hide the timelines above it from recovery, with the
+   * commits that this standby has received on them.
+   */
   private void remove(int ownTimeline, Predicate<String> obsolete) {
     try {
-      for (int taken = ownTimeline + 1; folder.hasHistory(taken); taken++) {
-        if (folder.history(taken).filter(obsolete).isPresent()) {
-          folder.deleteHistory(taken);
-        }
+      int newest = ownTimeline;
+      while (folder.hasHistory(newest + 1)) {
+        newest++;
+      }
+      while (newest > ownTimeline && folder.history(newest).filter(obsolete).isPresent()) {
+        folder.deleteHistory(newest--);
       }
     } catch (IOException e) {
       throw FileFailure.of("remove a timeline history file", e);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataDirectoryTest {
   @TempDir Path folder;
@@ -153,9 +154,21 @@ class DataDirectoryTest {
   @Test
   void the_history_of_a_timeline_that_forked_from_an_ancestor_is_removed() throws IOException {
     Files.writeString(folder.resolve("pg_wal/00000003.history"), "1\t0/3000000\n");
-    Files.writeString(folder.resolve("pg_wal/00000004.history"), "1\t0/3000000\n2\t0/5000000\n");
     directory.timelineFiles().removeForkedTimelines(2, new Lsn(0x4000000));
-    assertThat(histories()).containsExactly("00000004.history");
+    assertThat(histories()).isEmpty();
+  }
+
+  /** Recovery looks for the newest timeline only up to the first missing file. */
+  @ParameterizedTest
+  @ValueSource(strings = {TimelineFiles.RESERVED, "1 0/3000000", "1 0/3000000\n2 0/3800000"})
+  void no_history_below_a_timeline_that_continues_the_wal_is_removed(String skipped)
+      throws IOException {
+    Files.writeString(folder.resolve("pg_wal/00000003.history"), skipped);
+    Files.writeString(folder.resolve("pg_wal/00000004.history"), "1\t0/3000000\n2\t0/5000000\n");
+    Files.writeString(folder.resolve("pg_wal/00000005.history"), skipped);
+    directory.timelineFiles().removeReservedTimelines(2);
+    directory.timelineFiles().removeForkedTimelines(2, new Lsn(0x4000000));
+    assertThat(histories()).containsExactly("00000003.history", "00000004.history");
   }
 
   @Test
