@@ -186,6 +186,48 @@ public interface DivergenceContract extends ServerFixture {
   }
 
   @Test
+  default void a_replica_that_knows_a_sibling_of_its_timeline_starts_again() {
+    at(place -> {
+      Node one = Cluster.primaryOfTwo(place);
+      Node two = place.two();
+      Node three = place.three();
+      one.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().promote(2);
+      Cluster.writes(two, 1);
+      two.postgres().stop(StopMode.FAST, LIMIT);
+      three.postgres().promote(3);
+      two.postgres().startAsReplica(Optional.of(three.upstream()), LIMIT);
+      place.until(() -> two.hasHistoryOf(3));
+      two.postgres().stop(StopMode.FAST, LIMIT);
+
+      two.postgres().startAsReplica(Optional.empty(), LIMIT);
+      assertThat(two.rows()).containsExactly(1L);
+    });
+  }
+
+  /** Its control file still names timeline 1, from which recovery has to find timeline 3. */
+  @Test
+  default void a_replica_that_crashes_after_a_skipped_timeline_keeps_its_commits() {
+    at(place -> {
+      Node one = Cluster.primaryOfTwo(place);
+      Node two = place.two();
+      Node three = place.three();
+      one.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().promote(3);
+      three.postgres().follow(Optional.of(two.upstream()));
+      Cluster.writes(two, 1);
+      Cluster.catchesUp(place, three, two);
+      two.kill();
+      three.kill();
+
+      three.postgres().startAsReplica(Optional.empty(), LIMIT);
+      place.until(() -> three.postgres().inspect().wal().position().isPresent());
+      three.postgres().promote(4);
+      assertThat(three.rows()).containsExactly(1L);
+    });
+  }
+
+  @Test
   default void a_replica_whose_source_has_removed_the_next_wal_is_left_behind() {
     at(place -> {
       Node one = Cluster.primary(place);

@@ -242,11 +242,12 @@ public final class SimulatedDataDirectory {
 
   /**
    * Recovery begins on the timeline of the control file. WAL of a later one is never read again if
-   * the newest timeline does not descend from it.
+   * the newest timeline does not descend from it, or if a missing history file hides it.
    */
   private void dropAbandonedTimelines() {
     ControlData control = control().orElseThrow();
-    if (control.latestTimeline() < timelines.current() && walFolder.newestExcludes(0)) {
+    if (control.latestTimeline() < timelines.current()
+        && (walFolder.newestExcludes(0) || !walFolder.hasHistory(control.latestTimeline() + 1))) {
       wal.truncateTo(timelines.endOf(control.latestTimeline()).orElseThrow());
       timelines = timelines.until(control.latestTimeline());
       tables.clear();
