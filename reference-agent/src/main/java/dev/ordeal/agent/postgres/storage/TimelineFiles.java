@@ -46,12 +46,7 @@ public record TimelineFiles(WalFolder folder) {
   public List<Integer> forkedBefore(int timeline, Lsn position) throws IOException {
     List<Integer> forked = new ArrayList<>();
     for (int later : after(timeline)) {
-      List<HistoryLine> lines = history(later);
-      long shared = lines.stream().filter(line -> line.timeline() <= timeline).count();
-      // A later entry is lower if a standby was promoted before it reached its target timeline.
-      if (lines.stream()
-          .skip(Math.max(0, shared - 1))
-          .anyMatch(line -> line.at().compareTo(position) < 0)) {
+      if (forksBefore(history(later), timeline, position)) {
         forked.add(later);
       }
     }
@@ -111,7 +106,13 @@ public record TimelineFiles(WalFolder folder) {
         newest++;
       }
       while (newest > ownTimeline && folder.history(newest).filter(obsolete).isPresent()) {
-        folder.deleteHistory(newest--);
+        folder.deleteHistory(newest);
+        if (folder.hasHistory(newest + 1)) {
+          // A running WAL receiver has fetched it in the meantime.
+          folder.writeHistory(newest, RESERVED);
+          return;
+        }
+        newest--;
       }
     } catch (IOException e) {
       throw FileFailure.of("remove a timeline history file", e);
@@ -119,7 +120,16 @@ public record TimelineFiles(WalFolder folder) {
   }
 
   private static boolean includes(String history, int ownTimeline, Lsn end) {
-    return TimelineFork.parse(history).stream()
-        .anyMatch(line -> line.timeline() == ownTimeline && line.at().compareTo(end) >= 0);
+    List<HistoryLine> lines = TimelineFork.parse(history);
+    return lines.stream().anyMatch(line -> line.timeline() == ownTimeline)
+        && !forksBefore(lines, ownTimeline, end);
+  }
+
+  private static boolean forksBefore(List<HistoryLine> lines, int timeline, Lsn position) {
+    long shared = lines.stream().filter(line -> line.timeline() <= timeline).count();
+    // A later entry is lower if a standby was promoted before it reached its target timeline.
+    return lines.stream()
+        .skip(Math.max(0, shared - 1))
+        .anyMatch(line -> line.at().compareTo(position) < 0);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.names.Lsn;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -156,6 +157,34 @@ class DataDirectoryTest {
     Files.writeString(folder.resolve("pg_wal/00000003.history"), "1\t0/3000000\n");
     directory.timelineFiles().removeForkedTimelines(2, new Lsn(0x4000000));
     assertThat(histories()).isEmpty();
+  }
+
+  @Test
+  void a_later_entry_with_a_lower_position_counts_as_the_fork() throws IOException {
+    Files.writeString(folder.resolve("pg_wal/00000002.history"), "1\t0/5000000\n");
+    Files.writeString(folder.resolve("pg_wal/00000003.history"), "1\t0/5000000\n2\t0/3000000\n");
+    directory.timelineFiles().removeForkedTimelines(1, new Lsn(0x4000000));
+    assertThat(histories()).containsExactly("00000002.history");
+  }
+
+  @Test
+  void a_history_that_arrives_during_the_removal_of_a_reservation_leaves_no_gap()
+      throws IOException {
+    directory.timelineFiles().reserveTimelines(1, 3);
+    WalFolder wal = directory.timelineFiles().folder();
+    var receiving =
+        (WalFolder)
+            Proxy.newProxyInstance(
+                WalFolder.class.getClassLoader(),
+                new Class<?>[] {WalFolder.class},
+                (_, method, arguments) -> {
+                  if (method.getName().equals("deleteHistory")) {
+                    wal.writeHistory(3, "1\t0/3000000\n");
+                  }
+                  return method.invoke(wal, arguments);
+                });
+    new TimelineFiles(receiving).removeReservedTimelines(1);
+    assertThat(histories()).containsExactly("00000002.history", "00000003.history");
   }
 
   /** Recovery looks for the newest timeline only up to the first missing file. */
