@@ -83,7 +83,10 @@ public final class Eligibility {
         && (timeline.isEmpty() || timeline.get() < newestTimeline(seen));
   }
 
-  /** Ignores nodes that may not lead: waiting for them would leave the cluster without a leader. */
+  /**
+   * Ignores nodes that may not lead: waiting for them would leave the cluster without a leader. A
+   * node with a failed watchdog counts: after a repair it can lead, with its writes.
+   */
   private static int newestTimeline(Observation seen) {
     IntStream answered =
         seen.answers().stream()

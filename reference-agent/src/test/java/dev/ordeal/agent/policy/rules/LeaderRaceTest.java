@@ -214,6 +214,14 @@ class LeaderRaceTest {
     assertThat(checked.decision().reason()).contains("My timeline is behind");
   }
 
+  @Test
+  void check_timeline_protects_the_writes_of_a_node_whose_watchdog_has_failed() {
+    Seen seen = Seen.replica().noLeader().silent("node2").settings(Settings.checkingTimelines());
+    assertThat(
+            seen.peersWithoutWatchdog().answersOn(2, "node3", 1000, Tags.NONE).decision().reason())
+        .contains("My timeline is behind");
+  }
+
   /** The other member waits, because only the last leader has the newest WAL. */
   @Test
   void a_last_leader_that_is_ahead_of_all_others_leads_again() {
