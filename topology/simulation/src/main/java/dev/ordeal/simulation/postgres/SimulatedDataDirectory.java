@@ -246,10 +246,15 @@ public final class SimulatedDataDirectory {
    */
   private void dropAbandonedTimelines() {
     ControlData control = control().orElseThrow();
-    if (control.latestTimeline() < timelines.current()
-        && (walFolder.newestExcludes(0) || !walFolder.hasHistory(control.latestTimeline() + 1))) {
-      wal.truncateTo(timelines.endOf(control.latestTimeline()).orElseThrow());
-      timelines = timelines.until(control.latestTimeline());
+    int found = control.latestTimeline();
+    for (int next = found + 1; !walFolder.newestExcludes(0) && walFolder.hasHistory(next); next++) {
+      if (next == timelines.current() || timelines.endOf(next).isPresent()) {
+        found = next;
+      }
+    }
+    if (found < timelines.current()) {
+      wal.truncateTo(timelines.endOf(found).orElseThrow());
+      timelines = timelines.until(found);
       tables.clear();
       tables.applyTo(wal, control.position().bytes());
     }
