@@ -228,6 +228,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void rewind(Upstream leader) {
+    Divergence.requireRewindable(parts, leader);
     tools.rewind(leader);
   }
 

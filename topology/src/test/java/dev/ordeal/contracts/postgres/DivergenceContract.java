@@ -273,7 +273,7 @@ public interface DivergenceContract extends ServerFixture {
           .isInstanceOf(PortFailure.Refused.class);
       one.postgres().stop(StopMode.FAST, LIMIT);
       assertThatThrownBy(() -> place.three().postgres().rewind(one.upstream()))
-          .isInstanceOf(PortFailure.Refused.class);
+          .isInstanceOf(PortFailure.Unavailable.class);
       assertThat(place.three().postgres().compareWal(one.upstream())).isEmpty();
       assertThat(place.three().postgres().inspect().data().cleanlyStopped()).isTrue();
     });

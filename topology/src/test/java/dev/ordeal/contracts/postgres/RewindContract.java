@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
+import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
+import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,6 +208,45 @@ interface RewindContract extends ServerFixture {
       ahead.startAsReplica(Optional.of(leader), LIMIT);
       Cluster.catchesUp(place, place.three(), place.two());
       assertThat(place.three().rows()).isEqualTo(place.two().rows());
+    });
+  }
+
+  /** Node two has the history of timeline 2, but is promoted before it has the WAL up to it. */
+  @Test
+  default void a_rewind_that_would_keep_diverged_rows_is_refused() {
+    at(place -> {
+      Node one = Cluster.primaryAheadOfTwo(place);
+      Node two = place.two();
+      Node three = place.three();
+      one.postgres().stop(StopMode.FAST, LIMIT);
+      three.postgres().promote(2);
+      three.removeOldWal();
+      two.postgres().follow(Optional.of(three.upstream()));
+      place.until(() -> two.hasHistoryOf(2));
+      two.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().startAsReplica(Optional.empty(), LIMIT);
+      two.postgres().promote(3);
+      two.postgres().checkpoint();
+
+      assertThat(two.rows()).isEmpty();
+      assertThat(one.postgres().compareWal(two.upstream())).contains(WalComparison.DIVERGED);
+      assertThatThrownBy(() -> one.postgres().rewind(two.upstream()))
+          .isInstanceOf(PortFailure.Refused.class)
+          .hasMessageContaining("must be reinitialized");
+    });
+  }
+
+  @Test
+  default void a_running_replica_replaces_a_reserved_timeline_with_that_of_its_new_leader() {
+    at(place -> {
+      Cluster.primaryOfTwo(place).postgres().stop(StopMode.FAST, LIMIT);
+      RealNode three = (RealNode) place.three();
+      Files.writeString(three.data().resolve("pg_wal/00000002.history"), TimelineFiles.RESERVED);
+      place.two().postgres().promote(2);
+      Cluster.writes(place.two(), 1);
+      three.postgres().follow(Optional.of(place.two().upstream()));
+      Cluster.catchesUp(place, three, place.two());
+      assertThat(three.rows()).containsExactly(1L);
     });
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.postgres.control;
 
+import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
@@ -43,6 +44,28 @@ public final class Divergence {
     } catch (SQLException | IOException e) {
       LOG.debug("could not compare timelines with {}: {}", leader.name(), e.toString());
       return Optional.empty();
+    }
+  }
+
+  /** Refuses a rewind of the stopped server that would keep diverged data. */
+  public static void requireRewindable(ServerComponents parts, Upstream source) {
+    try {
+      // Without a control file, pg_rewind fails with its own message.
+      Optional<Integer> timeline = parts.directory().control().map(ControlData::latestTimeline);
+      if (timeline.isPresent()
+          && TimelineFork.misleadsRewind(
+              timeline.get(),
+              parts.directory().timelineFiles().history(timeline.get()),
+              parts.upstream().timelines(source))) {
+        throw new PortFailure.Refused(
+            "pg_rewind cannot find the point of divergence from "
+                + source.name()
+                + " because the positions in a timeline history do not ascend; this node must be"
+                + " reinitialized");
+      }
+    } catch (SQLException | IOException e) {
+      throw new PortFailure.Unavailable(
+          "could not compare timelines with " + source.name() + ": " + e.getMessage(), e);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
+import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.world.Moment;
 import java.sql.SQLException;
@@ -36,16 +37,25 @@ public final class ReplicaStreaming {
 
   /**
    * Changes the upstream of a running replica. If the configuration cannot be written, as on a full
-   * disk, the old upstream is kept so that the change is retried.
+   * disk, the new upstream is not recorded, so that the change is retried.
    */
   public void follow(Optional<Upstream> source) {
+    TimelineFiles files = parts.directory().timelineFiles();
+    inspection
+        .last()
+        .flatMap(server -> server.wal().timeline())
+        .filter(files::hasReservedTimelines)
+        .ifPresent(timeline -> {
+          stopReceiving();
+          files.removeReservedTimelines(timeline);
+        });
+    changeUpstream(source);
+  }
+
+  private void changeUpstream(Optional<Upstream> source) {
     Optional<Upstream> before = parts.configuration().upstream();
     parts.configuration().streamFrom(source);
     try {
-      inspection
-          .last()
-          .flatMap(server -> server.wal().timeline())
-          .ifPresent(parts.directory().timelineFiles()::removeReservedTimelines);
       reload.rewrite(true);
     } catch (PortFailure e) {
       parts.configuration().streamFrom(before);
@@ -129,11 +139,11 @@ public final class ReplicaStreaming {
   }
 
   /**
-   * Stops the WAL receiver: WAL received during the removal may be acknowledged and must not be
-   * deleted.
+   * Stops the WAL receiver: WAL received during a removal of files may be acknowledged and must not
+   * be lost.
    */
   private void stopReceiving() {
-    follow(Optional.empty());
+    changeUpstream(Optional.empty());
     Moment end = parts.world().monotonic().plus(RECEIVER_STOP_LIMIT);
     try {
       var conflicts = new RecoveryConflicts(parts, "the stop of the WAL receiver");

@@ -15,7 +15,7 @@ public record TimelineFiles(WalFolder folder) {
   public static final String RESERVED = "# promoted to by another node, see the key history\n";
 
   /** Where the ancestors of {@code timeline} ended; empty without a history file. */
-  List<HistoryLine> history(int timeline) throws IOException {
+  public List<HistoryLine> history(int timeline) throws IOException {
     return folder.history(timeline).map(TimelineFork::parse).orElse(List.of());
   }
 
@@ -70,9 +70,19 @@ public record TimelineFiles(WalFolder folder) {
     }
   }
 
+  /** Whether {@link #removeReservedTimelines} has anything to remove. */
+  public boolean hasReservedTimelines(int ownTimeline) {
+    try {
+      return isObsolete(newest(ownTimeline), ownTimeline, TimelineFiles::isReservation);
+    } catch (IOException e) {
+      throw FileFailure.of("read a timeline history file", e);
+    }
+  }
+
   /**
    * Removes the files of {@link #reserveTimelines} beyond {@code ownTimeline} after a promotion
-   * that did not happen: a replica does not fetch a history file that it already has.
+   * that did not happen: a replica does not fetch a history file that it already has. No WAL
+   * receiver may run: a newer history that it fetches meanwhile would lie beyond a gap.
    */
   public void removeReservedTimelines(int ownTimeline) {
     remove(ownTimeline, TimelineFiles::isReservation);
@@ -101,22 +111,25 @@ public record TimelineFiles(WalFolder folder) {
    */
   private void remove(int ownTimeline, Predicate<String> obsolete) {
     try {
-      int newest = ownTimeline;
-      while (folder.hasHistory(newest + 1)) {
-        newest++;
-      }
-      while (newest > ownTimeline && folder.history(newest).filter(obsolete).isPresent()) {
-        folder.deleteHistory(newest);
-        if (folder.hasHistory(newest + 1)) {
-          // A running WAL receiver has fetched it in the meantime.
-          folder.writeHistory(newest, RESERVED);
-          return;
-        }
-        newest--;
+      for (int last = newest(ownTimeline); isObsolete(last, ownTimeline, obsolete); last--) {
+        folder.deleteHistory(last);
       }
     } catch (IOException e) {
       throw FileFailure.of("remove a timeline history file", e);
     }
+  }
+
+  private boolean isObsolete(int timeline, int ownTimeline, Predicate<String> obsolete)
+      throws IOException {
+    return timeline > ownTimeline && folder.history(timeline).filter(obsolete).isPresent();
+  }
+
+  private int newest(int ownTimeline) {
+    int newest = ownTimeline;
+    while (folder.hasHistory(newest + 1)) {
+      newest++;
+    }
+    return newest;
   }
 
   private static boolean includes(String history, int ownTimeline, Lsn end) {
@@ -126,10 +139,6 @@ public record TimelineFiles(WalFolder folder) {
   }
 
   private static boolean forksBefore(List<HistoryLine> lines, int timeline, Lsn position) {
-    long shared = lines.stream().filter(line -> line.timeline() <= timeline).count();
-    // A later entry is lower if a standby was promoted before it reached its target timeline.
-    return lines.stream()
-        .skip(Math.max(0, shared - 1))
-        .anyMatch(line -> line.at().compareTo(position) < 0);
+    return TimelineFork.forks(lines, timeline).anyMatch(fork -> fork.compareTo(position) < 0);
   }
 }

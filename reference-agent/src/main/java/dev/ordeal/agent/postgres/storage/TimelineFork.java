@@ -6,6 +6,7 @@ import dev.ordeal.names.Lsn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares a member's WAL with its leader's timeline history. Pure. */
 public final class TimelineFork {
@@ -81,11 +82,42 @@ public final class TimelineFork {
   }
 
   private static boolean hasLeft(Here here, List<HistoryLine> history) {
-    return history.stream()
-        .filter(line -> line.timeline() == here.timeline())
-        .findFirst()
-        .map(line -> isBeyond(here, line.at()))
-        .orElse(true);
+    return history.stream().noneMatch(line -> line.timeline() == here.timeline())
+        || forks(history, here.timeline()).anyMatch(fork -> isBeyond(here, fork));
+  }
+
+  /**
+   * Where {@code history} leaves {@code timeline} and each later one. A later position is lower if
+   * a standby was promoted before it reached its target timeline; the WAL diverges at the lowest.
+   */
+  static Stream<Lsn> forks(List<HistoryLine> history, int timeline) {
+    long shared = history.stream().filter(line -> line.timeline() <= timeline).count();
+    return history.stream().skip(Math.max(0, shared - 1)).map(HistoryLine::at);
+  }
+
+  /**
+   * Whether the WAL diverges earlier than pg_rewind assumes: it looks only at the end of the last
+   * common timeline, and would keep the changes before that.
+   *
+   * @param timeline the target's, with its {@code history}
+   */
+  public static boolean misleadsRewind(int timeline, List<HistoryLine> history, There source) {
+    int common = 0;
+    while (common < Math.min(history.size(), source.history().size())
+        && history.get(common).at().equals(source.history().get(common).at())
+        && child(history, common, timeline) == child(source.history(), common, source.timeline())) {
+      common++;
+    }
+    List<Lsn> here = history.stream().skip(common).map(HistoryLine::at).toList();
+    List<Lsn> there = source.history().stream().skip(common).map(HistoryLine::at).toList();
+    Optional<Lsn> assumed =
+        Stream.concat(here.stream().limit(1), there.stream().limit(1)).min(Lsn::compareTo);
+    return !assumed.equals(Stream.concat(here.stream(), there.stream()).min(Lsn::compareTo));
+  }
+
+  /** The timeline that begins at entry {@code index} of the history of {@code timeline}. */
+  private static int child(List<HistoryLine> history, int index, int timeline) {
+    return index + 1 < history.size() ? history.get(index + 1).timeline() : timeline;
   }
 
   /**

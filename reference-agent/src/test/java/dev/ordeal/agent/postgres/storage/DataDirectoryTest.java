@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.names.Lsn;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -168,23 +167,11 @@ class DataDirectoryTest {
   }
 
   @Test
-  void a_history_that_arrives_during_the_removal_of_a_reservation_leaves_no_gap()
-      throws IOException {
+  void a_reservation_needs_no_removal_once_a_newer_history_has_arrived() throws IOException {
     directory.timelineFiles().reserveTimelines(1, 3);
-    WalFolder wal = directory.timelineFiles().folder();
-    var receiving =
-        (WalFolder)
-            Proxy.newProxyInstance(
-                WalFolder.class.getClassLoader(),
-                new Class<?>[] {WalFolder.class},
-                (_, method, arguments) -> {
-                  if (method.getName().equals("deleteHistory")) {
-                    wal.writeHistory(3, "1\t0/3000000\n");
-                  }
-                  return method.invoke(wal, arguments);
-                });
-    new TimelineFiles(receiving).removeReservedTimelines(1);
-    assertThat(histories()).containsExactly("00000002.history", "00000003.history");
+    assertThat(directory.timelineFiles().hasReservedTimelines(1)).isTrue();
+    Files.writeString(folder.resolve("pg_wal/00000003.history"), "1\t0/3000000\n");
+    assertThat(directory.timelineFiles().hasReservedTimelines(1)).isFalse();
   }
 
   /** Recovery looks for the newest timeline only up to the first missing file. */

@@ -8,6 +8,8 @@ import dev.ordeal.names.Lsn;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The leader is on timeline 3, which began at 0/2000. */
 class TimelineForkTest {
@@ -53,6 +55,34 @@ class TimelineForkTest {
     assertThat(fit(3, "0/9999", false)).isEqualTo(WalComparison.CONTINUES);
     assertThat(startedAt("0/2000", 3)).isEqualTo(WalComparison.CONTINUES);
     assertThat(startedAt("0/1F00", 3)).isEqualTo(WalComparison.DUPLICATE_TIMELINE);
+  }
+
+  @Test
+  void the_wal_diverges_at_the_lowest_later_position_of_a_history() {
+    List<HistoryLine> history = TimelineFork.parse("1 0/5\n2 0/3");
+    assertThat(fit(1, Optional.empty(), new Lsn(3), false, history))
+        .isEqualTo(WalComparison.CONTINUES);
+    assertThat(fit(1, Optional.empty(), new Lsn(4), false, history))
+        .isEqualTo(WalComparison.DIVERGED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, '', 3, 1 0/3;2 0/5, false",
+    "1, '', 3, 1 0/5;2 0/3, true",
+    "2, 1 0/5, 3, 1 0/5;2 0/3, false",
+    "2, 1 0/5, 4, 1 0/5;3 0/3, true",
+    "2, 1 0/2, 4, 1 0/5;3 0/3, false",
+    "3, 1 0/5;2 0/3, 4, 1 0/6, true",
+    "3, 1 0/5;2 0/3, 4, 1 0/5;2 0/3;3 0/4, false"
+  })
+  void only_a_lower_position_after_the_common_timelines_misleads_pg_rewind(
+      int target, String here, int source, String there, boolean misled) {
+    var leader = new TimelineFork.There(source, true, TimelineFork.parse(there.replace(';', '\n')));
+    assertThat(
+            TimelineFork.misleadsRewind(
+                target, TimelineFork.parse(here.replace(';', '\n')), leader))
+        .isEqualTo(misled);
   }
 
   @Test
