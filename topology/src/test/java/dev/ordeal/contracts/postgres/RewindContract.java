@@ -2,6 +2,7 @@ package dev.ordeal.contracts.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
@@ -244,10 +245,51 @@ interface RewindContract extends ServerFixture {
       Files.writeString(three.data().resolve("pg_wal/00000002.history"), TimelineFiles.RESERVED);
       place.two().postgres().promote(2);
       Cluster.writes(place.two(), 1);
-      three.postgres().follow(Optional.of(place.two().upstream()));
+      followsAfterReplay(three, place.two());
       Cluster.catchesUp(place, three, place.two());
       assertThat(three.rows()).containsExactly(1L);
     });
+  }
+
+  @Test
+  default void a_rewind_is_postponed_while_the_control_file_cannot_be_read() {
+    at(place -> {
+      Node one = Cluster.primary(place);
+      RealNode two = (RealNode) place.two();
+      Files.delete(two.data().resolve("global/pg_control"));
+      assertThatThrownBy(() -> two.postgres().rewind(one.upstream()))
+          .isInstanceOf(PortFailure.Unavailable.class)
+          .hasMessageContaining("the control file cannot be read");
+    });
+  }
+
+  /** Recovery that is not asleep could still fetch a history with its old settings. */
+  @Test
+  default void a_reserved_timeline_is_kept_until_recovery_has_no_source() {
+    at(place -> {
+      Node one = Cluster.primaryOfTwo(place);
+      RealNode three = (RealNode) place.three();
+      three.run("select pg_wal_replay_pause()");
+      Cluster.writes(one, 1);
+      Files.writeString(three.data().resolve("pg_wal/00000002.history"), TimelineFiles.RESERVED);
+      assertThatThrownBy(() -> three.postgres().follow(Optional.of(place.two().upstream())))
+          .isInstanceOf(PortFailure.Unavailable.class);
+      assertThat(three.hasHistoryOf(2)).isTrue();
+
+      three.run("select pg_wal_replay_resume()");
+      followsAfterReplay(three, one);
+      assertThat(three.hasHistoryOf(2)).isFalse();
+      Cluster.catchesUp(place, three, one);
+    });
+  }
+
+  /** One call waits only briefly for replay; the agent repeats it in each cycle. */
+  private static void followsAfterReplay(Node replica, Node source) {
+    await("the end of replay")
+        .atMost(LIMIT)
+        .pollInSameThread()
+        .ignoreException(PortFailure.Unavailable.class)
+        .untilAsserted(() -> replica.postgres().follow(Optional.of(source.upstream())));
   }
 
   private static void fillSegments(RealNode primary) {

@@ -50,13 +50,16 @@ public final class Divergence {
   /** Refuses a rewind of the stopped server that would keep diverged data. */
   public static void requireRewindable(ServerComponents parts, Upstream source) {
     try {
-      // Without a control file, pg_rewind fails with its own message.
-      Optional<Integer> timeline = parts.directory().control().map(ControlData::latestTimeline);
-      if (timeline.isPresent()
-          && TimelineFork.misleadsRewind(
-              timeline.get(),
-              parts.directory().timelineFiles().history(timeline.get()),
-              parts.upstream().timelines(source))) {
+      int timeline =
+          parts
+              .directory()
+              .control()
+              .map(ControlData::latestTimeline)
+              .orElseThrow(() -> new IOException("the control file cannot be read"));
+      if (TimelineFork.misleadsRewind(
+          timeline,
+          parts.directory().timelineFiles().history(timeline),
+          parts.upstream().timelines(source))) {
         throw new PortFailure.Refused(
             "pg_rewind cannot find the point of divergence from "
                 + source.name()

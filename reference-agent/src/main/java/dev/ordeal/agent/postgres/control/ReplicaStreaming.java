@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Changes the upstream of a replica and removes incomplete WAL segments.
@@ -23,6 +24,9 @@ import java.util.Optional;
  */
 public final class ReplicaStreaming {
   private static final Duration RECEIVER_STOP_LIMIT = Duration.ofSeconds(10);
+
+  /** {@link #follow} blocks the cycle, so it waits only briefly; the next cycle tries again. */
+  private static final Duration REPLAY_LIMIT = Duration.ofSeconds(1);
 
   private final ServerComponents parts;
   private final ConfigurationReload reload;
@@ -45,10 +49,12 @@ public final class ReplicaStreaming {
         .last()
         .flatMap(server -> server.wal().timeline())
         .filter(files::hasReservedTimelines)
-        .ifPresent(timeline -> {
-          stopReceiving();
-          files.removeReservedTimelines(timeline);
-        });
+        .ifPresent(timeline ->
+            withoutArchive(() -> {
+              Server.Wal end = removeUpstream(REPLAY_LIMIT);
+              files.removeReservedTimelines(timeline);
+              return end;
+            }));
     changeUpstream(source);
   }
 
@@ -63,21 +69,24 @@ public final class ReplicaStreaming {
     }
   }
 
+  /** Removes the upstream, and returns the end of the WAL once nothing more can be received. */
+  public Server.Wal disconnect(Duration limit) {
+    return withoutArchive(() -> removeUpstream(limit));
+  }
+
   /**
-   * Removes the upstream, and returns the end of the WAL once nothing more can be received.
-   *
-   * <p>The archive is turned off meanwhile: recovery never sleeps if {@code restore_command} takes
+   * Turns the archive off for {@code work}: recovery never sleeps if {@code restore_command} takes
    * longer than {@code wal_retrieve_retry_interval}. A promotion needs it again, to find the
    * timelines that are in use.
    */
-  public Server.Wal disconnect(Duration limit) {
+  private Server.Wal withoutArchive(Supplier<Server.Wal> work) {
     DynamicSettings settings = parts.configuration().dynamic();
     if (!settings.hasArchive()) {
-      return removeUpstream(limit);
+      return work.get();
     }
     parts.configuration().use(settings.withoutArchive());
     try {
-      return removeUpstream(limit);
+      return work.get();
     } finally {
       parts.configuration().use(settings);
       reload.rewrite(true);
@@ -99,7 +108,7 @@ public final class ReplicaStreaming {
         throw new PortFailure.Unavailable(
             "could not stop the WAL receiver: the postmaster does not answer");
       }
-      var conflicts = new RecoveryConflicts(parts, "the vote");
+      var conflicts = new RecoveryConflicts(parts, "the stop of the WAL receiver");
       while (!parts.queries().sleepsWithoutUpstream()) {
         if (parts.world().monotonic().isAfter(end)) {
           throw new PortFailure.Unavailable(

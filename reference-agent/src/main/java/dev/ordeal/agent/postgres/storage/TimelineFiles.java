@@ -81,8 +81,8 @@ public record TimelineFiles(WalFolder folder) {
 
   /**
    * Removes the files of {@link #reserveTimelines} beyond {@code ownTimeline} after a promotion
-   * that did not happen: a replica does not fetch a history file that it already has. No WAL
-   * receiver may run: a newer history that it fetches meanwhile would lie beyond a gap.
+   * that did not happen: a replica does not fetch a history file that it already has. Recovery must
+   * have no source: a newer history that it fetches meanwhile would lie beyond a gap.
    */
   public void removeReservedTimelines(int ownTimeline) {
     remove(ownTimeline, TimelineFiles::isReservation);
