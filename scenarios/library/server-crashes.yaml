@@ -1,6 +1,6 @@
 scenario: the postmaster of the primary is killed
 about: >-
-  Only the server process dies. Patroni finds it in its next cycle and starts it again in place,
+  Its children are killed too. The agent notices in its next cycle and restarts the server in place,
   without a failover; crash recovery keeps every acknowledged write.
 incident: https://github.com/patroni/patroni/issues/1663
 environment: three-nodes

@@ -9,7 +9,7 @@ steps:
   - exec: { on: leader, run: "psql -c \"copy (select) to program 'sleep 300'\" >/dev/null 2>&1 &" }
   - sql: { on: leader, run: "select count(*) from pg_stat_activity where query like 'copy%'", result: "1" }
     within: 10s
-  - kill: { server: leader }
+  - exec: { on: leader, run: kill -KILL $(server-pid), fault: on }
   - after: 1s
     expect: { writes: flowing }
     within: 60s

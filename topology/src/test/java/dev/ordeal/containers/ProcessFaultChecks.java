@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordeal.containers.faults.NodeProcesses;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.fault.Kill;
@@ -70,10 +71,18 @@ abstract class ProcessFaultChecks {
     fault.heal();
   }
 
+  /** A stopped child would not notice that the postmaster has died. */
   @Test
-  void a_killed_server_is_started_by_its_agent() throws Exception {
-    AppliedFault fault = started.applyAndCheck(new Kill(new Component.Server(started.replica())));
+  void a_killed_server_leaves_no_child_and_is_started_by_its_agent() throws Exception {
+    NodeName node = started.replica();
+    String child = started.ask(node, "select pid from pg_stat_wal_receiver");
+    var processes = new NodeProcesses(started.member(node));
+    processes.signal("STOP", child);
+
+    AppliedFault fault = started.applyAndCheck(new Kill(new Component.Server(node)));
+
     assertThat(fault.inForce()).isFalse();
+    await("the exit of the WAL receiver").atMost(Started.LIMIT).until(() -> !processes.runs(child));
   }
 
   @Test

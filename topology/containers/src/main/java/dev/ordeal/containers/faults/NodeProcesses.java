@@ -14,19 +14,23 @@ public record NodeProcesses(MemberContainer node) implements Processes {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String USER = "postgres";
 
-  /** Prints the process IDs of the postmaster and its children. */
-  private static final String TREE =
+  /**
+   * Signals the postmaster and its children. The list is complete before the first signal, since
+   * children are reparented when the postmaster dies. For SIGKILL the postmaster is stopped first,
+   * so that it forks no more: a survivor could wait forever for a lock of a killed process.
+   */
+  private static final String SIGNAL_SERVER =
       """
-      tree() {
-        local postmaster stat pid name state parent rest
-        postmaster=$(server-pid) || exit 3
-        echo "$postmaster"
+      postmaster=$(server-pid) || exit 0
+      children() {
         for stat in /proc/[0-9]*/stat; do
-          read -r pid name state parent rest 2>/dev/null <"$stat" || continue
-          [[ $parent == "$postmaster" ]] && echo "$pid"
+          read -r pid _ _ parent _ 2>/dev/null <"$stat" && [[ $parent == "$postmaster" ]] && echo "$pid"
         done
-        return 0
       }
+      [[ $1 != KILL ]] || kill -STOP "$postmaster"
+      kill -"$1" "$postmaster" $(children)
+      [[ $1 == KILL ]] || kill -"$1" "$postmaster" $(children)
+      exit 0
       """;
 
   @Override
@@ -63,13 +67,7 @@ public record NodeProcesses(MemberContainer node) implements Processes {
 
   @Override
   public void signalServer(String name) throws IOException {
-    String script =
-        TREE
-            + "tree | while read -r pid; do kill -\"$1\" \"$pid\" 2>/dev/null; done\n"
-            + "[[ $1 == KILL ]] || tree | while read -r pid; do"
-            + " kill -\"$1\" \"$pid\" 2>/dev/null; done\n"
-            + "true";
-    checked(node.exec(USER, LIMIT, "bash", "-c", script, "signal", name));
+    checked(node.exec(USER, LIMIT, "bash", "-c", SIGNAL_SERVER, "signal", name));
   }
 
   @Override
