@@ -2,7 +2,6 @@ package dev.ordeal.contracts.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
@@ -245,7 +244,7 @@ interface RewindContract extends ServerFixture {
       Files.writeString(three.data().resolve("pg_wal/00000002.history"), TimelineFiles.RESERVED);
       place.two().postgres().promote(2);
       Cluster.writes(place.two(), 1);
-      followsAfterReplay(three, place.two());
+      place.until(() -> follows(three, place.two()));
       Cluster.catchesUp(place, three, place.two());
       assertThat(three.rows()).containsExactly(1L);
     });
@@ -277,19 +276,20 @@ interface RewindContract extends ServerFixture {
       assertThat(three.hasHistoryOf(2)).isTrue();
 
       three.run("select pg_wal_replay_resume()");
-      followsAfterReplay(three, one);
+      place.until(() -> follows(three, one));
       assertThat(three.hasHistoryOf(2)).isFalse();
       Cluster.catchesUp(place, three, one);
     });
   }
 
   /** One call waits only briefly for replay; the agent repeats it in each cycle. */
-  private static void followsAfterReplay(Node replica, Node source) {
-    await("the end of replay")
-        .atMost(LIMIT)
-        .pollInSameThread()
-        .ignoreException(PortFailure.Unavailable.class)
-        .untilAsserted(() -> replica.postgres().follow(Optional.of(source.upstream())));
+  private static boolean follows(Node replica, Node source) {
+    try {
+      replica.postgres().follow(Optional.of(source.upstream()));
+      return true;
+    } catch (PortFailure.Unavailable stillReplaying) {
+      return false;
+    }
   }
 
   private static void fillSegments(RealNode primary) {
