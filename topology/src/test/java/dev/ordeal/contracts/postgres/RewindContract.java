@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -241,11 +242,44 @@ interface RewindContract extends ServerFixture {
     at(place -> {
       Cluster.primaryOfTwo(place).postgres().stop(StopMode.FAST, LIMIT);
       RealNode three = (RealNode) place.three();
+      three.postgres().configure(place.archiving());
       Files.writeString(three.data().resolve("pg_wal/00000002.history"), TimelineFiles.RESERVED);
       place.two().postgres().promote(2);
       Cluster.writes(place.two(), 1);
       place.until(() -> follows(three, place.two()));
       Cluster.catchesUp(place, three, place.two());
+      assertThat(three.rows()).containsExactly(1L);
+    });
+  }
+
+  @Test
+  default void a_running_replica_removes_an_incomplete_segment_and_can_be_promoted() {
+    promotesAfterRemovingIncompleteSegment(_ -> {});
+  }
+
+  @Test
+  default void paused_replay_does_not_prevent_the_removal_of_an_incomplete_segment() {
+    promotesAfterRemovingIncompleteSegment(three -> three.run("select pg_wal_replay_pause()"));
+  }
+
+  /** Node three has created the first segment of timeline 2, but has received none of it. */
+  private void promotesAfterRemovingIncompleteSegment(Consumer<RealNode> prepare) {
+    at(place -> {
+      Node one = Cluster.primaryOfTwo(place);
+      RealNode two = (RealNode) place.two();
+      RealNode three = (RealNode) place.three();
+      prepare.accept(three);
+      Cluster.writes(one, 1);
+      one.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().promote(2);
+      long position = two.postgres().inspect().wal().position().orElseThrow().bytes();
+      String segment = "00000002%016X".formatted(position >> 24);
+      Files.write(three.data().resolve("pg_wal/" + segment), new byte[1 << 24]);
+      String history = "pg_wal/00000002.history";
+      Files.copy(two.data().resolve(history), three.data().resolve(history));
+
+      assertThat(three.postgres().removeFragments()).containsExactly(segment);
+      three.postgres().promote(3);
       assertThat(three.rows()).containsExactly(1L);
     });
   }
@@ -272,7 +306,8 @@ interface RewindContract extends ServerFixture {
       Cluster.writes(one, 1);
       Files.writeString(three.data().resolve("pg_wal/00000002.history"), TimelineFiles.RESERVED);
       assertThatThrownBy(() -> three.postgres().follow(Optional.of(place.two().upstream())))
-          .isInstanceOf(PortFailure.Unavailable.class);
+          .isInstanceOf(PortFailure.Unavailable.class)
+          .hasMessageContaining("still replaying");
       assertThat(three.hasHistoryOf(2)).isTrue();
 
       three.run("select pg_wal_replay_resume()");
@@ -287,7 +322,8 @@ interface RewindContract extends ServerFixture {
     try {
       replica.postgres().follow(Optional.of(source.upstream()));
       return true;
-    } catch (PortFailure.Unavailable stillReplaying) {
+    } catch (PortFailure.Unavailable e) {
+      assertThat(e).hasMessageContaining("still replaying");
       return false;
     }
   }

@@ -28,6 +28,8 @@ public final class ServerConfiguration {
   /** A previous agent may have ended between writing the files and the reload. */
   private boolean unread = true;
 
+  private int archiveSuspensions;
+
   public ServerConfiguration(ConfigurationWriter files) {
     this.files = files;
   }
@@ -38,6 +40,15 @@ public final class ServerConfiguration {
 
   public void use(DynamicSettings fresh) {
     dynamic = fresh;
+  }
+
+  /** Writes an empty {@code restore_command} until the matching {@link #resumeArchive}. */
+  public synchronized void suspendArchive() {
+    archiveSuspensions++;
+  }
+
+  public synchronized void resumeArchive() {
+    archiveSuspensions--;
   }
 
   public Optional<Upstream> upstream() {
@@ -142,7 +153,8 @@ public final class ServerConfiguration {
     // If writing fails, some files may already have been replaced.
     unread = true;
     namesInFile = namesInFile.writing(managedNames());
-    unread = files.write(dynamic, replica, upstream, namesInFile.text()) || before;
+    DynamicSettings settings = archiveSuspensions > 0 ? dynamic.withoutArchive() : dynamic;
+    unread = files.write(settings, replica, upstream, namesInFile.text()) || before;
     namesInFile = namesInFile.written();
     return unread;
   }

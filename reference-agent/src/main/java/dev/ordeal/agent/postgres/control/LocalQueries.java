@@ -50,7 +50,8 @@ public interface LocalQueries {
   /** Whether a parameter is smaller than the WAL requires, according to {@code control}. */
   boolean hasTooSmallParameters(ControlData control) throws SQLException;
 
-  boolean hasWalReceiver() throws SQLException;
+  /** Whether replay is paused or delayed, with neither an upstream nor a WAL receiver. */
+  boolean pausesWithoutUpstream() throws SQLException;
 
   /**
    * Whether {@code primary_conninfo} is empty and the startup process sleeps between two attempts

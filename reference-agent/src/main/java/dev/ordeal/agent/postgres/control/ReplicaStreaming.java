@@ -1,7 +1,6 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.cycle.PortFailure;
-import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
@@ -28,6 +27,18 @@ public final class ReplicaStreaming {
   /** {@link #follow} blocks the cycle, so it waits only briefly; the next cycle tries again. */
   private static final Duration REPLAY_LIMIT = Duration.ofSeconds(1);
 
+  /** The state of recovery that the removal of an upstream waits for. */
+  private enum Replay {
+    COMPLETE,
+    /** Enough before a promotion, which ends the pause. */
+    COMPLETE_OR_PAUSED;
+
+    boolean isReached(LocalQueries queries) throws SQLException {
+      return queries.sleepsWithoutUpstream()
+          || (this == COMPLETE_OR_PAUSED && queries.pausesWithoutUpstream());
+    }
+  }
+
   private final ServerComponents parts;
   private final ConfigurationReload reload;
   private final ServerInspection inspection;
@@ -51,14 +62,10 @@ public final class ReplicaStreaming {
         .filter(files::hasReservedTimelines)
         .ifPresent(timeline ->
             withoutArchive(() -> {
-              Server.Wal end = removeUpstream(REPLAY_LIMIT);
+              Server.Wal end = removeUpstream(REPLAY_LIMIT, Replay.COMPLETE);
               files.removeReservedTimelines(timeline);
               return end;
             }));
-    changeUpstream(source);
-  }
-
-  private void changeUpstream(Optional<Upstream> source) {
     Optional<Upstream> before = parts.configuration().upstream();
     parts.configuration().streamFrom(source);
     try {
@@ -71,7 +78,7 @@ public final class ReplicaStreaming {
 
   /** Removes the upstream, and returns the end of the WAL once nothing more can be received. */
   public Server.Wal disconnect(Duration limit) {
-    return withoutArchive(() -> removeUpstream(limit));
+    return withoutArchive(() -> removeUpstream(limit, Replay.COMPLETE));
   }
 
   /**
@@ -80,15 +87,14 @@ public final class ReplicaStreaming {
    * timelines that are in use.
    */
   private Server.Wal withoutArchive(Supplier<Server.Wal> work) {
-    DynamicSettings settings = parts.configuration().dynamic();
-    if (!settings.hasArchive()) {
+    if (!parts.configuration().dynamic().hasArchive()) {
       return work.get();
     }
-    parts.configuration().use(settings.withoutArchive());
+    parts.configuration().suspendArchive();
     try {
       return work.get();
     } finally {
-      parts.configuration().use(settings);
+      parts.configuration().resumeArchive();
       reload.rewrite(true);
     }
   }
@@ -98,7 +104,7 @@ public final class ReplicaStreaming {
    * may not have reloaded yet, and start another. The postmaster passes SIGHUP on to it before it
    * accepts the next connection.
    */
-  private Server.Wal removeUpstream(Duration limit) {
+  private Server.Wal removeUpstream(Duration limit, Replay required) {
     Moment end = parts.world().monotonic().plus(limit);
     // Not undone after a failure: the server may still read the files.
     parts.configuration().streamFrom(Optional.empty());
@@ -109,7 +115,7 @@ public final class ReplicaStreaming {
             "could not stop the WAL receiver: the postmaster does not answer");
       }
       var conflicts = new RecoveryConflicts(parts, "the stop of the WAL receiver");
-      while (!parts.queries().sleepsWithoutUpstream()) {
+      while (!required.isReached(parts.queries())) {
         if (parts.world().monotonic().isAfter(end)) {
           throw new PortFailure.Unavailable(
               "could not stop the WAL receiver yet: recovery is still replaying WAL, is paused,"
@@ -142,30 +148,9 @@ public final class ReplicaStreaming {
       return List.of();
     }
     if (parts.postmaster().isAlive()) {
-      stopReceiving();
+      // WAL received during the removal may be acknowledged, and would be lost.
+      withoutArchive(() -> removeUpstream(RECEIVER_STOP_LIMIT, Replay.COMPLETE_OR_PAUSED));
     }
     return wal.removeFragments();
-  }
-
-  /**
-   * Stops the WAL receiver: WAL received during a removal of files may be acknowledged and must not
-   * be lost.
-   */
-  private void stopReceiving() {
-    changeUpstream(Optional.empty());
-    Moment end = parts.world().monotonic().plus(RECEIVER_STOP_LIMIT);
-    try {
-      var conflicts = new RecoveryConflicts(parts, "the stop of the WAL receiver");
-      while (parts.queries().hasWalReceiver()) {
-        conflicts.endIfDue();
-        if (parts.world().monotonic().isAfter(end)) {
-          throw new PortFailure.Unavailable(
-              "timed out waiting for the WAL receiver to stop; see the PostgreSQL log");
-        }
-        parts.pauseBetweenChecks();
-      }
-    } catch (SQLException e) {
-      throw new PortFailure.Unavailable("could not stop the WAL receiver: " + e.getMessage(), e);
-    }
   }
 }

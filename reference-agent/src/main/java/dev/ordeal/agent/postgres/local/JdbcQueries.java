@@ -32,8 +32,13 @@ record JdbcQueries(
     ServerSessions sessions,
     LockedStandby locked)
     implements LocalQueries {
-  private static final String RECEIVERS =
-      "SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'walreceiver'";
+  private static final String PAUSES_WITHOUT_UPSTREAM =
+      """
+      SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup'
+        AND wait_event IN ('RecoveryPause', 'RecoveryApplyDelay')
+        AND current_setting('primary_conninfo') = ''
+        AND NOT EXISTS (SELECT FROM pg_stat_get_activity(NULL) WHERE backend_type = 'walreceiver')\
+      """;
 
   private static final String SLEEPS_WITHOUT_UPSTREAM =
       "SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup'"
@@ -126,8 +131,8 @@ record JdbcQueries(
   }
 
   @Override
-  public boolean hasWalReceiver() throws SQLException {
-    return !sessions.work().text(RECEIVERS).equals("0");
+  public boolean pausesWithoutUpstream() throws SQLException {
+    return sessions.work().text(PAUSES_WITHOUT_UPSTREAM).equals("1");
   }
 
   @Override

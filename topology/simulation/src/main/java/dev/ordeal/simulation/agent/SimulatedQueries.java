@@ -151,8 +151,8 @@ final class SimulatedQueries implements LocalQueries {
   }
 
   @Override
-  public boolean hasWalReceiver() throws SQLException {
-    return work.reach().views().hasWalReceiver();
+  public boolean pausesWithoutUpstream() throws SQLException {
+    return work.reach().views().pausesWithoutUpstream();
   }
 
   @Override

@@ -107,6 +107,10 @@ public final class SystemViews {
     return instance.replay().isPaused();
   }
 
+  public boolean pausesWithoutUpstream() {
+    return isReplayPaused() && !instance.receiver().hasSource() && !instance.receiver().runs();
+  }
+
   public boolean sleepsWithoutUpstream() {
     return !instance.isPrimary()
         && !instance.isPromoting()
@@ -117,10 +121,6 @@ public final class SystemViews {
 
   public List<LocalQueries.SenderActivity> senderActivity() {
     return instance.senders().activity();
-  }
-
-  public boolean hasWalReceiver() {
-    return instance.receiver().runs();
   }
 
   /** Differs after each reload. */
