@@ -86,6 +86,16 @@ abstract class ProcessFaultChecks {
   }
 
   @Test
+  void a_signal_for_a_postmaster_that_has_ended_fails() throws Exception {
+    var processes = new NodeProcesses(started.member(started.replica()));
+    String beyondPidMax = "4194305";
+    assertThat(processes.runs(processes.server())).isTrue();
+    assertThat(processes.runs(beyondPidMax)).isFalse();
+    assertThatThrownBy(() -> processes.signalServer("KILL", beyondPidMax))
+        .hasMessageContaining("No such process");
+  }
+
+  @Test
   void a_killed_backend_makes_its_server_recover() throws Exception {
     try (Session session =
         started.environment.sessions().open(new Entry.Primary(), Started.LIMIT)) {

@@ -57,19 +57,6 @@ record ProcessTable(List<Entry> entries) {
         .findFirst();
   }
 
-  /** The postmaster's own ID first, then those of its children. */
-  List<String> serverTree() {
-    List<String> tree = new ArrayList<>();
-    server()
-        .ifPresent(server -> {
-          tree.add(server.pid());
-          entries.stream()
-              .filter(entry -> entry.parent().equals(server.pid()))
-              .forEach(entry -> tree.add(entry.pid()));
-        });
-    return tree;
-  }
-
   /**
    * The agent. As first process of its container Patroni only waits for a second one of its own,
    * which does the work.

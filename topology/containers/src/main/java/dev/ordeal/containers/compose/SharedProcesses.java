@@ -3,13 +3,13 @@ package dev.ordeal.containers.compose;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.ProcessStates;
+import dev.ordeal.containers.faults.ServerSignal;
 import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.live.faults.Processes;
 import dev.ordeal.live.machine.ExecAnswer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -49,8 +49,11 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
   }
 
   @Override
-  public boolean runs(String pid) {
-    return isUp() && table().find(pid).isPresent();
+  public boolean runs(String pid) throws IOException {
+    if (!List.of("running", "paused").contains(node.status())) {
+      return false;
+    }
+    return ProcessTable.parse(output("bash", "-c", ProcessTable.SCRIPT)).find(pid).isPresent();
   }
 
   @Override
@@ -68,31 +71,28 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
       beforeCrash.run();
       node.crash();
     } else {
-      kill(name, List.of(pid));
+      output("bash", "-c", "kill -\"$1\" \"$2\"", "signal", name, pid);
     }
   }
 
   @Override
-  public void signalServer(String name) throws IOException {
-    List<String> tree = table().serverTree();
-    if (tree.isEmpty()) {
-      throw new IOException("PostgreSQL is not running in " + node.name());
-    }
-    if (name.equals("KILL") && tree.getFirst().equals(FIRST)) {
-      beforeCrash.run();
-      node.crash();
-      return;
-    }
-    kill(name, tree);
-    if (!name.equals("KILL")) {
-      kill(name, table().serverTree());
+  public void signalServer(String name, String postmaster) throws IOException {
+    if (name.equals("KILL") && postmaster.equals(FIRST)) {
+      signal(name, postmaster);
+    } else {
+      output(ServerSignal.command(name, postmaster));
     }
   }
 
   /** SIGINT requests a fast shutdown from the postmaster. */
   @Override
   public void stopServer() throws IOException {
-    kill("INT", table().serverTree().stream().limit(1).toList());
+    signal(
+        "INT",
+        table()
+            .server()
+            .orElseThrow(() -> new IOException("PostgreSQL is not running in " + node.name()))
+            .pid());
   }
 
   /**
@@ -127,15 +127,17 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
     return node.status().equals("running");
   }
 
-  private void kill(String name, List<String> pids) throws IOException {
-    // The first must be there; its children may end meanwhile.
-    String script = "kill -\"$1\" \"$2\" || exit; shift 2; kill -\"$0\" \"$@\" 2>/dev/null; true";
-    List<String> command = new ArrayList<>(List.of("bash", "-c", script, name, name));
-    command.addAll(pids);
-    ExecAnswer answer = exec(command.toArray(String[]::new));
+  private String output(String... command) throws IOException {
+    ExecAnswer answer;
+    try {
+      answer = exec(command);
+    } catch (DockerException e) {
+      throw new IOException("could not run a command in " + node.name() + ": " + e.getMessage(), e);
+    }
     if (!answer.ok()) {
       throw new IOException(answer.describe());
     }
+    return answer.output();
   }
 
   private ProcessTable table() {

@@ -56,8 +56,7 @@ public final class AgentReplacing implements PatroniManager.Replacement {
               + Scalars.word(by)
               + " agent; use the image of the reference agent");
     }
-    processes.signal("TERM", pid);
-    Stopping.awaitEnd(context, processes, pid);
+    Stopping.stop(context, processes, pid, () -> processes.signal("TERM", pid));
     new FaultControlFile(processes.node(), KIND_FILE).write(Scalars.word(by));
     processes.startAgent();
   }

@@ -14,25 +14,6 @@ public record NodeProcesses(MemberContainer node) implements Processes {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String USER = "postgres";
 
-  /**
-   * Signals the postmaster and its children. The list is complete before the first signal, since
-   * children are reparented when the postmaster dies. For SIGKILL the postmaster is stopped first,
-   * so that it forks no more: a survivor could wait forever for a lock of a killed process.
-   */
-  private static final String SIGNAL_SERVER =
-      """
-      postmaster=$(server-pid) || exit 0
-      children() {
-        for stat in /proc/[0-9]*/stat; do
-          read -r pid _ _ parent _ 2>/dev/null <"$stat" && [[ $parent == "$postmaster" ]] && echo "$pid"
-        done
-      }
-      [[ $1 != KILL ]] || kill -STOP "$postmaster"
-      kill -"$1" "$postmaster" $(children)
-      [[ $1 == KILL ]] || kill -"$1" "$postmaster" $(children)
-      exit 0
-      """;
-
   @Override
   public String agent() throws NoFaultTarget {
     return processId("no agent runs", "agent-pid");
@@ -49,9 +30,9 @@ public record NodeProcesses(MemberContainer node) implements Processes {
   }
 
   @Override
-  public boolean runs(String pid) {
-    String script = "read -r _ _ state _ <\"/proc/$1/stat\" && [[ $state != Z ]]";
-    return node.exec(USER, LIMIT, "bash", "-c", script, "runs", pid).ok();
+  public boolean runs(String pid) throws IOException {
+    String script = "read -r _ _ state _ <\"/proc/$1/stat\"; echo \"${state:-Z}\"";
+    return !checked(run("bash", "-c", script, "runs", pid)).output().strip().equals("Z");
   }
 
   @Override
@@ -66,8 +47,8 @@ public record NodeProcesses(MemberContainer node) implements Processes {
   }
 
   @Override
-  public void signalServer(String name) throws IOException {
-    checked(node.exec(USER, LIMIT, "bash", "-c", SIGNAL_SERVER, "signal", name));
+  public void signalServer(String name, String postmaster) throws IOException {
+    checked(run(ServerSignal.command(name, postmaster)));
   }
 
   @Override

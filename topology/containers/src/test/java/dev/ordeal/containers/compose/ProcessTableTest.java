@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Server and agent are found by what they are, whatever started them. */
 class ProcessTableTest {
   @Test
-  void the_server_is_the_postmaster_and_its_children() {
+  void the_server_is_the_postmaster_and_a_zombie_has_ended() {
     ProcessTable table =
         table(
             "1 0 S tini -- patroni /etc/patroni.yml",
@@ -16,7 +16,8 @@ class ProcessTableTest {
             "41 40 S postgres:~demo:~checkpointer~",
             "42 40 Z postgres:~demo:~walwriter~",
             "50 0 S sleep infinity");
-    assertThat(table.serverTree()).containsExactly("40", "41");
+    assertThat(table.server()).map(ProcessTable.Entry::pid).contains("40");
+    assertThat(table.find("42")).isEmpty();
     assertThat(table.agent()).map(ProcessTable.Entry::pid).contains("7");
   }
 

@@ -48,7 +48,7 @@ public final class Killing {
         Processes processes = context.processes(host);
         String pid = processes.server();
         InjectedFault.Check gone = goneFromNow(processes, pid);
-        processes.signalServer("KILL");
+        processes.signalServer("KILL", pid);
         yield InjectedFault.momentary(
             context.world(),
             fault,
@@ -99,7 +99,7 @@ public final class Killing {
   }
 
   /** A machine that is restarted numbers its processes from 1 again. */
-  private static InjectedFault.Check goneFromNow(Processes processes, String pid) {
+  static InjectedFault.Check goneFromNow(Processes processes, String pid) {
     String startedAt = processes.node().startedAt();
     return () ->
         processes.node().startedAt().equals(startedAt)
@@ -107,7 +107,7 @@ public final class Killing {
             : Optional.of("the machine of " + processes.node().name() + " was restarted");
   }
 
-  static Optional<String> gone(Processes processes, String pid) {
+  private static Optional<String> gone(Processes processes, String pid) throws IOException {
     return processes.runs(pid)
         ? Optional.empty()
         : Optional.of("process " + pid + " of " + processes.node().name() + " has ended");

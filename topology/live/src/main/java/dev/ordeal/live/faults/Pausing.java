@@ -49,8 +49,7 @@ public final class Pausing {
       }
       case Component.Server _ -> {
         Processes processes = context.processes(host);
-        processes.server();
-        processes.signalServer("STOP");
+        processes.signalServer("STOP", processes.server());
         yield InjectedFault.lasting(
             context.world(),
             fault,
@@ -126,13 +125,18 @@ public final class Pausing {
     return effectIf(processes.state(pid).equals("T"), "process " + pid + " is stopped");
   }
 
-  /** A process that was killed meanwhile, even during this call, needs no SIGCONT. */
   private static String resume(Processes processes, String pid) throws IOException {
+    return resume(processes, pid, () -> processes.signal("CONT", pid));
+  }
+
+  /** A process that was killed meanwhile, even during this call, needs no SIGCONT. */
+  private static String resume(Processes processes, String pid, FaultTargets.Attempt signal)
+      throws IOException {
     if (!processes.node().status().equals("running")) {
       return GONE;
     }
     try {
-      processes.signal("CONT", pid);
+      signal.run();
       return "SIGCONT";
     } catch (IOException e) {
       if (processes.runs(pid)) {
@@ -144,12 +148,11 @@ public final class Pausing {
 
   private static String resumeServer(Processes processes) throws IOException {
     try {
-      processes.server();
+      String pid = processes.server();
+      return resume(processes, pid, () -> processes.signalServer("CONT", pid));
     } catch (FaultUnavailable none) {
       return GONE;
     }
-    processes.signalServer("CONT");
-    return "SIGCONT";
   }
 
   private static AppliedFault machine(FaultTargets context, Pause fault, NodeName host) {

@@ -38,18 +38,18 @@ public interface Processes {
    */
   String guardian() throws FaultUnavailable;
 
-  boolean runs(String pid);
+  /**
+   * @throws IOException when that is unknown
+   */
+  boolean runs(String pid) throws IOException;
 
   /** The state letter of a process, as {@code ps} shows it: T when it is stopped. */
   String state(String pid) throws IOException;
 
   void signal(String name, String pid) throws IOException;
 
-  /**
-   * Sends signal {@code name} to the postmaster first and then to all its children. Signals but
-   * SIGKILL are sent twice, for children that were forked meanwhile.
-   */
-  void signalServer(String name) throws IOException;
+  /** Sends KILL, STOP or CONT to the postmaster and all its children, or fails. */
+  void signalServer(String name, String postmaster) throws IOException;
 
   /** Asks the server for a fast shutdown and does not wait for it. */
   void stopServer() throws IOException;

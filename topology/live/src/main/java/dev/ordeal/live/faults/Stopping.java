@@ -6,7 +6,6 @@ import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.world.Moment;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -26,39 +25,24 @@ public final class Stopping {
       case Component.Agent _ -> {
         Processes processes = context.processes(host);
         String pid = processes.agent();
-        processes.signal("TERM", pid);
-        awaitEnd(context, processes, pid);
-        yield InjectedFault.lasting(
-            context.world(),
-            fault,
-            "SIGTERM",
-            () -> Killing.gone(processes, pid),
-            processes::startAgent);
+        var gone = stop(context, processes, pid, () -> processes.signal("TERM", pid));
+        yield InjectedFault.lasting(context.world(), fault, "SIGTERM", gone, processes::startAgent);
       }
       case Component.Daemon daemon -> {
         Processes processes = context.processes(host);
         var running = processes.daemon(daemon.program());
         // After SIGTERM, PgBouncer would wait until all clients have disconnected.
-        processes.signal("INT", running.pid());
-        awaitEnd(context, processes, running.pid());
+        var gone =
+            stop(context, processes, running.pid(), () -> processes.signal("INT", running.pid()));
         yield InjectedFault.lasting(
-            context.world(),
-            fault,
-            "SIGINT",
-            () -> Killing.gone(processes, running.pid()),
-            running.healing(context));
+            context.world(), fault, "SIGINT", gone, running.healing(context));
       }
       case Component.Server _ -> {
         Processes processes = context.processes(host);
         String pid = processes.server();
-        processes.stopServer();
-        awaitEnd(context, processes, pid);
+        var gone = stop(context, processes, pid, processes::stopServer);
         yield InjectedFault.momentary(
-            context.world(),
-            fault,
-            "fast shutdown",
-            () -> Killing.gone(processes, pid),
-            "the agent starts the server");
+            context.world(), fault, "fast shutdown", gone, "the agent starts the server");
       }
       case Component.Postmaster _, Component.Replay _, Component.Checkpointer _ ->
           throw new FaultUnavailable(
@@ -71,17 +55,21 @@ public final class Stopping {
     };
   }
 
-  /** Waits until the process is gone. */
-  public static void awaitEnd(FaultTargets context, Processes processes, String pid)
+  /** Sends {@code request}, waits until the process is gone, and returns the check for that. */
+  public static InjectedFault.Check stop(
+      FaultTargets context, Processes processes, String pid, FaultTargets.Attempt request)
       throws IOException {
-    Moment deadline = context.world().monotonic().plus(STOP_LIMIT);
-    while (processes.runs(pid)) {
-      if (context.world().monotonic().isAfter(deadline)) {
-        throw new IOException(
-            "process " + pid + " did not stop within " + STOP_LIMIT.toSeconds() + " s");
-      }
-      context.world().sleep(Duration.ofMillis(50));
-    }
+    InjectedFault.Check gone = Killing.goneFromNow(processes, pid);
+    request.run();
+    context.repeatUntilDone(
+        STOP_LIMIT,
+        () -> {
+          if (gone.run().isEmpty()) {
+            throw new IOException(
+                "process " + pid + " did not stop within " + STOP_LIMIT.toSeconds() + " s");
+          }
+        });
+    return gone;
   }
 
   private static AppliedFault machine(FaultTargets context, Fault fault, NodeName host) {
