@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Local configurations from text. */
-final class Local {
+public final class Local {
   static final String MINIMAL =
       """
       scope: orders
@@ -29,7 +29,7 @@ final class Local {
 
   private Local() {}
 
-  static LocalConfiguration minimal() {
+  public static LocalConfiguration minimal() {
     return of(MINIMAL, Map.of());
   }
 

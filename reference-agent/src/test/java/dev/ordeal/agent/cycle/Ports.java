@@ -19,14 +19,14 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /** Minimal ports of an agent, for tests of its cycle. */
-final class Ports {
+public final class Ports {
   private static final SettingsReader DEFAULTS =
       (configuration, foreign) -> DynamicSettings.DEFAULTS;
 
   private Ports() {}
 
   /** A port whose answers are looked up by the name of the method. */
-  static <T> T port(Class<T> type, Function<String, Object> answers) {
+  public static <T> T port(Class<T> type, Function<String, Object> answers) {
     return portOf(type, (method, arguments) -> answers.apply(method));
   }
 

@@ -86,7 +86,7 @@ public final class ReplicaStreaming {
    * longer than {@code wal_retrieve_retry_interval}. A promotion needs it again, to find the
    * timelines that are in use.
    */
-  private Server.Wal withoutArchive(Supplier<Server.Wal> work) {
+  private <T> T withoutArchive(Supplier<T> work) {
     if (!parts.configuration().dynamic().hasArchive()) {
       return work.get();
     }
@@ -147,10 +147,13 @@ public final class ReplicaStreaming {
     if (!wal.hasFragments()) {
       return List.of();
     }
-    if (parts.postmaster().isAlive()) {
-      // WAL received during the removal may be acknowledged, and would be lost.
-      withoutArchive(() -> removeUpstream(RECEIVER_STOP_LIMIT, Replay.COMPLETE_OR_PAUSED));
+    if (!parts.postmaster().isAlive()) {
+      return wal.removeFragments();
     }
-    return wal.removeFragments();
+    // WAL that is received or restored during the removal would be deleted with the segment.
+    return withoutArchive(() -> {
+      removeUpstream(RECEIVER_STOP_LIMIT, Replay.COMPLETE_OR_PAUSED);
+      return wal.removeFragments();
+    });
   }
 }
