@@ -22,6 +22,7 @@ import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -144,6 +145,34 @@ abstract class ProcessFaultChecks {
     assertThat(started.environment.probes().commit(node, Duration.ofMillis(300)).result())
         .isEqualTo(CommitResult.SILENT);
     fault.heal();
+  }
+
+  @Test
+  void a_paused_server_is_resumed_even_if_it_cannot_be_looked_up() throws Exception {
+    NodeName node = started.replica();
+    var processes = new NodeProcesses(started.member(node));
+    String postmaster = processes.server();
+    AppliedFault fault = started.applyAndCheck(new Pause(new Component.Server(node)));
+    String lookup = "/usr/local/bin/server-pid";
+    started.member(node).exec("root", Started.LIMIT, "chmod", "a-x", lookup).checkedOutput();
+    try {
+      assertThatThrownBy(processes::server).isInstanceOf(IOException.class);
+      fault.heal();
+    } finally {
+      started.member(node).exec("root", Started.LIMIT, "chmod", "a+x", lookup).checkedOutput();
+    }
+    assertThat(processes.state(postmaster)).isNotEqualTo("T");
+  }
+
+  @Test
+  void a_stopped_server_shuts_down_and_is_started_by_its_agent() throws Exception {
+    NodeName node = started.replica();
+    var processes = new NodeProcesses(started.member(node));
+    String postmaster = processes.server();
+
+    started.applyAndCheck(new Stop(new Component.Server(node)));
+
+    assertThat(processes.runs(postmaster)).isFalse();
   }
 
   @Test

@@ -25,7 +25,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
   private static final String FIRST = "1";
 
   @Override
-  public String agent() throws NoFaultTarget {
+  public String agent() throws IOException, NoFaultTarget {
     return table()
         .agent()
         .orElseThrow(() ->
@@ -35,7 +35,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
   }
 
   @Override
-  public String server() throws NoFaultTarget {
+  public String server() throws IOException, NoFaultTarget {
     return table()
         .server()
         .orElseThrow(() -> new NoFaultTarget("PostgreSQL is not running in " + node.name()))
@@ -84,23 +84,12 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
     }
   }
 
-  /** SIGINT requests a fast shutdown from the postmaster. */
-  @Override
-  public void stopServer() throws IOException {
-    signal(
-        "INT",
-        table()
-            .server()
-            .orElseThrow(() -> new IOException("PostgreSQL is not running in " + node.name()))
-            .pid());
-  }
-
   /**
    * Restarts the container, since only it knows how to start its agent, unless the agent is already
    * running again.
    */
   @Override
-  public String startAgent() {
+  public String startAgent() throws IOException {
     if (isUp() && table().agent().isPresent()) {
       return "the container had already restarted the agent";
     }
@@ -128,22 +117,23 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
   }
 
   private String output(String... command) throws IOException {
-    ExecAnswer answer;
     try {
-      answer = exec(command);
+      return exec(command).checkedOutput();
     } catch (DockerException e) {
       throw new IOException("could not run a command in " + node.name() + ": " + e.getMessage(), e);
     }
-    if (!answer.ok()) {
-      throw new IOException(answer.describe());
-    }
-    return answer.output();
   }
 
-  private ProcessTable table() {
-    return isUp()
-        ? ProcessTable.parse(exec("bash", "-c", ProcessTable.SCRIPT).output())
-        : new ProcessTable(List.of());
+  /** Empty if the node does not run; the command then ends with it. */
+  private ProcessTable table() throws IOException {
+    try {
+      return ProcessTable.parse(isUp() ? output("bash", "-c", ProcessTable.SCRIPT) : "");
+    } catch (IOException e) {
+      if (isUp()) {
+        throw e;
+      }
+      return new ProcessTable(List.of());
+    }
   }
 
   private ExecAnswer exec(String... command) {

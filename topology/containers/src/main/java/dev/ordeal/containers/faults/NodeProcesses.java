@@ -15,51 +15,40 @@ public record NodeProcesses(MemberContainer node) implements Processes {
   private static final String USER = "postgres";
 
   @Override
-  public String agent() throws NoFaultTarget {
+  public String agent() throws IOException, NoFaultTarget {
     return processId("no agent runs", "agent-pid");
   }
 
   @Override
-  public String server() throws NoFaultTarget {
+  public String server() throws IOException, NoFaultTarget {
     return processId("no server runs", "server-pid");
   }
 
   @Override
-  public String guardian() throws NoFaultTarget {
+  public String guardian() throws IOException, NoFaultTarget {
     return processId("no guardian runs", "guardian-pid");
   }
 
   @Override
   public boolean runs(String pid) throws IOException {
     String script = "read -r _ _ state _ <\"/proc/$1/stat\"; echo \"${state:-Z}\"";
-    return !checked(run("bash", "-c", script, "runs", pid)).output().strip().equals("Z");
+    return !run("bash", "-c", script, "runs", pid).checkedOutput().strip().equals("Z");
   }
 
   @Override
   public String state(String pid) throws IOException {
     String script = "read -r _ _ state _ <\"/proc/$1/stat\" && echo \"$state\"";
-    return checked(node.exec(USER, LIMIT, "bash", "-c", script, "state", pid)).output().strip();
+    return run("bash", "-c", script, "state", pid).checkedOutput().strip();
   }
 
   @Override
   public void signal(String name, String pid) throws IOException {
-    checked(node.exec(USER, LIMIT, "bash", "-c", "kill -\"$1\" \"$2\"", "signal", name, pid));
+    run("bash", "-c", "kill -\"$1\" \"$2\"", "signal", name, pid).checkedOutput();
   }
 
   @Override
   public void signalServer(String name, String postmaster) throws IOException {
-    checked(run(ServerSignal.command(name, postmaster)));
-  }
-
-  @Override
-  public void stopServer() throws IOException {
-    checked(
-        node.exec(
-            USER,
-            LIMIT,
-            "bash",
-            "-c",
-            "pg_ctl stop --pgdata=\"$PGDATA\" --mode=fast --no-wait --silent"));
+    run(ServerSignal.command(name, postmaster)).checkedOutput();
   }
 
   @Override
@@ -69,7 +58,7 @@ public record NodeProcesses(MemberContainer node) implements Processes {
   }
 
   @Override
-  public Restartable daemon(Component.Daemon.Program program) throws NoFaultTarget {
+  public Restartable daemon(Component.Daemon.Program program) throws IOException, NoFaultTarget {
     boolean isPooler = program == Component.Daemon.Program.POOLER;
     String name = isPooler ? "pgbouncer" : "consul";
     String find = "grep -slx " + name + " /proc/[0-9]*/comm | grep -o '[0-9]*'";
@@ -83,7 +72,7 @@ public record NodeProcesses(MemberContainer node) implements Processes {
           if (node.status().equals("paused")) {
             throw new IOException(node.name() + " is paused");
           }
-          checked(run("sh", "-c", find + " || " + start));
+          run("sh", "-c", find + " || " + start).checkedOutput();
         });
   }
 
@@ -91,21 +80,26 @@ public record NodeProcesses(MemberContainer node) implements Processes {
     return node.exec(USER, LIMIT, command);
   }
 
-  private String processId(String problem, String... command) throws NoFaultTarget {
-    if (!node.status().equals("running")) {
-      throw new NoFaultTarget(problem + " in " + node.name() + ", which is " + node.status());
-    }
-    ExecAnswer answer = node.exec(USER, LIMIT, command);
-    if (!answer.ok()) {
+  /**
+   * @param command prints the process IDs, or exits with 1 and no message if there is none
+   */
+  private String processId(String problem, String... command) throws IOException, NoFaultTarget {
+    requireRunning(problem);
+    ExecAnswer answer = run(command);
+    if (answer.exitCode() == 1 && answer.errors().isBlank()) {
       throw new NoFaultTarget(problem + " in " + node.name());
     }
-    return List.of(answer.output().strip().split("\\s+", -1)).getFirst();
+    if (!answer.ok()) {
+      // The command ends with its container.
+      requireRunning(problem);
+    }
+    return List.of(answer.checkedOutput().strip().split("\\s+", -1)).getFirst();
   }
 
-  private static ExecAnswer checked(ExecAnswer answer) throws IOException {
-    if (!answer.ok()) {
-      throw new IOException(answer.describe());
+  private void requireRunning(String problem) throws NoFaultTarget {
+    String status = node.status();
+    if (!status.equals("running")) {
+      throw new NoFaultTarget(problem + " in " + node.name() + ", which is " + status);
     }
-    return answer;
   }
 }

@@ -1,10 +1,15 @@
 package dev.ordeal.containers.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.exception.ConflictException;
 import dev.ordeal.containers.engine.RecordedEngine;
+import dev.ordeal.environment.running.NoFaultTarget;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,5 +43,21 @@ class SharedProcessesTest {
 
     assertThat(folder.resolve("east.processes"))
         .hasContent("unknown: the container is stopped or paused");
+  }
+
+  @Test
+  void a_failed_listing_does_not_mean_that_no_process_runs() {
+    List<String> calls = new ArrayList<>();
+    var engine = new RecordedEngine(calls::add);
+    var processes =
+        new SharedProcesses(engine.container("east"), engine.container("helper"), () -> {});
+    engine.exitWith(137);
+
+    assertThatThrownBy(processes::server).isInstanceOf(IOException.class);
+    assertThatThrownBy(processes::startAgent).isInstanceOf(IOException.class);
+    assertThat(calls).doesNotContain("killContainer east");
+
+    engine.endContainers();
+    assertThatThrownBy(processes::server).isInstanceOf(NoFaultTarget.class);
   }
 }

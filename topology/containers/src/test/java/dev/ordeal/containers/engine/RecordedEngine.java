@@ -16,6 +16,8 @@ import org.testcontainers.utility.DockerImageName;
 /** A container engine without containers, which reports its calls. */
 public final class RecordedEngine {
   private final ContainerEngine engine;
+  private volatile long exitCode;
+  private volatile String status = "running";
 
   /**
    * Receives each call, such as {@code killContainer a}; the engine answers when it returns. A
@@ -38,7 +40,17 @@ public final class RecordedEngine {
                         listener)));
   }
 
-  private static Object command(Class<?> type, String name, Object[] arguments, Listener listener) {
+  /** Later commands exit with this code, without output. */
+  public void exitWith(long code) {
+    exitCode = code;
+  }
+
+  /** All containers have exited from now on. */
+  public void endContainers() {
+    status = "exited";
+  }
+
+  private Object command(Class<?> type, String name, Object[] arguments, Listener listener) {
     String[] container = {arguments == null ? "" : String.valueOf(arguments[0])};
     return proxy(
         type,
@@ -49,7 +61,7 @@ public final class RecordedEngine {
             case "exec" -> {
               return switch (name) {
                 case "execStart" -> ended((ResultCallback<?>) words[0]);
-                case "inspectExec" -> new Succeeded();
+                case "inspectExec" -> new Exited();
                 default -> {
                   listener.called(name + " " + container[0]);
                   yield answer(name);
@@ -67,9 +79,9 @@ public final class RecordedEngine {
     return output;
   }
 
-  private static @Nullable Object answer(String name) {
+  private @Nullable Object answer(String name) {
     return switch (name) {
-      case "inspectContainer" -> new Running();
+      case "inspectContainer" -> new Inspected();
       case "execCreate" -> new ExecCreateCmdResponse();
       default -> null;
     };
@@ -92,20 +104,20 @@ public final class RecordedEngine {
     return container(network(), id);
   }
 
-  private static final class Succeeded extends InspectExecResponse {
+  private final class Exited extends InspectExecResponse {
     @Override
     public Long getExitCodeLong() {
-      return 0L;
+      return RecordedEngine.this.exitCode;
     }
   }
 
-  private static final class Running extends InspectContainerResponse {
+  private final class Inspected extends InspectContainerResponse {
     @Override
     public ContainerState getState() {
       return new ContainerState() {
         @Override
         public String getStatus() {
-          return "running";
+          return RecordedEngine.this.status;
         }
       };
     }

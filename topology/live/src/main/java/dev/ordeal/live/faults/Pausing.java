@@ -49,7 +49,8 @@ public final class Pausing {
       }
       case Component.Server _ -> {
         Processes processes = context.processes(host);
-        processes.signalServer("STOP", processes.server());
+        String pid = processes.server();
+        processes.signalServer("STOP", pid);
         yield InjectedFault.lasting(
             context.world(),
             fault,
@@ -58,7 +59,7 @@ public final class Pausing {
                 effectIf(
                     context.probes().server(host, PROBE_LIMIT).reach() == Reach.SILENT,
                     "the server does not answer"),
-            () -> resumeServer(processes));
+            () -> resume(processes, pid, () -> processes.signalServer("CONT", pid)));
       }
       case Component.Postmaster _ -> {
         Processes processes = context.processes(host);
@@ -142,15 +143,6 @@ public final class Pausing {
       if (processes.runs(pid)) {
         throw e;
       }
-      return GONE;
-    }
-  }
-
-  private static String resumeServer(Processes processes) throws IOException {
-    try {
-      String pid = processes.server();
-      return resume(processes, pid, () -> processes.signalServer("CONT", pid));
-    } catch (FaultUnavailable none) {
       return GONE;
     }
   }

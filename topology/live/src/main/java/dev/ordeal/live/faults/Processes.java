@@ -11,7 +11,8 @@ import java.time.Duration;
 
 /**
  * Finds and signals single processes of a node's machine, by their process IDs in its own
- * namespace.
+ * namespace. A lookup that fails throws {@link IOException}, never {@link NoFaultTarget}: a
+ * scenario may skip a fault without a target.
  */
 public interface Processes {
   /** The machine in which they run. */
@@ -22,21 +23,21 @@ public interface Processes {
    *
    * @throws NoFaultTarget when none runs
    */
-  String agent() throws FaultUnavailable;
+  String agent() throws IOException, NoFaultTarget;
 
   /**
    * The process ID of the postmaster.
    *
    * @throws NoFaultTarget when none runs
    */
-  String server() throws FaultUnavailable;
+  String server() throws IOException, NoFaultTarget;
 
   /**
    * The process ID of the guardian.
    *
    * @throws NoFaultTarget when none runs
    */
-  String guardian() throws FaultUnavailable;
+  String guardian() throws IOException, NoFaultTarget;
 
   /**
    * @throws IOException when that is unknown
@@ -51,11 +52,8 @@ public interface Processes {
   /** Sends KILL, STOP or CONT to the postmaster and all its children, or fails. */
   void signalServer(String name, String postmaster) throws IOException;
 
-  /** Asks the server for a fast shutdown and does not wait for it. */
-  void stopServer() throws IOException;
-
   /** Starts the agent again, which ended; does nothing if one runs. Returns a description. */
-  String startAgent();
+  String startAgent() throws IOException;
 
   /** A running program, and the way to start it again if it has ended. */
   record Restartable(String pid, FaultTargets.Attempt start) {
@@ -70,7 +68,8 @@ public interface Processes {
   /**
    * @throws NoFaultTarget when it does not run
    */
-  default Restartable daemon(Component.Daemon.Program program) throws FaultUnavailable {
+  default Restartable daemon(Component.Daemon.Program program)
+      throws IOException, FaultUnavailable {
     throw new FaultUnavailable(
         "only Ordeal's own nodes have the target `" + Scalars.word(program) + "`");
   }

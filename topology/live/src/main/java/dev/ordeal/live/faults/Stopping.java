@@ -40,7 +40,8 @@ public final class Stopping {
       case Component.Server _ -> {
         Processes processes = context.processes(host);
         String pid = processes.server();
-        var gone = stop(context, processes, pid, processes::stopServer);
+        // SIGINT requests a fast shutdown from the postmaster.
+        var gone = stop(context, processes, pid, () -> processes.signal("INT", pid));
         yield InjectedFault.momentary(
             context.world(), fault, "fast shutdown", gone, "the agent starts the server");
       }
