@@ -1,6 +1,8 @@
 package dev.ordeal.environment.running;
 
 import java.time.Duration;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Operations on the agents as an operator performs them, mostly by their REST API. */
 public interface Operations {
@@ -26,14 +28,25 @@ public interface Operations {
 
     /** The response of a REST API. */
     record Http(int status, String text) implements Answer {
+      private static final Pattern PAGE = Pattern.compile("(?i)\\s*<!DOCTYPE html");
+      private static final Pattern PARAGRAPH = Pattern.compile("<p>([^<]+)</p>");
+
       @Override
       public boolean accepted() {
         return status >= 200 && status < 300;
       }
 
+      /** The error page of an agent is reduced to its paragraphs. */
       @Override
       public String describe() {
-        return status + " " + text.strip();
+        String paragraphs =
+            PARAGRAPH
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.joining(" "));
+        boolean isPage = PAGE.matcher(text).lookingAt() && !paragraphs.isEmpty();
+        return status + " " + (isPage ? paragraphs : text).strip();
       }
     }
 

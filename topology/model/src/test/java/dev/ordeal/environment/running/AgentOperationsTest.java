@@ -2,6 +2,7 @@ package dev.ordeal.environment.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.running.Operations.Answer;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,22 @@ class AgentOperationsTest {
   @Test
   void a_refusal_is_final() {
     assertThat(reconfigure(Map.of("node1", 200, "node2", 503))).isEqualTo("503 node2");
+  }
+
+  @Test
+  void an_error_page_is_described_without_its_markup() {
+    String page =
+        "<!DOCTYPE html><html><head><title>Error response</title></head><body>"
+            + "<h1>503 Service Unavailable</h1><p>The DCS is not accessible.</p></body></html>";
+    assertThat(new Answer.Http(503, page).describe()).isEqualTo("503 The DCS is not accessible.");
+  }
+
+  @Test
+  void other_answers_are_described_as_they_are() {
+    assertThat(new Answer.Http(412, "no member <p>a</p>\n").describe())
+        .isEqualTo("412 no member <p>a</p>");
+    assertThat(new Answer.Http(502, "<!DOCTYPE html>Bad gateway").describe())
+        .isEqualTo("502 <!DOCTYPE html>Bad gateway");
   }
 
   /** The status and the sender of the answer, where node2 is the leader. */
