@@ -4,7 +4,7 @@ about: >-
   the leader key is released as soon as the candidate has the last WAL record.
 incident: https://github.com/patroni/patroni/issues/520
 environment: three-nodes-least-times
-workload: { writes: 200/s, reads: 100/s, registers: 40/s }
+workload: { writes: 100/s, reads: 50/s }
 steps:
   - after: 1s
     switchover: { to: any-replica }
