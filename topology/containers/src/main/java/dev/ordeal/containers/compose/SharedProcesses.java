@@ -23,6 +23,7 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
     implements Processes {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String FIRST = "1";
+  private static final int LISTINGS = 4;
 
   @Override
   public String agent() throws IOException, NoFaultTarget {
@@ -124,16 +125,21 @@ record SharedProcesses(MemberContainer node, MemberContainer helper, Runnable be
     }
   }
 
-  /** Empty if the node does not run; the command then ends with it. */
+  /**
+   * Empty if the node does not run. The listing is killed when the node's container exits, and the
+   * engine reports that exit only afterwards, so a failed listing is repeated.
+   */
   private ProcessTable table() throws IOException {
-    try {
-      return ProcessTable.parse(isUp() ? output("bash", "-c", ProcessTable.SCRIPT) : "");
-    } catch (IOException e) {
-      if (isUp()) {
-        throw e;
+    for (int attempt = 1; isUp(); attempt++) {
+      try {
+        return ProcessTable.parse(output("bash", "-c", ProcessTable.SCRIPT));
+      } catch (IOException e) {
+        if (attempt == LISTINGS) {
+          throw e;
+        }
       }
-      return new ProcessTable(List.of());
     }
+    return new ProcessTable(List.of());
   }
 
   private ExecAnswer exec(String... command) {

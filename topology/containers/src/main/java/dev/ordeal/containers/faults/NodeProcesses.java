@@ -24,9 +24,11 @@ public record NodeProcesses(MemberContainer node) implements Processes {
     return processId("no server runs", "server-pid");
   }
 
+  /** Only the image of the reference agent has the script. */
   @Override
   public String guardian() throws IOException, NoFaultTarget {
-    return processId("no guardian runs", "guardian-pid");
+    return processId(
+        "no guardian runs", "bash", "-c", "type guardian-pid &>/dev/null && exec guardian-pid");
   }
 
   @Override

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,5 +61,24 @@ class SharedProcessesTest {
 
     engine.endContainers();
     assertThatThrownBy(processes::server).isInstanceOf(NoFaultTarget.class);
+  }
+
+  @Test
+  void a_container_that_exits_during_the_listing_is_started_again() throws IOException {
+    var listings = new AtomicInteger();
+    var engine = new AtomicReference<RecordedEngine>();
+    engine.set(
+        new RecordedEngine(call -> {
+          // The engine still reports it as running after the first listing was killed.
+          if (call.startsWith("execCreate") && listings.incrementAndGet() == 2) {
+            engine.get().endContainers();
+          }
+        }));
+    engine.get().exitWith(137);
+    var processes =
+        new SharedProcesses(
+            engine.get().container("east"), engine.get().container("helper"), () -> {});
+
+    assertThat(processes.startAgent()).isEqualTo("container started");
   }
 }
