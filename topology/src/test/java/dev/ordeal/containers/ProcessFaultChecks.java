@@ -25,6 +25,7 @@ import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -162,6 +163,31 @@ abstract class ProcessFaultChecks {
       started.member(node).exec("root", Started.LIMIT, "chmod", "a+x", lookup).checkedOutput();
     }
     assertThat(processes.state(postmaster)).isNotEqualTo("T");
+  }
+
+  @Test
+  void a_process_on_a_paused_node_is_resumed_after_the_node() throws Exception {
+    NodeName node = started.replica();
+    var processes = new NodeProcesses(started.member(node));
+    String postmaster = processes.server();
+    AppliedFault ofProcess = started.applyAndCheck(new Pause(new Component.Postmaster(node)));
+    AppliedFault ofNode = started.applyAndCheck(new Pause(new Component.Node(node)));
+
+    CompletableFuture<String> healing = CompletableFuture.supplyAsync(ofProcess::heal);
+    try {
+      await("the healing to wait").during(Duration.ofMillis(500)).until(() -> !healing.isDone());
+    } finally {
+      ofNode.heal();
+    }
+
+    assertThat(healing).succeedsWithin(Started.PATIENCE);
+    assertThat(processes.state(postmaster)).isNotEqualTo("T");
+  }
+
+  @Test
+  void a_node_of_patroni_has_no_guardian() {
+    var processes = new NodeProcesses(started.member(started.replica()));
+    assertThatThrownBy(processes::guardian).isInstanceOf(NoFaultTarget.class);
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.Optional;
  */
 public final class Pausing {
   private static final Duration PROBE_LIMIT = Duration.ofMillis(400);
+  private static final Duration THAW_LIMIT = Duration.ofSeconds(20);
   private static final String GONE = "the process has ended; there is nothing to resume";
 
   private static final String CHECKPOINTER =
@@ -45,7 +46,7 @@ public final class Pausing {
             fault,
             "SIGSTOP",
             () -> silent(context.probes().agent(host, PROBE_LIMIT).reach(), processes, pid),
-            () -> resume(processes, pid));
+            () -> resume(context, processes, pid));
       }
       case Component.Server _ -> {
         Processes processes = context.processes(host);
@@ -59,7 +60,7 @@ public final class Pausing {
                 effectIf(
                     context.probes().server(host, PROBE_LIMIT).reach() == Reach.SILENT,
                     "the server does not answer"),
-            () -> resume(processes, pid, () -> processes.signalServer("CONT", pid)));
+            () -> resume(context, processes, pid, () -> processes.signalServer("CONT", pid)));
       }
       case Component.Postmaster _ -> {
         Processes processes = context.processes(host);
@@ -102,7 +103,11 @@ public final class Pausing {
       throws IOException {
     processes.signal("STOP", pid);
     return InjectedFault.lasting(
-        context.world(), fault, means, () -> stopped(processes, pid), () -> resume(processes, pid));
+        context.world(),
+        fault,
+        means,
+        () -> stopped(processes, pid),
+        () -> resume(context, processes, pid));
   }
 
   /**
@@ -126,14 +131,28 @@ public final class Pausing {
     return effectIf(processes.state(pid).equals("T"), "process " + pid + " is stopped");
   }
 
-  private static String resume(Processes processes, String pid) throws IOException {
-    return resume(processes, pid, () -> processes.signal("CONT", pid));
+  private static String resume(FaultTargets context, Processes processes, String pid)
+      throws IOException {
+    return resume(context, processes, pid, () -> processes.signal("CONT", pid));
   }
 
-  /** A process that was killed meanwhile, even during this call, needs no SIGCONT. */
-  private static String resume(Processes processes, String pid, FaultTargets.Attempt signal)
+  /**
+   * A process that was killed meanwhile, even during this call, needs no SIGCONT. A paused machine
+   * runs no command, so the signal waits until that is resumed.
+   */
+  private static String resume(
+      FaultTargets context, Processes processes, String pid, FaultTargets.Attempt signal)
       throws IOException {
-    if (!processes.node().status().equals("running")) {
+    Machine node = processes.node();
+    context.repeatUntilDone(
+        THAW_LIMIT,
+        () -> {
+          if (node.status().equals("paused")) {
+            throw new IOException(
+                "could not send SIGCONT while " + node.name() + " is paused; heal the node first");
+          }
+        });
+    if (!node.status().equals("running")) {
       return GONE;
     }
     try {
