@@ -30,16 +30,7 @@ class LauncherIT {
   static void build() throws Exception {
     // The mount point must exist in the read-only checkout, even if no other test has run yet.
     Files.createDirectories(Home.folder().resolve("target"));
-    String classes = CHECKOUT + "/scenarios/target/";
-    runInContainer(
-        "LC_ALL=C.UTF-8",
-        "/usr/lib/jvm/jdk/bin/java",
-        "-XX:+UseSerialGC",
-        "-XX:AOTCacheOutput=" + CHECKOUT + "/target/ordeal.aot",
-        "-cp",
-        classes + "*:" + classes + "lib/*",
-        "dev.ordeal.cli.Ordeal",
-        "--help");
+    runInContainer(CHECKOUT + "/ordeal", "--rehearse");
     assertThat(target.resolve("ordeal.aot")).isNotEmptyFile();
     Files.createFile(target.resolve("launcher.stamp"));
   }
