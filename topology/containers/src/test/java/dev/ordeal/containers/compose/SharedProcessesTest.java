@@ -11,16 +11,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SharedProcessesTest {
+  private static final int KILLED = 137;
+
+  private final List<String> calls = new ArrayList<>();
+  private Runnable afterCall = () -> {};
+  private final RecordedEngine engine =
+      new RecordedEngine(call -> {
+        calls.add(call);
+        afterCall.run();
+      });
+  private final SharedProcesses processes =
+      new SharedProcesses(engine.container("east"), engine.container("helper"), () -> {});
+
   /** Its helper has ended with the earlier container of the node. */
   private static SharedProcesses ofRestartedNode(boolean helperCanStart) {
     var runs = new AtomicBoolean();
-    var engine =
+    var restarted =
         new RecordedEngine(call -> {
           if (call.equals("startContainer helper")) {
             runs.set(helperCanStart);
@@ -28,7 +38,8 @@ class SharedProcessesTest {
             throw new ConflictException("container is not running");
           }
         });
-    return new SharedProcesses(engine.container("east"), engine.container("helper"), () -> {});
+    return new SharedProcesses(
+        restarted.container("east"), restarted.container("helper"), () -> {});
   }
 
   @Test
@@ -49,11 +60,7 @@ class SharedProcessesTest {
 
   @Test
   void a_failed_listing_does_not_mean_that_no_process_runs() {
-    List<String> calls = new ArrayList<>();
-    var engine = new RecordedEngine(calls::add);
-    var processes =
-        new SharedProcesses(engine.container("east"), engine.container("helper"), () -> {});
-    engine.exitWith(137);
+    engine.exitWith(KILLED);
 
     assertThatThrownBy(processes::server).isInstanceOf(IOException.class);
     assertThatThrownBy(processes::startAgent).isInstanceOf(IOException.class);
@@ -63,21 +70,16 @@ class SharedProcessesTest {
     assertThatThrownBy(processes::server).isInstanceOf(NoFaultTarget.class);
   }
 
+  /** The engine still reports it as running after the first listing was killed. */
   @Test
   void a_container_that_exits_during_the_listing_is_started_again() throws IOException {
-    var listings = new AtomicInteger();
-    var engine = new AtomicReference<RecordedEngine>();
-    engine.set(
-        new RecordedEngine(call -> {
-          // The engine still reports it as running after the first listing was killed.
-          if (call.startsWith("execCreate") && listings.incrementAndGet() == 2) {
-            engine.get().endContainers();
+    engine.exitWith(KILLED);
+    afterCall =
+        () -> {
+          if (calls.stream().filter(call -> call.startsWith("execCreate")).count() == 2) {
+            engine.endContainers();
           }
-        }));
-    engine.get().exitWith(137);
-    var processes =
-        new SharedProcesses(
-            engine.get().container("east"), engine.get().container("helper"), () -> {});
+        };
 
     assertThat(processes.startAgent()).isEqualTo("container started");
   }
