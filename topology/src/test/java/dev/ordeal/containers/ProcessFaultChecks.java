@@ -64,6 +64,20 @@ abstract class ProcessFaultChecks {
   }
 
   @Test
+  void a_killed_node_starts_without_the_lock_files_of_its_sockets() throws Exception {
+    NodeName node = started.replica();
+    String lock = "/tmp/.s.PGSQL.5433.lock";
+    started.member(node).exec("postgres", Started.LIMIT, "touch", lock).checkedOutput();
+
+    started.applyAndCheck(new Kill(new Component.Node(node))).heal();
+    started.awaitSteady();
+
+    assertThat(started.member(node).exec("postgres", Started.LIMIT, "ls", "-A", "/tmp").output())
+        .contains(".s.PGSQL.5432.lock")
+        .doesNotContain("5433");
+  }
+
+  @Test
   void a_killed_agent_leaves_its_server_and_comes_back() throws Exception {
     NodeName node = started.replica();
     AppliedFault fault = started.applyAndCheck(new Kill(new Component.Agent(node)));
