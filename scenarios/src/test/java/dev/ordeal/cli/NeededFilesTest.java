@@ -13,11 +13,15 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which files go into the container of {@code docker/ordeal/run-beside-engine}. */
 class NeededFilesTest {
   private static final Path SCRIPT =
       Path.of(System.getProperty("ordeal.home"), "docker/ordeal/needed-files");
+  private static final String PRIVATE_KEY = ".config/ordeal/certificate-key.pem";
+  private static final String PUBLIC_KEY = ".config/ordeal/certificate-key.pub";
 
   @TempDir Path folder;
   private Path project;
@@ -27,6 +31,8 @@ class NeededFilesTest {
     project = folder.resolve("my project");
     for (String file :
         List.of(
+            PRIVATE_KEY,
+            PUBLIC_KEY,
             "tests/one.yaml",
             "tests/environments/mine.yaml",
             "tests/.git/HEAD",
@@ -43,8 +49,9 @@ class NeededFilesTest {
   private record Answer(int code, String output) {}
 
   private Answer run(String... command) throws Exception {
-    Process process =
-        new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true).start();
+    var builder = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true);
+    builder.environment().put("HOME", project.toRealPath().toString());
+    Process process = builder.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Answer(process.waitFor(), output);
@@ -112,6 +119,31 @@ class NeededFilesTest {
     assertThat(packed("run", "server-crashes", "--runs", "runs")).isEmpty();
     assertThat(packed("judge", "runs/old")).containsExactly("runs/old/events.jsonl");
     assertThat(packed("calibrate", "--from", "runs")).containsExactly("runs/old/events.jsonl");
+  }
+
+  /** Without it, the command would create a key, which would be copied back over the user's. */
+  @ParameterizedTest
+  @ValueSource(strings = {"certify x", "merge x", "run x --confirm shop", "assess --confirm=shop"})
+  void a_command_that_signs_gets_the_private_key(String command) throws Exception {
+    assertThat(packed(command.split(" "))).containsExactly(PRIVATE_KEY, PUBLIC_KEY);
+  }
+
+  @Test
+  void verify_gets_a_private_key_only_if_it_is_named() throws Exception {
+    assertThat(packed("verify", "x")).isEmpty();
+    assertThat(packed("verify", "x", "--key", PUBLIC_KEY)).containsExactly(PUBLIC_KEY);
+    assertThat(packed("verify", "x", "--key=" + PRIVATE_KEY)).contains(PRIVATE_KEY);
+  }
+
+  @Test
+  void verify_omits_the_private_keys_beside_a_certificate() throws Exception {
+    for (String file : List.of("a key.pem", "a key.pub", "bare", "bare.pub", "ca.pem", "c.html")) {
+      Files.writeString(project.resolve("other").resolve(file), file);
+    }
+
+    assertThat(packed("verify", "other/c.html"))
+        .contains("other/a key.pub", "other/bare.pub", "other/ca.pem", "other/c.html")
+        .doesNotContain("other/a key.pem", "other/bare");
   }
 
   @Test
