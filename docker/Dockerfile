@@ -154,7 +154,7 @@ RUN chown postgres:postgres /etc/ordeal/passwords \
 
 COPY --from=slow-fsync /libslowfsync.so /usr/lib/ordeal/libslowfsync.so
 COPY postgres/node postgres/start-agent postgres/start-pooler postgres/wal-archive postgres/agent-pid postgres/server-pid \
-    postgres/load-data postgres/background-work /usr/local/bin/
+    postgres/load-data postgres/background-work postgres/skip-stale-pid /usr/local/bin/
 
 # /usr/local/bin/agent is the agent to run. An image with another agent starts with `FROM postgres AS
 # …`, copies the agent in and changes this link.
