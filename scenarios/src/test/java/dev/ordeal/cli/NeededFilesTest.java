@@ -2,6 +2,7 @@ package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -31,8 +32,6 @@ class NeededFilesTest {
     project = folder.resolve("my project");
     for (String file :
         List.of(
-            PRIVATE_KEY,
-            PUBLIC_KEY,
             "tests/one.yaml",
             "tests/environments/mine.yaml",
             "tests/.git/HEAD",
@@ -44,6 +43,7 @@ class NeededFilesTest {
       Files.createDirectories(project.resolve(file).getParent());
       Files.writeString(project.resolve(file), file);
     }
+    SigningKey.at(project.resolve(PRIVATE_KEY));
   }
 
   private record Answer(int code, String output) {}
@@ -136,14 +136,20 @@ class NeededFilesTest {
   }
 
   @Test
-  void verify_omits_the_private_keys_beside_a_certificate() throws Exception {
-    for (String file : List.of("a key.pem", "a key.pub", "bare", "bare.pub", "ca.pem", "c.html")) {
-      Files.writeString(project.resolve("other").resolve(file), file);
+  void verify_omits_signing_keys_but_not_the_other_keys_of_a_project() throws Exception {
+    Path other = project.resolve("other");
+    String pair = Files.readString(project.resolve(PRIVATE_KEY));
+    String privateOnly = pair.substring(0, pair.indexOf("-----BEGIN PUBLIC"));
+    Files.writeString(other.resolve("renamed"), pair);
+    Files.writeString(other.resolve("a key.pem"), privateOnly);
+    Files.writeString(other.resolve("tls.key"), privateOnly);
+    for (String file : List.of("a key.pub", "id_rsa", "id_rsa.pub", "c.html")) {
+      Files.writeString(other.resolve(file), file);
     }
 
     assertThat(packed("verify", "other/c.html"))
-        .contains("other/a key.pub", "other/bare.pub", "other/ca.pem", "other/c.html")
-        .doesNotContain("other/a key.pem", "other/bare");
+        .contains("other/a key.pub", "other/id_rsa", "other/tls.key", "other/c.html")
+        .doesNotContain("other/a key.pem", "other/renamed");
   }
 
   @Test
