@@ -301,11 +301,10 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The launcher and the images take every jar in these folders, so none may be of an earlier version. -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>outdated-jars</id>
+            <id>outdated-files</id>
             <phase>prepare-package</phase>
             <goals><goal>clean</goal></goals>
             <configuration>
@@ -314,9 +313,12 @@
                 <fileset>
                   <directory>${project.build.directory}</directory>
                   <includes>
+                    <!-- The launcher and the images take every jar in these folders, so none may be of an earlier version. -->
                     <include>*.jar</include>
                     <include>lib/*.jar</include>
                     <include>classes/dev/ordeal/installation/**/*.jar</include>
+                    <!-- If Failsafe's first execution selects no test, the others add to an earlier build's failures. -->
+                    <include>failsafe-reports/failsafe-summary.xml</include>
                   </includes>
                   <excludes><exclude>*-${project.version}*.jar</exclude></excludes>
                 </fileset>
