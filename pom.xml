@@ -317,10 +317,24 @@
                     <include>*.jar</include>
                     <include>lib/*.jar</include>
                     <include>classes/dev/ordeal/installation/**/*.jar</include>
-                    <!-- If Failsafe's first execution selects no test, the others add to an earlier build's failures. -->
-                    <include>failsafe-reports/failsafe-summary.xml</include>
                   </includes>
                   <excludes><exclude>*-${project.version}*.jar</exclude></excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- If Failsafe's first execution selects no test, the others add to an earlier build's failures.
+                 The phase follows `package`, which the launcher may run while another build is testing. -->
+            <id>outdated-test-summary</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/failsafe-reports</directory>
+                  <includes><include>failsafe-summary.xml</include></includes>
                 </fileset>
               </filesets>
             </configuration>
