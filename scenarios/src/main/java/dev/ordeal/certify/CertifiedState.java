@@ -37,13 +37,15 @@ public final class CertifiedState {
    *
    * @param changes a message for each file that is different now
    * @param absent the names of the files that are not there, and so were not compared
+   * @param notFound the paths of those files, and of the missing files among the changes
    */
-  public record Comparison(List<String> changes, List<String> absent) {}
+  public record Comparison(List<String> changes, List<String> absent, List<Path> notFound) {}
 
   /** Compares the certified files with those at their places from {@code folder} on. */
   public static Comparison compare(Certification certification, Path folder) {
     List<String> changes = new ArrayList<>();
     List<Path> expected = new ArrayList<>();
+    List<Path> missing = new ArrayList<>();
     List<TestedFile> files = certification.tested().files();
     for (TestedFile file : files) {
       Path now = folder.resolve(file.path());
@@ -64,6 +66,7 @@ public final class CertifiedState {
               changes.add(changed(configuration));
             }
           } else if (Files.isRegularFile(now)) {
+            missing.add(configuration);
             changes.add(
                 "%s:1:1: the file is missing, but %s refers to it".formatted(configuration, now));
           } else {
@@ -72,13 +75,11 @@ public final class CertifiedState {
         }
       }
     }
+    List<Path> absent = expected.stream().filter(file -> !Files.isRegularFile(file)).toList();
     return new Comparison(
         changes,
-        expected.stream()
-            .filter(file -> !Files.isRegularFile(file))
-            .map(file -> String.valueOf(file.getFileName()))
-            .distinct()
-            .toList());
+        absent.stream().map(file -> String.valueOf(file.getFileName())).distinct().toList(),
+        Stream.concat(absent.stream(), missing.stream()).distinct().toList());
   }
 
   private static String changed(Path file) {

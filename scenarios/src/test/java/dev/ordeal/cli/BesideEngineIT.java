@@ -3,6 +3,8 @@ package dev.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordeal.cli.commands.CertifiedSample;
+import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,6 +82,28 @@ class BesideEngineIT {
                 .hasSameTextualContentAs(folder.resolve("our own.yaml"));
           });
     }
+    assertThat(containers()).isEmpty();
+  }
+
+  @Test
+  void verify_compares_certified_files_that_no_argument_names() throws Exception {
+    Path project = folder.resolve("my project");
+    assertThat(CertifiedSample.in(project).certify(folder.resolve("certified")).exitCode())
+        .isZero();
+    Files.copy(project.resolve("new.pub"), folder.resolve("certified/key.pub"));
+    String[] verify = {"verify", "certified/certificate.html", "--key", "certified/key.pub"};
+    Path output = folder.resolve("output");
+
+    int unchanged = start(output, verify).waitFor();
+
+    assertThat(output).content().contains("Genuine and up to date.").doesNotContain("not found");
+    assertThat(unchanged).isZero();
+
+    CertifiedSample.change(project.resolve("patroni.yml"), "ttl: 5", "ttl: 60");
+    int changed = start(output, verify).waitFor();
+
+    assertThat(output).content().contains("patroni.yml:1:1: the file has changed");
+    assertThat(changed).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(containers()).isEmpty();
   }
 

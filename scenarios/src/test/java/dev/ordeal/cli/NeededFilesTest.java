@@ -121,6 +121,16 @@ class NeededFilesTest {
     assertThat(packed("calibrate", "--from", "runs")).containsExactly("runs/old/events.jsonl");
   }
 
+  /** Without its state, the search would start again and overwrite that state. */
+  @ParameterizedTest
+  @ValueSource(strings = {"runs/exploration", "runs/exploration-consul"})
+  void explore_gets_the_state_from_which_it_continues(String name) throws Exception {
+    Files.writeString(
+        Files.createDirectories(project.resolve(name)).resolve("exploration.json"), "{}");
+
+    assertThat(packed("explore", "--runs", "20")).containsExactly(name + "/exploration.json");
+  }
+
   /** Without it, the command would create a key, which would be copied back over the user's. */
   @ParameterizedTest
   @ValueSource(strings = {"certify x", "merge x", "run x --confirm shop", "assess --confirm=shop"})
@@ -150,6 +160,24 @@ class NeededFilesTest {
     assertThat(packed("verify", "other/c.html"))
         .contains("other/a key.pub", "other/id_rsa", "other/tls.key", "other/c.html")
         .doesNotContain("other/a key.pem", "other/renamed");
+  }
+
+  @Test
+  void of_the_certified_files_only_existing_ones_that_are_no_signing_keys_are_copied()
+      throws Exception {
+    Path scenario = project.resolve("tests/one.yaml");
+    Path list =
+        Files.write(
+            folder.resolve("list"),
+            List.of(
+                scenario.toString(),
+                project.resolve("tests/gone.yaml").toString(),
+                project.resolve("tests").toString(),
+                project.resolve(PRIVATE_KEY).toString(),
+                "unrelated/data"));
+
+    assertThat(run("bash", "-c", "bash \"$0\" --filter verify x <\"$1\"", "" + SCRIPT, "" + list))
+        .isEqualTo(new Answer(0, scenario + "\n"));
   }
 
   @Test

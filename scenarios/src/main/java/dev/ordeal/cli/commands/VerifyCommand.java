@@ -74,6 +74,13 @@ public final class VerifyCommand extends Subcommand {
               + " certificates from older releases.")
   private @Nullable Path newPage;
 
+  /** For {@code docker/ordeal/run-beside-engine}, which then copies these files in. */
+  @Option(
+      names = "--list-not-found",
+      hidden = true,
+      description = "Only prints the paths of the certified files that were not found.")
+  private boolean listsNotFound;
+
   VerifyCommand() {
     this(InstantSource.system());
   }
@@ -90,6 +97,10 @@ public final class VerifyCommand extends Subcommand {
     problemOfNewPage().ifPresent(errors::add);
     requireValidInput();
     Optional<SignedDrillRecord> drill = SignedDrillRecord.read(file);
+    if (listsNotFound && (key == null || drill.isPresent())) {
+      // Only a trusted signer may choose files to be copied, and a drill's record names none.
+      return ExitCode.HELD;
+    }
     if (drill.isPresent()) {
       if (newPage != null || recentRun != null) {
         throw invalidInput("--page and --run are only for certificates; remove them");
@@ -104,12 +115,16 @@ public final class VerifyCommand extends Subcommand {
             () -> Optional.of(SignedResults.of(certification, file).derived().objectives())));
     requireValidInput();
     Path folder = file.resolveSibling("");
+    CertifiedState.Comparison files = CertifiedState.compare(certification, folder);
+    if (listsNotFound) {
+      files.notFound().forEach(path -> out().println(path.toAbsolutePath()));
+      return ExitCode.HELD;
+    }
     SignedResults results = SignedResults.of(certification, file);
     CertifiedEvidence evidence =
         CertifiedEvidence.of(certification, ObjectiveChecks.of(results.plan(), file), folder);
     errors.addAll(evidence.changes());
     requireValidInput();
-    CertifiedState.Comparison files = CertifiedState.compare(certification, folder);
     List<String> outOfDate = new ArrayList<>(files.changes());
     if (certification.validUntil().isBefore(clock.instant())) {
       outOfDate.add(

@@ -300,6 +300,26 @@ class VerifyCommandTest {
   }
 
   @Test
+  void files_that_were_not_found_are_listed_only_for_a_trusted_signer() throws IOException {
+    String page = certificate().toString();
+    String trusted = folder.resolve("key.pub").toString();
+    SigningKey.at(folder.resolve("other.pem"));
+    assertThat(Called.with("verify", "--list-not-found", page, "--key", trusted).output())
+        .isEmpty();
+
+    Path scenario = folder.resolve("crash.yaml");
+    Files.delete(scenario);
+
+    assertThat(Called.with("verify", "--list-not-found", page, "--key", trusted).output())
+        .isEqualTo(scenario + "\n");
+    assertThat(Called.with("verify", "--list-not-found", page).output()).isEmpty();
+    Called other =
+        Called.with("verify", "--list-not-found", page, "--key", "" + folder.resolve("other.pub"));
+    assertThat(other.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
+    assertThat(other.output()).isEmpty();
+  }
+
+  @Test
   void an_old_certificate_is_out_of_date() {
     Called called = verify(certificate(Result.SHOWN, Instant.parse("2026-12-22T08:02:00Z")));
     assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
