@@ -83,6 +83,30 @@ class NeededFilesTest {
   }
 
   @Test
+  void a_link_comes_with_the_file_that_it_leads_to() throws Exception {
+    Files.createSymbolicLink(project.resolve("other/first"), Path.of("../unrelated/second"));
+    Files.createSymbolicLink(project.resolve("unrelated/second"), Path.of("../tests/one.yaml"));
+
+    assertThat(packed("run", "other/first"))
+        .containsExactly("other/compose.yaml", "other/first", "tests/one.yaml", "unrelated/second");
+  }
+
+  @Test
+  void a_linked_folder_that_is_named_comes_as_a_folder_and_not_as_a_link() throws Exception {
+    Files.createSymbolicLink(project.resolve("other/latest"), Path.of("../tests"));
+
+    assertThat(packed("run", "other/latest/environments/mine.yaml", "other/compose.yaml"))
+        .containsExactly("other/compose.yaml", "other/latest/environments/mine.yaml");
+
+    assertThat(pack("run", "other/latest/one.yaml").code()).isZero();
+    Path copy = Files.createDirectory(folder.resolve("copy"));
+    String archive = folder.resolve("files.tar").toString();
+    assertThat(run("tar", "-x", "--ignore-zeros", "-f", archive, "-C", copy.toString()))
+        .isEqualTo(new Answer(0, ""));
+    assertThat(Path.of(copy + "" + project.toRealPath(), "other/latest/one.yaml")).isRegularFile();
+  }
+
+  @Test
   void files_are_found_in_options_and_lists() throws Exception {
     assertThat(packed("compare", "x", "--environment=three-nodes,other/compose.yaml"))
         .containsExactly("other/compose.yaml");
@@ -153,13 +177,23 @@ class NeededFilesTest {
     Files.writeString(other.resolve("renamed"), pair);
     Files.writeString(other.resolve("a key.pem"), privateOnly);
     Files.writeString(other.resolve("tls.key"), privateOnly);
+    Files.writeString(other.resolve("commented"), "Our key\n" + pair);
+    Files.createSymbolicLink(other.resolve("linked"), other.resolve("a key.pem"));
     for (String file : List.of("a key.pub", "id_rsa", "id_rsa.pub", "c.html")) {
       Files.writeString(other.resolve(file), file);
     }
 
     assertThat(packed("verify", "other/c.html"))
         .contains("other/a key.pub", "other/id_rsa", "other/tls.key", "other/c.html")
-        .doesNotContain("other/a key.pem", "other/renamed");
+        .doesNotContain("other/a key.pem", "other/renamed", "other/commented", "other/linked");
+  }
+
+  @Test
+  void verify_gets_evidence_that_is_behind_a_link() throws Exception {
+    Files.createSymbolicLink(project.resolve("other/evidence"), Path.of("../runs"));
+
+    assertThat(packed("verify", "other/compose.yaml"))
+        .contains("other/evidence", "runs/old/events.jsonl");
   }
 
   @Test
