@@ -96,7 +96,9 @@ public final class InputErrors {
 
   private static Collection<String> names(CommandLine command) {
     List<String> names = new ArrayList<>();
-    command.getCommandSpec().options().forEach(option -> names.add(option.longestName()));
+    command.getCommandSpec().options().stream()
+        .filter(option -> !option.hidden())
+        .forEach(option -> names.add(option.longestName()));
     return names;
   }
 
